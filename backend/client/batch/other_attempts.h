@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "client/api/operator_client.h"
-#include "view/advice/other_attempts.h"
+#include "view/advice/customer.h"
 
 namespace indoubt::batch {
 

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "client/report/words.h"
 #include "view/advice/at_server.h"
-#include "view/advice/other_attempts.h"
+#include "view/advice/customer.h"
 #include "view/fold/why.h"
 
 namespace indoubt::report {

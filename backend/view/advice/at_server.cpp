@@ -9,26 +9,25 @@ namespace indoubt::advice {
 
 namespace {
 
-std::string for_so_long(std::int64_t ms, std::int64_t later_ns) {
+Text for_so_long(std::int64_t ms, std::int64_t later_ns) {
     return base::short_duration_text(std::max<std::int64_t>(ms * 1'000'000 + later_ns, 0));
 }
 
-std::string cost_text(const events::AtServer& branch) {
-    const std::string since = std::to_string(branch.dead_rows_of);
-    if (branch.dead_rows_of == 1) return "VACUUM keeps the dead rows of 1 transaction that began since";
-    if (branch.dead_rows_of > 1) return "VACUUM keeps the dead rows of " + since + " transactions that began since";
-    return branch.keeps_undo ? "the server keeps the undo log of all changes since" : "nothing yet";
+Text cost_text(const events::AtServer& branch) {
+    if (branch.dead_rows_of == 1) return msg("VACUUM keeps the dead rows of 1 transaction that began since");
+    if (branch.dead_rows_of > 1) return msg("VACUUM keeps the dead rows of %1 transactions that began since", branch.dead_rows_of);
+    return branch.keeps_undo ? msg("the server keeps the undo log of all changes since") : msg("nothing yet");
 }
 
-std::string table_text(const events::AtServer::Table& table) {  // translated: people read it
-    if (!table.rows) return table.name;
-    return *table.rows == 1 ? table.name + ", 1 row" : table.name + ", " + std::to_string(*table.rows) + " rows";
+Text table_text(const events::AtServer::Table& table) {
+    if (!table.rows) return base::verbatim(table.name);
+    return *table.rows == 1 ? msg("%1, 1 row", table.name) : msg("%1, %2 rows", table.name, *table.rows);
 }
 
 // As it was when the server was asked: nobody knows whether the session still waits.
-std::string waiter_text(const events::AtServer::Waiter& waiter) {
-    if (!waiter.waits_ms) return "session " + waiter.session + " of " + waiter.user + ", not known for how long: " + waiter.query;
-    return "session " + waiter.session + " of " + waiter.user + ", for " + for_so_long(*waiter.waits_ms, 0) + ": " + waiter.query;
+Text waiter_text(const events::AtServer::Waiter& waiter) {
+    if (!waiter.waits_ms) return msg("session %1 of %2, not known for how long: %3", waiter.session, waiter.user, waiter.query);
+    return msg("session %1 of %2, for %3: %4", waiter.session, waiter.user, for_so_long(*waiter.waits_ms, 0), waiter.query);
 }
 
 }  // namespace
@@ -45,27 +44,27 @@ std::vector<ServerEvidence> evidence_at_servers(const std::vector<events::Event>
     return evidence;
 }
 
-std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome decision,
-                                 std::int64_t later_ns) {  // translated: people read each
+std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome decision, std::int64_t later_ns) {
     using Kind = ServerFact::Kind;
     std::vector<ServerFact> facts;
-    std::string last;
-    const auto add = [&](std::string name, std::string text, Kind kind = Kind::words) {
-        facts.push_back({kind, name == last ? std::string() : name, std::move(text)});
+    Text last;
+    const auto add = [&](Text name, Text text, Kind kind = Kind::words) {
+        facts.push_back({kind, name == last ? Text() : name, std::move(text)});
         last = std::move(name);
     };
-    if (!branch.database.empty()) add("database", branch.database, Kind::data);
-    if (!branch.owner.empty()) add("owner", branch.owner, Kind::data);
-    add("prepared", branch.age_ms ? for_so_long(*branch.age_ms, later_ns) + " ago" : "the server does not keep when");
-    add("costs", cost_text(branch));
-    for (const auto& table : branch.tables) add("has locked", table_text(table));
-    for (const auto& waiter : branch.waiters) add("waits for it", waiter_text(waiter));
-    if (branch.more_wait > 0) add("waits for it", "and " + std::to_string(branch.more_wait) + " more");
-    if (branch.waiters.empty()) add("waits for it", branch.looked ? "nobody" : "not known");
-    for (const std::string& session : branch.connected) add("still connected", session, Kind::data);
-    for (const std::string& missing : branch.missing) add("not told", missing);
-    if (!branch.commit.empty() && decision != events::Outcome::abort) add("to commit", branch.commit, Kind::command);
-    if (!branch.rollback.empty() && decision != events::Outcome::commit) add("to roll back", branch.rollback, Kind::command);
+    if (!branch.database.empty()) add(msg("database"), base::verbatim(branch.database), Kind::data);
+    if (!branch.owner.empty()) add(msg("owner"), base::verbatim(branch.owner), Kind::data);
+    add(msg("prepared"), branch.age_ms ? msg("%1 ago", for_so_long(*branch.age_ms, later_ns)) : msg("the server does not keep when"));
+    add(msg("costs"), cost_text(branch));
+    for (const auto& table : branch.tables) add(msg("has locked"), table_text(table));
+    for (const auto& waiter : branch.waiters) add(msg("waits for it"), waiter_text(waiter));
+    if (branch.more_wait > 0) add(msg("waits for it"), msg("and %1 more", branch.more_wait));
+    if (branch.waiters.empty()) add(msg("waits for it"), branch.looked ? msg("nobody") : msg("not known"));
+    for (const std::string& session : branch.connected) add(msg("still connected"), base::verbatim(session), Kind::data);
+    for (const Text& missing : branch.missing) add(msg("not told"), missing);
+    if (!branch.commit.empty() && decision != events::Outcome::abort) add(msg("to commit"), base::verbatim(branch.commit), Kind::command);
+    if (!branch.rollback.empty() && decision != events::Outcome::commit)
+        add(msg("to roll back"), base::verbatim(branch.rollback), Kind::command);
     return facts;
 }
 

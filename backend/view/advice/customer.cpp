@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "view/advice/evidence.h"
-#include "view/advice/other_attempts.h"
 #include "view/fold/damage.h"
 #include "view/queries/same_payer.h"
 
@@ -45,41 +44,42 @@ Hold hold_at_payer(const view::View& view, const view::Transaction& t) {
     return hold;
 }
 
-std::string not_known_yet(const view::View& view, const view::Transaction& t) {
+Text not_known_yet(const view::View& view, const view::Transaction& t) {
     switch (forced_at_payer(t)) {
         case events::Heuristic::rollback:
-            return "Not completed, not cancelled. The amount is no longer reserved and has not been taken. Please do not pay again until "
-                   "we "
-                   "confirm.";
+            return msg(
+                "Not completed, not cancelled. The amount is no longer reserved and has not been taken. Please do not pay again until we "
+                "confirm.");
         case events::Heuristic::commit:
-            return "Not completed, not cancelled. The amount has been taken from the account. Please do not pay again until we confirm.";
+            return msg(
+                "Not completed, not cancelled. The amount has been taken from the account. Please do not pay again until we confirm.");
         default:
             break;
     }
     switch (hold_at_payer(view, t)) {
         case Hold::none:
-            return "Not completed, not cancelled. No amount is reserved. Please do not pay again until we confirm.";
+            return msg("Not completed, not cancelled. No amount is reserved. Please do not pay again until we confirm.");
         case Hold::unknown:
-            return "Not completed, not cancelled. The amount may be reserved. Please do not pay again until we confirm.";
+            return msg("Not completed, not cancelled. The amount may be reserved. Please do not pay again until we confirm.");
         default:
-            return "Not completed, not cancelled. The amount is reserved. Please do not pay again until we confirm.";
+            return msg("Not completed, not cancelled. The amount is reserved. Please do not pay again until we confirm.");
     }
 }
 
-std::string being_settled(const view::View& view, const view::Transaction& t) {
+Text being_settled(const view::View& view, const view::Transaction& t) {
     if (forced_at_payer(t) != events::Heuristic::none) return not_known_yet(view, t);
     switch (hold_at_payer(view, t)) {
         case Hold::none:
-            return "Not completed yet. No amount is reserved; we are settling it now. Please do not pay again until we confirm.";
+            return msg("Not completed yet. No amount is reserved; we are settling it now. Please do not pay again until we confirm.");
         case Hold::unknown:
-            return "Not completed yet. The amount may be reserved; we are settling it now. Please do not pay again until we confirm.";
+            return msg("Not completed yet. The amount may be reserved; we are settling it now. Please do not pay again until we confirm.");
         default:
-            return "Not completed yet. The amount is reserved; we are settling it now. Please do not pay again until we confirm.";
+            return msg("Not completed yet. The amount is reserved; we are settling it now. Please do not pay again until we confirm.");
     }
 }
 
 // Why the customer must not repeat a payment that failed; empty if they may.
-std::string reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (!t.payment) return {};
     const events::Payment& failed = *t.payment;
     bool attempt_open = false;
@@ -91,16 +91,16 @@ std::string reason_not_to_repeat(const view::View& view, const view::Transaction
                                 other.payment->refs.reference == failed.refs.reference && view::repeats(t, other);
         if (!same_key && !sent_again) continue;
         if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
-            return "Another attempt went through, for " + base::text(other.payment->amount) + ": please do not pay again.";
+            return msg("Another attempt went through, for %1: please do not pay again.", base::text(other.payment->amount));
         attempt_open = true;
     }
     const auto others = view::open_of_same_payer(view, t);
     if (std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
-        return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
-    if (attempt_open) return "Another attempt is still in progress: please do not pay again until we confirm.";
+        return msg("Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.");
+    if (attempt_open) return msg("Another attempt is still in progress: please do not pay again until we confirm.");
     if (const auto scheduled = view.scheduled(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
-        return "It is still scheduled and will be tried again: please do not pay again.";
-    if (attempts.unknown) return "We cannot yet tell whether another attempt went through: please do not pay again until we confirm.";
+        return msg("It is still scheduled and will be tried again: please do not pay again.");
+    if (attempts.unknown) return msg("We cannot yet tell whether another attempt went through: please do not pay again until we confirm.");
     return {};
 }
 
@@ -135,39 +135,34 @@ Later later_of(const view::View& view, const view::Transaction& t) {
 }
 
 Sentences committed(const view::View& view, const view::Transaction& t) {
-    if (!t.payment) return {"Your payment went through."};
+    if (!t.payment) return {msg("Your payment went through.")};
     const std::string& type = t.payment->type;
     const Later later = later_of(view, t);
     const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
     const std::int64_t whole = t.payment->amount.minor;
-    if (later.expired && later.taken == 0) return {"The authorisation has expired, and the amount is no longer reserved."};
-    if (type == "card-release" || (later.released && later.taken == 0)) return {"The shop has given the money back before taking it."};
+    if (later.expired && later.taken == 0) return {msg("The authorisation has expired, and the amount is no longer reserved.")};
+    if (type == "card-release" || (later.released && later.taken == 0)) return {msg("The shop has given the money back before taking it.")};
     if (type == "refund" || type == "return") {
-        if (later.back <= 0) return {"An amount of " + money(whole) + " was sent back."};
-        return {"An amount of " + money(whole) + " was sent back.", "Of that, " + money(later.back) + " was paid once more."};
+        if (later.back <= 0) return {msg("An amount of %1 was sent back.", money(whole))};
+        return {msg("An amount of %1 was sent back.", money(whole)), msg("Of that, %1 was paid once more.", money(later.back))};
     }
     const bool card = type == "card-authorise";
-    if (card && later.taken == 0) return {"Your card was accepted. The shop takes the money when it delivers."};
-    if (!card && later.back > 0 && later.back >= whole) return {"Your payment of " + money(whole) + " was sent back in full."};
-    Sentences words;
-    if (card)
-        words.push_back("The shop has taken " + money(later.taken) + " from your card.");
-    else
-        words.emplace_back("Your payment went through.");
-    if (later.back > 0) words.push_back("Of that, " + money(later.back) + " was sent back.");
+    if (card && later.taken == 0) return {msg("Your card was accepted. The shop takes the money when it delivers.")};
+    if (!card && later.back > 0 && later.back >= whole) return {msg("Your payment of %1 was sent back in full.", money(whole))};
+    Sentences words{card ? msg("The shop has taken %1 from your card.", money(later.taken)) : msg("Your payment went through.")};
+    if (later.back > 0) words.push_back(msg("Of that, %1 was sent back.", money(later.back)));
     if (!card || later.taken >= whole) return words;
     if (later.released)
-        words.push_back("The other " + money(whole - later.taken) + " is no longer reserved.");
+        words.push_back(msg("The other %1 is no longer reserved.", money(whole - later.taken)));
     else
-        words.push_back("Another " + money(whole - later.taken) + " is still reserved.");
+        words.push_back(msg("Another %1 is still reserved.", money(whole - later.taken)));
     return words;
 }
 
 Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
-    if (std::string why = reason_not_to_repeat(view, t, attempts); !why.empty())
-        return {"Your payment was not carried out.", std::move(why)};
-    return {"Your payment was not carried out. You may pay again."};
+    if (Text why = reason_not_to_repeat(view, t, attempts); !why.empty()) return {msg("Your payment was not carried out."), std::move(why)};
+    return {msg("Your payment was not carried out. You may pay again.")};
 }
 
 Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
@@ -177,20 +172,21 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
         case commit::Verdict::safe_once_fenced:
             return {being_settled(view, t)};
         case commit::Verdict::safe_to_commit:
-            return {"Your payment is going through; the booking is late.",
-                    hold_at_payer(view, t) == Hold::on ? "The amount is reserved: please do not pay again." : "Please do not pay again."};
+            return {msg("Your payment is going through; the booking is late."),
+                    hold_at_payer(view, t) == Hold::on ? msg("The amount is reserved: please do not pay again.")
+                                                       : msg("Please do not pay again.")};
         case commit::Verdict::safe_to_roll_back:
             // Safe is not done: until its bank has heard of it the amount is on hold.
             if (hold_at_payer(view, t) == Hold::on)
                 return {
-                    "Your payment will not be carried out. The amount is still reserved and is being released; please do not pay again "
-                    "until we confirm."};
+                    msg("Your payment will not be carried out. The amount is still reserved and is being released; please do not pay again "
+                        "until we confirm.")};
             if (hold_at_payer(view, t) == Hold::unknown)
-                return {
-                    "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm."};
-            if (std::string why = reason_not_to_repeat(view, t, attempts); !why.empty())
-                return {"Your payment was not carried out. The amount is released.", std::move(why)};
-            return {"Your payment was not carried out. The amount is released; you may pay again."};
+                return {msg(
+                    "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm.")};
+            if (Text why = reason_not_to_repeat(view, t, attempts); !why.empty())
+                return {msg("Your payment was not carried out. The amount is released."), std::move(why)};
+            return {msg("Your payment was not carried out. The amount is released; you may pay again.")};
         case commit::Verdict::settled:
             break;
     }
@@ -199,13 +195,11 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
 
 }  // namespace
 
-Sentences customer_words(const view::View& view, const view::Transaction& t) { return customer_words(view, t, {}); }
-
 Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     const auto advised = advise(view, t);
     const auto verdict = advised.verdict;
     if (advised.ground == commit::Ground::ended_apart)
-        return {"This payment went wrong on our side. Please do not pay again until we confirm that it is put right."};
+        return {msg("This payment went wrong on our side. Please do not pay again until we confirm that it is put right.")};
     const auto against = forced_against(view, t);
     const auto not_on_record = [&](base::NodeId node) { return !t.branch(node)->damage; };
     const bool wrong = t.damage_open() || std::any_of(against.branches.begin(), against.branches.end(), not_on_record);
@@ -213,21 +207,21 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
         // Forgotten: whether somebody made it good elsewhere no record here can tell.
         if (!view::compensated(t))
             return {
-                "A booking of this payment was wrong on our side. We will confirm that it has been put right; please do not pay again "
-                "until then."};
+                msg("A booking of this payment was wrong on our side. We will confirm that it has been put right; please do not pay again "
+                    "until then.")};
         // One booking put right is not the end of the payment: other branches may still have to hear of it.
         Sentences words = by_verdict(verdict, view, t, attempts);
-        words.insert(words.begin(), "A booking of this payment was wrong on our side and has been corrected.");
+        words.insert(words.begin(), msg("A booking of this payment was wrong on our side and has been corrected."));
         return words;
     }
     if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)
         return by_verdict(verdict, view, t, attempts);
     // Evidence may prove the outcome while whoever decides it has not said so.
     const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
-    return {"A booking of this payment is wrong on our side. We are correcting it.",
+    return {msg("A booking of this payment is wrong on our side. We are correcting it."),
             outcome == events::Outcome::abort
-                ? "The payment itself was not carried out: please do not pay again until we confirm that the booking is corrected."
-                : "The payment itself counts: please do not pay again."};
+                ? msg("The payment itself was not carried out: please do not pay again until we confirm that the booking is corrected.")
+                : msg("The payment itself counts: please do not pay again.")};
 }
 
 }  // namespace indoubt::advice

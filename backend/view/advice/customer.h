@@ -9,7 +9,13 @@
 
 namespace indoubt::advice {
 
+// What the service reported about other attempts of a payment, for a view that was assembled for that payment alone.
+struct OtherAttempts {
+    bool scheduled = false;  // the payment is still scheduled and will be tried again
+    bool unknown = false;    // the search for other attempts was incomplete
+};
+
 // Whole sentences in their order.
-std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction);
+std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts = {});
 
 }  // namespace indoubt::advice

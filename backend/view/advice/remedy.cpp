@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/damage.h"
+#include "view/fold/node_names.h"
 
 namespace indoubt::advice {
 
@@ -14,63 +15,59 @@ using commit::Verdict;
 
 namespace {
 
-std::string together(const std::vector<base::NodeId>& nodes) {
-    std::string names;
-    for (const auto node : nodes) names += (names.empty() ? "" : " and ") + node.name();
-    return names;
-}
+Text together(const std::vector<base::NodeId>& nodes) { return view::chained(view::names_of(nodes)); }
 
-std::string over(events::Outcome how) {
-    if (how == events::Outcome::none) return "it is over, and no branch waits to hear so; nothing is left to do";
-    return "it ended in " + std::string(events::word(how)) + ", and no branch waits to hear so; nothing is left to do";
-}
-
-std::string ground_text(const commit::Advice& advice, bool with_record) {  // translated: longer sentences hold the shortest of these
-    const std::string node = advice.node.name(),
-                      record = with_record && advice.lsn > 0 ? " (record " + std::to_string(advice.lsn) + ")" : "";
-    const std::string outcome = advice.verdict == Verdict::safe_to_commit ? "COMMIT" : "ABORT", toward(events::word(advice.toward));
+Text ground_text(const commit::Advice& advice, bool with_record) {
+    const std::string node = advice.node.name();
+    const Text record = with_record && advice.lsn > 0 ? msg(" (record %1)", advice.lsn) : Text(), holders = together(advice.rests_on);
+    const std::string_view outcome = advice.verdict == Verdict::safe_to_commit ? "COMMIT" : "ABORT", toward = events::word(advice.toward);
     switch (advice.ground) {
         case Ground::all_agree:
-            return over(advice.toward);
+            if (advice.toward == events::Outcome::none) return msg("it is over, and no branch waits to hear so; nothing is left to do");
+            return msg("it ended in %1, and no branch waits to hear so; nothing is left to do", toward);
         case Ground::decision_record:
-            return node + " has decided " + outcome + record;
+            return msg("%1 has decided %2", node, outcome) + record;
         case Ground::branch_outcome:
-            return node + " has learned the decision: " + outcome + record;
+            return msg("%1 has learned the decision: %2", node, outcome) + record;
         case Ground::presumed_abort:
-            return node + " has read its decision log again and holds no decision: presumed abort";
+            return msg("%1 has read its decision log again and holds no decision: presumed abort", node);
         case Ground::forced_refusal:
-            return node + " refused, and its refusal is on disk" + record + ": no commit is possible";
+            return msg("%1 refused, and its refusal is on disk%2: no commit is possible", node, record);
         case Ground::quorum_chose:
-            return together(advice.rests_on) + " hold " + outcome + " on disk: enough of them, so nobody can choose otherwise";
+            return msg("%1 hold %2 on disk: enough of them, so nobody can choose otherwise", holders, outcome);
         case Ground::abort_at_coordinator:
-            return node + " still collects votes: an abort there is its own decision, and every branch follows it";
+            return msg("%1 still collects votes: an abort there is its own decision, and every branch follows it", node);
         case Ground::ask_to_refuse:
-            return node + " has not voted: once its refusal is on disk, no commit is possible";
+            return msg("%1 has not voted: once its refusal is on disk, no commit is possible", node);
         case Ground::quorum_in_reach:
-            return together(advice.rests_on) + " can end it without anybody else: what enough of them accept together is final";
+            return msg("%1 can end it without anybody else: what enough of them accept together is final", holders);
         case Ground::one_way_left:
-            return together(advice.rests_on) + (advice.rests_on.size() == 1 ? " stands" : " stand") + " for " + toward +
-                   ", and nobody can choose otherwise any more; it is final once enough others stand there too";
+            if (advice.rests_on.size() == 1)
+                return msg("%1 stands for %2, and nobody can choose otherwise any more; it is final once enough others stand there too",
+                           holders, toward);
+            return msg("%1 stand for %2, and nobody can choose otherwise any more; it is final once enough others stand there too", holders,
+                       toward);
         case Ground::only_coordinator_knows:
-            return "every branch that answers said YES, and only the coordinator may have decided";
+            return msg("every branch that answers said YES, and only the coordinator may have decided");
         case Ground::records_lost:
-            return node +
-                   " has lost its records of that time, and no branch that answers knows the decision. Unless one that is away does, a "
-                   "person has to decide, "
-                   "the same way at every branch";
+            return msg(
+                "%1 has lost its records of that time, and no branch that answers knows the decision. Unless one that is away does, a "
+                "person has to decide, the same way at every branch",
+                node);
         case Ground::forced_for_good:
-            return node + " has lost its records of that time, and every branch was forced: nobody will ever know how it was decided";
+            return msg("%1 has lost its records of that time, and every branch was forced: nobody will ever know how it was decided", node);
         case Ground::forced_apart:
-            return node +
-                   " has lost its records of that time, and the branches were forced both ways: nobody will ever know how it was decided, "
-                   "and money is wrong "
-                   "until all say the same";
+            return msg(
+                "%1 has lost its records of that time, and the branches were forced both ways: nobody will ever know how it was decided, "
+                "and money is wrong until all say the same",
+                node);
         case Ground::ended_apart:
-            return together(advice.rests_on) +
-                   " committed and others aborted, and nobody was forced: the protocol did not keep its promise, and money is wrong until "
-                   "all say the same";
+            return msg(
+                "%1 committed and others aborted, and nobody was forced: the protocol did not keep its promise, and money is wrong until "
+                "all say the same",
+                holders);
         case Ground::quorum_out_of_reach:
-            return "nobody in reach knows, and too few of those who decide together are there and hear each other";
+            return msg("nobody in reach knows, and too few of those who decide together are there and hear each other");
     }
     return {};
 }
@@ -78,37 +75,35 @@ std::string ground_text(const commit::Advice& advice, bool with_record) {  // tr
 }  // namespace
 
 Text reason_of(const commit::Advice& advice, bool with_record) {
-    const std::string ground = ground_text(advice, with_record);
+    Text ground = ground_text(advice, with_record);
     if (advice.against.empty()) return ground;
-    return ground + "; what was forced at " + together(advice.against) +
-           (advice.toward == events::Outcome::none ? " may be damage then" : " would be damage then");
+    if (advice.toward == events::Outcome::none)
+        return msg("%1; what was forced at %2 may be damage then", ground, together(advice.against));
+    return msg("%1; what was forced at %2 would be damage then", ground, together(advice.against));
 }
 
 Text settled_by(const commit::Advice& advice) {
     const auto& nodes = advice.would_settle;
     if (nodes.empty()) return {};
-    if (nodes.size() == 1) return "an answer from " + together(nodes);
-    if (advice.ground != Ground::only_coordinator_knows) return "an answer from any of " + together(nodes);
+    Text answer = msg("an answer from %1", nodes.front().name());
+    if (nodes.size() == 1) return answer;
+    if (advice.ground != Ground::only_coordinator_knows) return msg("an answer from any of %1", together(nodes));
     // The YES of a branch that is away would leave it as open as it is.
-    const std::vector<base::NodeId> others(nodes.begin() + 1, nodes.end());
-    const std::string answer = "an answer from " + nodes.front().name();
-    return answer + (others.size() == 1 ? ", or a refusal at " : ", or a refusal at any of ") + together(others);
+    const Text others = together({nodes.begin() + 1, nodes.end()});
+    return nodes.size() == 2 ? msg("%1, or a refusal at %2", answer, others) : msg("%1, or a refusal at any of %2", answer, others);
 }
 
-Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {  // translated: reports show it
-    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_commit) return "commits with damage";
-    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_roll_back) return "rolls back with damage";
-    return std::string(commit::word(advice.verdict));
+Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {
+    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_commit) return msg("commits with damage");
+    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_roll_back) return msg("rolls back with damage");
+    return base::term(commit::word(advice.verdict));
 }
 
 std::vector<base::NodeId> forced_at_risk(const view::Transaction& transaction, const commit::Advice& advice) {
     const bool open = advice.ground == Ground::only_coordinator_knows || advice.ground == Ground::quorum_out_of_reach ||
                       advice.ground == Ground::records_lost;
     if (advice.verdict != Verdict::undetermined || !open) return advice.against;
-    std::vector<base::NodeId> nodes;
-    for (const auto& branch : transaction.branches)
-        if (view::forced_open(transaction, branch)) nodes.push_back(branch.node);
-    return nodes;
+    return view::branches_where(transaction, [&](const view::Branch& branch) { return view::forced_open(transaction, branch); });
 }
 
 events::Sums at_stake(const view::Transaction& transaction, const commit::Advice& advice) {
@@ -157,8 +152,7 @@ std::vector<base::NodeId> all_to_start(const view::View& view, const commit::Adv
     }
     std::vector<base::NodeId> away;
     for (const auto node : has_to_answer ? advice.would_settle : advice.to_tell)
-        if (const auto* row = view.node(node); row && (row->state == view::NodeState::down || row->state == view::NodeState::suspended))
-            away.push_back(node);
+        if (view.is_away(node)) away.push_back(node);
     return away;
 }
 
@@ -167,7 +161,6 @@ base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
     return away.empty() ? base::NodeId() : away.front();
 }
 
-// untranslated: commands
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice) {
     const std::string payment = transaction.xid.text();  // short ones may be alike
     if (transaction.damage_open()) return "indoubtctl tx compensate " + payment + " --reason TEXT";

@@ -22,7 +22,7 @@ std::size_t refused_until(const GivenOrder& order) { return order.facts.rejectio
 void count_in(BulkAction& press, const std::vector<GivenOrder>& orders) {
     std::set<base::Xid> payments;
     events::Sums money;
-    std::map<std::string, std::size_t> results;
+    std::map<Text, std::size_t> results;
     for (const std::uint32_t place : press.orders) {
         const GivenOrder& order = orders[place];
         press.all = std::max(press.all, refused_until(order));
@@ -44,13 +44,13 @@ std::vector<BulkAction> bulk_actions_in(const std::vector<GivenOrder>& orders) {
     std::set<std::pair<std::string, std::string>> counted;  // they were for many, of which perhaps one is listed
     for (const GivenOrder& order : orders) {
         if (order.press.empty()) continue;
-        payments[{order.press, order.action}].insert(order.xid);
-        if (refused_until(order) > 1) counted.insert({order.press, order.action});
+        payments[{order.press, order.action.english()}].insert(order.xid);
+        if (refused_until(order) > 1) counted.insert({order.press, order.action.english()});
     }
     std::vector<BulkAction> bulk_actions;
     std::map<std::pair<std::string, std::string>, std::size_t> known;
     for (std::size_t place = 0; place < orders.size(); ++place) {
-        const std::pair<std::string, std::string> key{orders[place].press, orders[place].action};
+        const std::pair<std::string, std::string> key{orders[place].press, orders[place].action.english()};
         const bool many = !key.first.empty() && (payments[key].size() > 1 || counted.contains(key));
         const auto [at, fresh] = many ? known.try_emplace(key, bulk_actions.size()) : std::pair(known.end(), true);
         if (fresh) bulk_actions.emplace_back();
@@ -60,7 +60,7 @@ std::vector<BulkAction> bulk_actions_in(const std::vector<GivenOrder>& orders) {
     return bulk_actions;
 }
 
-std::string subject_of(const BulkAction& press) {  // untranslated: the console has words of its own
+std::string subject_of(const BulkAction& press) {
     const bool whole = press.all <= press.payments;
     std::string text = counted(std::max(press.all, press.payments)) + " payments";
     if (!whole) text += ", " + counted(press.payments) + " listed";
@@ -69,10 +69,10 @@ std::string subject_of(const BulkAction& press) {  // untranslated: the console 
     return text;
 }
 
-std::string result_of(const BulkAction& press) {  // untranslated: the console has words of its own
-    if (press.results.size() == 1) return press.results.front().first;
+std::string result_of(const BulkAction& press) {
+    if (press.results.size() == 1) return press.results.front().first.english();
     std::string text;
-    for (const auto& [result, count] : press.results) text += (text.empty() ? "" : ", ") + counted(count) + " " + result;
+    for (const auto& [result, count] : press.results) text += (text.empty() ? "" : ", ") + counted(count) + " " + result.english();
     return text;
 }
 

@@ -16,50 +16,15 @@ namespace {
 
 using events::OrderKind;
 
-enum class Became : std::uint8_t {
-    done,
-    refused,
-    awaited,
-    approved,
-    declined,
-    withdrawn,
-    invalidated,
-    no_effect,
-    pending,
-    paid,
-    not_paid,
-    not_known
-};
-
-std::string word(Became became) {  // translated: the audit shows each
-    switch (became) {
-        case Became::done:
-            return "done";
-        case Became::refused:
-            return "refused";
-        case Became::awaited:
-            return "waits for a second person";
-        case Became::approved:
-            return "approved";
-        case Became::declined:
-            return "declined";
-        case Became::withdrawn:
-            return "withdrawn";
-        case Became::invalidated:
-            return "lapsed";
-        case Became::no_effect:
-            return "without effect";
-        case Became::pending:
-            return "not settled yet";
-        case Became::paid:
-            return "paid";
-        case Became::not_paid:
-            return "not paid";
-        case Became::not_known:
-            return "not known";
-    }
-    return {};
-}
+// The results of an operator action, for base::term().
+using Became = std::string_view;
+namespace became {
+constexpr Became done = translatable("done"), refused = translatable("refused"), awaited = translatable("waits for a second person"),
+                 approved = translatable("approved"), declined = translatable("declined"), withdrawn = translatable("withdrawn"),
+                 invalidated = translatable("lapsed"), no_effect = translatable("without effect"),
+                 pending = translatable("not settled yet"), paid = translatable("paid"), not_paid = translatable("not paid"),
+                 not_known = translatable("not known");
+}  // namespace became
 
 // Whether what was to be forced there was; empty: anywhere.
 bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
@@ -90,44 +55,48 @@ bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
     });
 }
 
+bool was_carried_out(const ForceRequest& request, const ForceRequest* next, const Transaction& payment) {
+    return request.end == ForceRequest::End::approved &&
+           (next ? was_forced_before(request, *next) : was_forced(payment, request.kind(), request.branch));
+}
+
 Became end_of(const ForceRequest& request, const ForceRequest* next, const Transaction& payment) {
-    if (request.stands() && !next) return Became::awaited;
-    if (request.end == ForceRequest::End::none) return Became::invalidated;
-    if (request.end == ForceRequest::End::declined) return is_withdrawn(request) ? Became::withdrawn : Became::declined;
-    const bool forced = next ? was_forced_before(request, *next) : was_forced(payment, request.kind(), request.branch);
-    return forced ? Became::approved : Became::no_effect;
+    if (request.stands() && !next) return became::awaited;
+    if (request.end == ForceRequest::End::none) return became::invalidated;
+    if (request.end == ForceRequest::End::declined) return is_withdrawn(request) ? became::withdrawn : became::declined;
+    return was_carried_out(request, next, payment) ? became::approved : became::no_effect;
 }
 
 Became asked_result(const GivenOrder& order, const Transaction& payment, const std::function<Requests()>& requests) {
     if (payment.request && payment.request->asked_hlc == order.hlc) return end_of(*payment.request, nullptr, payment);
     const Requests all = requests();
     const Found found = find(all, [&](const ForceRequest& one) { return one.asked_hlc == order.hlc; });
-    return found.next ? end_of(*found.request, found.next, payment) : Became::not_known;
+    return found.next ? end_of(*found.request, found.next, payment) : became::not_known;
 }
 
 // Whether what it allowed was carried out.
 Became approval_result(const GivenOrder& order, const Transaction& payment, const std::function<Requests()>& requests) {
     const auto is_it = [&](const ForceRequest& one) { return one.ended_hlc == order.hlc; };
     const auto result = [&](const ForceRequest& request, const ForceRequest* next) {
-        return end_of(request, next, payment) == Became::approved ? Became::done : Became::no_effect;
+        return was_carried_out(request, next, payment) ? became::done : became::no_effect;
     };
     if (payment.request && is_it(*payment.request)) return result(*payment.request, nullptr);
     const Requests all = requests();
     const Found found = find(all, is_it);
-    return found.next ? result(*found.request, found.next) : Became::not_known;
+    return found.next ? result(*found.request, found.next) : became::not_known;
 }
 
 // What a machine was told to do: it may have had another answer by then.
 Became machine_result(const GivenOrder& order, const Transaction& payment) {
     if (order.action == events::word(OrderKind::abort))
-        return payment.decision == Outcome::none ? Became::pending : payment.decision == Outcome::abort ? Became::done : Became::no_effect;
+        return payment.decision == Outcome::none ? became::pending : payment.decision == Outcome::abort ? became::done : became::no_effect;
     for (const auto kind : {OrderKind::force_commit, OrderKind::force_rollback})
-        if (order.action == events::word(kind)) return was_forced(payment, kind, order.node) ? Became::done : Became::no_effect;
+        if (order.action == events::word(kind)) return was_forced(payment, kind, order.node) ? became::done : became::no_effect;
     if (order.action == events::word(OrderKind::refuse)) {
         const Branch* branch = payment.branch(order.node);
-        return !branch || branch->vote == Vote::no ? Became::done : Became::no_effect;
+        return !branch || branch->vote == Vote::no ? became::done : became::no_effect;
     }
-    return Became::done;
+    return became::done;
 }
 
 // What has become of it only its payment says.
@@ -141,22 +110,22 @@ bool needs_payment(const GivenOrder& order) {
 
 // How a payment that somebody made has ended is what became of their order.
 Became paid_result(const Transaction& payment) {
-    if (payment.open()) return Became::pending;
-    return payment.state == PaymentState::committed ? Became::paid : Became::not_paid;
+    if (payment.open()) return became::pending;
+    return payment.state == PaymentState::committed ? became::paid : became::not_paid;
 }
 
 }  // namespace
 
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
-    if (is_refused(order)) return word(Became::refused);
+    if (is_refused(order)) return base::term(became::refused);
     // Of a payment that is long over the view may know one remark: that says nothing of how it ended.
-    if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return word(Became::not_known);
-    if (!payment) return order.outcome.empty() ? word(Became::done) : order.outcome;  // what was set, or until when it is kept
-    if (order.action == "pay") return word(paid_result(*payment));
+    if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return base::term(became::not_known);
+    if (!payment) return order.outcome.empty() ? base::term(became::done) : order.outcome;  // what was set, or until when it is kept
+    if (order.action == "pay") return base::term(paid_result(*payment));
     const auto requests = [&] { return requests_in(events()); };
-    if (order.facts.kind == events::NoteKind::request) return word(asked_result(order, *payment, requests));
-    if (order.facts.kind == events::NoteKind::approval) return word(approval_result(order, *payment, requests));
-    return word(machine_result(order, *payment));
+    if (order.facts.kind == events::NoteKind::request) return base::term(asked_result(order, *payment, requests));
+    if (order.facts.kind == events::NoteKind::approval) return base::term(approval_result(order, *payment, requests));
+    return base::term(machine_result(order, *payment));
 }
 
 }  // namespace indoubt::view

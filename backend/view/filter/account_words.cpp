@@ -16,11 +16,7 @@ AccountWords::AccountWords(std::string_view typed) : m_number(account_key(typed)
         return;
     }
     const std::string plain = base::plain_text(typed);
-    for (std::size_t from = 0; from < plain.size();) {
-        const std::size_t to = std::min(plain.find(' ', from), plain.size());
-        if (to > from) m_words.emplace_back(std::string_view(plain).substr(from, to - from));
-        from = to + 1;
-    }
+    for (const std::string_view word : words_in(plain)) m_words.emplace_back(word);
 }
 
 bool AccountWords::fit(const AccountRow& row, std::string_view shown) const {

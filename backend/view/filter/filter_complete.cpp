@@ -2,6 +2,7 @@
 // What the filter field needs while a person types: painted pieces, chips and completion.
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/fold/cause_text.h"
 #include "view/filter/filter_node.h"
 
@@ -11,7 +12,7 @@ namespace {
 
 constexpr std::size_t candidates_max = 60;
 
-void suggest(FilterCompletion& completion, const std::string& typed, std::string text, std::string description) {
+void suggest(FilterCompletion& completion, const std::string& typed, std::string text, Text description = {}) {
     if (completion.candidates.size() >= candidates_max) return;
     if (!lower(text).starts_with(typed)) return;
     completion.candidates.push_back({std::move(text), std::move(description)});
@@ -20,10 +21,10 @@ void suggest(FilterCompletion& completion, const std::string& typed, std::string
 std::string quoted(const std::string& text) { return text.find(' ') == std::string::npos ? text : "\"" + text + "\""; }
 
 void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, const std::string& typed, const View* view) {
-    for (const FilterChoice& choice : filter_choices(field.field)) suggest(completion, typed, std::string(choice.text), std::string(choice.description));
+    for (const FilterChoice& choice : filter_choices(field.field)) suggest(completion, typed, std::string(choice.text), base::term(choice.description));
     if (field.field == FilterField::claimed) {
-        suggest(completion, typed, "me", "what you work on");
-        suggest(completion, typed, "none", "what nobody works on");
+        suggest(completion, typed, "me", msg("what you work on"));
+        suggest(completion, typed, "none", msg("what nobody works on"));
     }
     if (field.field == FilterField::cause && view)
         for (const Cause& cause : view->causes(view->last_hlc()))
@@ -31,17 +32,17 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
     switch (field.type) {
         case FilterType::node:
             if (view)
-                for (const NodeRow& row : view->nodes()) suggest(completion, typed, row.node.name(), row.title);
+                for (const NodeRow& row : view->nodes()) suggest(completion, typed, row.node.name(), base::verbatim(row.title));
             break;
         case FilterType::duration:
-            for (const char* text : {"1s", "5s", "30s", "1m", "15m", "1h"}) suggest(completion, typed, text, "");
-            if (field.field == FilterField::since) suggest(completion, typed, "09:15", "from that time on; also 2026-11-20T09:15");
+            for (const char* text : {"1s", "5s", "30s", "1m", "15m", "1h"}) suggest(completion, typed, text);
+            if (field.field == FilterField::since) suggest(completion, typed, "09:15", msg("from that time on; also 2026-11-20T09:15"));
             break;
         case FilterType::number:
-            for (const char* text : {"0", "1", "10"}) suggest(completion, typed, text, "");
+            for (const char* text : {"0", "1", "10"}) suggest(completion, typed, text);
             break;
-        case FilterType::amount: suggest(completion, typed, "100..200EUR", "from one to the other, both included"); break;
-        case FilterType::time: suggest(completion, typed, "09:00..09:15", "from one to the other"); break;
+        case FilterType::amount: suggest(completion, typed, "100..200EUR", msg("from one to the other, both included")); break;
+        case FilterType::time: suggest(completion, typed, "09:00..09:15", msg("from one to the other")); break;
         default: break;
     }
     if ((field.type != FilterType::text && field.type != FilterType::currency) || !view) return;
@@ -53,7 +54,7 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
         const auto offer = [&](const std::string& text) {
             if (!text.empty() && begun.begins(text) && std::find(seen.begin(), seen.end(), text) == seen.end() && seen.size() < 12) seen.push_back(text);
         };
-        if (field.field == FilterField::reason) offer(tx.reason);
+        if (field.field == FilterField::reason) offer(tx.reason.english());
         if (field.field == FilterField::by && tx.order) offer(tx.order->actor);
         if (field.field == FilterField::claimed) offer(tx.claimed_by);
         if (field.field == FilterField::protocol) offer(tx.protocol.name);
@@ -70,7 +71,7 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
         if (field.field == FilterField::currency) offer(payment.amount.currency.code());
         if (field.field == FilterField::bic) offer(payment.debtor.bic), offer(payment.creditor.bic);
     }
-    for (const std::string& text : seen) completion.candidates.push_back({quoted(text), ""});
+    for (const std::string& text : seen) completion.candidates.push_back({quoted(text), {}});
 }
 
 // cause:rule.NAME is no term, for a rule has a filter of its own: that takes the place of the whole term.
@@ -99,14 +100,14 @@ std::vector<FilterSpan> filter_spans(std::string_view written) {
                 spans.push_back({field ? Span::field : Span::error, token.from, token.value_at});
                 for (const FilterPiece& piece : filter_pieces(plain.text, token)) {
                     FilterValue value;
-                    std::string why;
+                    Text why;
                     const bool good = token.closed && field && !piece.text.empty() && read_filter_value(*field, token.compare, piece, value, why);
                     if (piece.to > piece.from) spans.push_back({good || !field ? Span::value : Span::error, piece.from, piece.to});
                 }
                 break;
             }
             case Token::quoted: spans.push_back({token.closed ? Span::text : Span::error, token.from, token.to}); break;
-            case Token::bare: spans.push_back({Span::text, token.from, token.to}); break;
+            case Token::bare:
             case Token::star: spans.push_back({Span::text, token.from, token.to}); break;
             case Token::minus:
             case Token::word_not: spans.push_back({Span::negation, token.from, token.to}); break;
@@ -162,12 +163,12 @@ FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const
             if (!field) {  // what it may have been meant to be: all there are, in its place
                 completion.from = token.from;
                 completion.to = token.value_at;
-                completion.title = "no field is called " + std::string(token.name) + ": these are";
-                for (const auto& one : filter_fields()) suggest(completion, {}, std::string(one.usual), std::string(one.description));
+                completion.title = msg("no field is called %1: these are", token.name);
+                for (const auto& one : filter_fields()) suggest(completion, {}, std::string(one.usual), base::term(one.description));
                 return completion;
             }
             completion.field = field->field == FilterField::branch_vote ? std::string(token.name) : std::string(field->name);
-            completion.title = completion.field + ": " + (field->type == FilterType::choice || field->type == FilterType::node ? "one or more, separated by commas" : std::string(field->description));
+            completion.title = msg("%1: %2", completion.field, field->type == FilterType::choice || field->type == FilterType::node ? msg("one or more, separated by commas") : base::term(field->description));
             for (const FilterPiece& piece : filter_pieces(text, token)) {
                 if (cursor < piece.from || cursor > piece.to) continue;
                 completion.from = piece.from;
@@ -189,13 +190,13 @@ FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const
         }
         if (token.kind == FilterToken::Kind::quoted && cursor < token.to) return completion;
     }
-    completion.title = "fields and words";
-    for (const auto& field : filter_fields()) suggest(completion, typed, std::string(field.usual), std::string(field.description));
+    completion.title = msg("fields and words");
+    for (const auto& field : filter_fields()) suggest(completion, typed, std::string(field.usual), base::term(field.description));
     if (view)
         for (const NodeRow& row : view->nodes())
-            if (!row.coordinator) suggest(completion, typed, row.node.name() + ".vote:", "how " + (row.title.empty() ? row.node.name() : row.title) + " voted");
+            if (!row.coordinator) suggest(completion, typed, row.node.name() + ".vote:", msg("how %1 voted", row.title.empty() ? row.node.name() : row.title));
     if (!typed.empty())
-        for (const char* one : {"and", "or", "not"}) suggest(completion, typed, one, "joins terms");
+        for (const char* one : {"and", "or", "not"}) suggest(completion, typed, one, msg("joins terms"));
     return completion;
 }
 

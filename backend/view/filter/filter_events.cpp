@@ -11,11 +11,6 @@ using events::EventKind;
 
 namespace {
 
-bool holds_payment_term(const FilterNode& node) {
-    return node.op == FilterNode::Op::term && node.field != FilterField::kind && node.field != FilterField::message && node.field != FilterField::record &&
-           node.field != FilterField::node && node.field != FilterField::at && node.field != FilterField::since;
-}
-
 // Kinds whose words are in their payload; of all others the row knows what the line says.
 bool speaks(EventKind kind) {
     switch (kind) {
@@ -95,13 +90,13 @@ bool EventMatcher::evaluate(const FilterNode& node, RowId id, const EventRow& ro
             if (row.is(EventRow::is_message)) return needle.within(events::word(static_cast<events::MessageKind>(row.what)));
             if (row.is(EventRow::is_record)) {
                 const auto kind = static_cast<events::RecordKind>(row.what);
-                if (kind == events::RecordKind::order) return needle.within(events::title(m_rows.event(id)));
+                if (kind == events::RecordKind::order) return needle.within(events::title(m_rows.event(id)).english());
                 if (kind == events::RecordKind::decision) return needle.within(events::word(static_cast<events::Outcome>(row.outcome)));
                 return needle.within(events::word(kind));
             }
-            return speaks(row.kind) && needle.within(events::title(m_rows.event(id)));
+            return speaks(row.kind) && needle.within(events::title(m_rows.event(id)).english());
         }
-        default: return holds_payment_term(node) && payment_verdict(node, row.xid);
+        default: return payment_verdict(node, row.xid);
     }
 }
 

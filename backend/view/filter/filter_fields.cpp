@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "base/nearest.h"
+#include "base/text.h"
 #include "events/kinds.h"
 #include "view/filter/filter_node.h"
 
@@ -13,39 +14,39 @@ const std::vector<FilterFieldInfo>& filter_fields() {
     using F = FilterField;
     using T = FilterType;
     static const std::vector<FilterFieldInfo> fields = {
-        {F::state, "state", T::choice, "state:", "where the payment stands"},
-        {F::age, "age", T::duration, "age>", "since its begin; what it took, once finished"},
-        {F::node, "node", T::node, "node:", "has a branch there; an event: happened there"},
-        {F::kind, "kind", T::choice, "kind:", "what an event is", true},
-        {F::vote, "vote", T::choice, "vote:", "some branch voted so"},
-        {F::amount, "amount", T::amount, "amount:", "what the debtor pays: 100..200EUR"},
-        {F::currency, "currency", T::currency, "currency:", "what it is paid in: EUR"},
-        {F::due, "due", T::duration, "due<", "due within, or past due"},
-        {F::ref, "ref", T::text, "ref:", "any reference"},
-        {F::e2e, "e2e", T::text, "e2e:", "end-to-end id"},
-        {F::uetr, "uetr", T::text, "uetr:", "unique end-to-end transaction reference"},
-        {F::file, "file", T::text, "file:", "the file it came in"},
-        {F::account, "account", T::text, "account:", "account number or its tail"},
-        {F::party, "party", T::text, "party:", "name of debtor or creditor"},
-        {F::bic, "bic", T::text, "bic:", "bank of debtor or creditor"},
-        {F::reason, "reason", T::text, "reason:", "why it was refused or aborted, in words or as a report's code: AM04"},
-        {F::is, "is", T::choice, "is:", "stuck, heuristic, damaged and the like"},
-        {F::waiting, "waiting", T::number, "waiting>", "payments that wait behind its locks"},
-        {F::held, "held", T::amount, "held>", "money on hold"},
-        {F::by, "by", T::text, "by:", "operator who ordered something"},
-        {F::claimed, "claimed", T::text, "claimed:", "who works on it: me, none or a name"},
-        {F::at, "at", T::time, "at:", "begun at 09:00..09:15; an event: happened then"},
-        {F::since, "since", T::duration, "since:", "begun within the last 15m, or since 09:15"},
-        {F::ended, "ended", T::time, "ended:", "over at 09:00..09:15"},
-        {F::cause, "cause", T::text, "cause:", "what it waits for, as Watch and alerts name it: node-down.T"},
-        {F::xid, "xid", T::text, "xid:", "global transaction id, or how it begins"},
-        {F::took, "took", T::duration, "took>", "from begin until settled everywhere"},
-        {F::message, "message", T::choice, "message:", "an event about such a message", true},
-        {F::record, "record", T::choice, "record:", "an event about such a record", true},
-        {F::protocol, "protocol", T::text, "protocol:", "commit protocol"},
-        {F::manager, "manager", T::text, "manager:", "who decides: a node, or narayana and the like at a database"},
-        {F::type, "type", T::text, "type:", "transfer, card-capture, refund and the like"},
-        {F::follows, "follows", T::text, "follows:", "the payment that it continues, by its idempotency key; *: any"},
+        {F::state, "state", T::choice, "state:", translatable("where the payment stands")},
+        {F::age, "age", T::duration, "age>", translatable("since its begin; what it took, once finished")},
+        {F::node, "node", T::node, "node:", translatable("has a branch there; an event: happened there")},
+        {F::kind, "kind", T::choice, "kind:", translatable("what an event is"), true},
+        {F::vote, "vote", T::choice, "vote:", translatable("some branch voted so")},
+        {F::amount, "amount", T::amount, "amount:", translatable("what the debtor pays: 100..200EUR")},
+        {F::currency, "currency", T::currency, "currency:", translatable("what it is paid in: EUR")},
+        {F::due, "due", T::duration, "due<", translatable("due within, or past due")},
+        {F::ref, "ref", T::text, "ref:", translatable("any reference")},
+        {F::e2e, "e2e", T::text, "e2e:", translatable("end-to-end id")},
+        {F::uetr, "uetr", T::text, "uetr:", translatable("unique end-to-end transaction reference")},
+        {F::file, "file", T::text, "file:", translatable("the file it came in")},
+        {F::account, "account", T::text, "account:", translatable("account number or its tail")},
+        {F::party, "party", T::text, "party:", translatable("name of debtor or creditor")},
+        {F::bic, "bic", T::text, "bic:", translatable("bank of debtor or creditor")},
+        {F::reason, "reason", T::text, "reason:", translatable("why it was refused or aborted, in words or as a report's code: AM04")},
+        {F::is, "is", T::choice, "is:", translatable("stuck, heuristic, damaged and the like")},
+        {F::waiting, "waiting", T::number, "waiting>", translatable("payments that wait behind its locks")},
+        {F::held, "held", T::amount, "held>", translatable("money on hold")},
+        {F::by, "by", T::text, "by:", translatable("operator who ordered something")},
+        {F::claimed, "claimed", T::text, "claimed:", translatable("who works on it: me, none or a name")},
+        {F::at, "at", T::time, "at:", translatable("begun at 09:00..09:15; an event: happened then")},
+        {F::since, "since", T::duration, "since:", translatable("begun within the last 15m, or since 09:15")},
+        {F::ended, "ended", T::time, "ended:", translatable("over at 09:00..09:15")},
+        {F::cause, "cause", T::text, "cause:", translatable("what it waits for, as Watch and alerts name it: node-down.T")},
+        {F::xid, "xid", T::text, "xid:", translatable("global transaction id, or how it begins")},
+        {F::took, "took", T::duration, "took>", translatable("from begin until settled everywhere")},
+        {F::message, "message", T::choice, "message:", translatable("an event about such a message"), true},
+        {F::record, "record", T::choice, "record:", translatable("an event about such a record"), true},
+        {F::protocol, "protocol", T::text, "protocol:", translatable("commit protocol")},
+        {F::manager, "manager", T::text, "manager:", translatable("who decides: a node, or narayana and the like at a database")},
+        {F::type, "type", T::text, "type:", translatable("transfer, card-capture, refund and the like")},
+        {F::follows, "follows", T::text, "follows:", translatable("the payment that it continues, by its idempotency key; *: any")},
     };
     return fields;
 }
@@ -76,7 +77,7 @@ const OtherName* other_name(std::string_view name) {
 }  // namespace
 
 const FilterFieldInfo* find_filter_field(std::string_view written) {
-    static const FilterFieldInfo branch_vote{FilterField::branch_vote, "vote", FilterType::choice, "", "how this branch voted"};
+    static const FilterFieldInfo branch_vote{FilterField::branch_vote, "vote", FilterType::choice, "", translatable("how this branch voted")};
     std::string name = lower(written);
     if (const OtherName* other = other_name(name); other && other->same) name = other->field;
     for (const auto& field : filter_fields())
@@ -115,21 +116,21 @@ const std::vector<FilterChoice>& choices_of() {
 
 const std::vector<FilterChoice>& filter_choices(FilterField field) {
     static const std::vector<FilterChoice> states = {
-        {"active", "submitted, nothing asked yet"},     {"preparing", "votes are being collected"},
-        {"in-doubt", "a branch said YES and knows no outcome"}, {"blocked", "in doubt, and nobody can be asked"},
-        {"committing", "decided, not everywhere yet"},  {"committed", "all branches committed"},
-        {"aborting", "abort decided, not everywhere yet"}, {"aborted", "nothing was paid"}};
-    static const std::vector<FilterChoice> votes = {{"none", "no vote yet"}, {"yes", "prepared, on disk"}, {"no", "refused"}, {"read-only", "changes nothing"}};
+        {"active", translatable("submitted, nothing asked yet")},     {"preparing", translatable("votes are being collected")},
+        {"in-doubt", translatable("a branch said YES and knows no outcome")}, {"blocked", translatable("in doubt, and nobody can be asked")},
+        {"committing", translatable("decided, not everywhere yet")},  {"committed", translatable("all branches committed")},
+        {"aborting", translatable("abort decided, not everywhere yet")}, {"aborted", translatable("nothing was paid")}};
+    static const std::vector<FilterChoice> votes = {{"none", translatable("no vote yet")}, {"yes", translatable("prepared, on disk")}, {"no", translatable("refused")}, {"read-only", translatable("changes nothing")}};
     static const std::vector<FilterChoice> facts = {
-        {"stuck", "in doubt longer than two seconds"}, {"blocked", "in doubt, and nobody can be asked"}, {"heuristic", "an operator forced a branch"},
-        {"damaged", "a forced branch contradicts the decision"}, {"compensated", "and what it did wrong is booked right"}, {"waiting", "waits behind a lock"}, {"open", "not finished"}, {"finished", "committed or aborted"},
-        {"overdue", "past its due time and open"},
-        {"undelivered", "COMMIT is decided, and a branch has not heard it"}, {"unheard", "COMMIT or ABORT is decided, and a branch in doubt has not heard it"}, {"uncompared", "a forced outcome that still has to be compared and forgotten"}, {"uncorrected", "damage neither put right nor forgotten"},
-        {"to-approve", "somebody asks a second person to approve a forced outcome"},
-        {"to-tell", "over, and its customer waits to hear how it ended"},
-        {"look-again", "to be looked at again: its time has come, or it ended before a colleague took it"},
-        {"refused", "nothing was paid; in the Audit: an order that was refused"},
-        {"faulted", "an injected fault touched it"}, {"drill", "belongs to a drill"}, {"watched", "watched by you"}, {"mine", "you ordered something"}};
+        {"stuck", translatable("in doubt longer than two seconds")}, {"blocked", translatable("in doubt, and nobody can be asked")}, {"heuristic", translatable("an operator forced a branch")},
+        {"damaged", translatable("a forced branch contradicts the decision")}, {"compensated", translatable("and what it did wrong is booked right")}, {"waiting", translatable("waits behind a lock")}, {"open", translatable("not finished")}, {"finished", translatable("committed or aborted")},
+        {"overdue", translatable("past its due time and open")},
+        {"undelivered", translatable("COMMIT is decided, and a branch has not heard it")}, {"unheard", translatable("COMMIT or ABORT is decided, and a branch in doubt has not heard it")}, {"uncompared", translatable("a forced outcome that still has to be compared and forgotten")}, {"uncorrected", translatable("damage neither put right nor forgotten")},
+        {"to-approve", translatable("somebody asks a second person to approve a forced outcome")},
+        {"to-tell", translatable("over, and its customer waits to hear how it ended")},
+        {"look-again", translatable("to be looked at again: its time has come, or it ended before a colleague took it")},
+        {"refused", translatable("nothing was paid; in the Audit: an order that was refused")},
+        {"faulted", translatable("an injected fault touched it")}, {"drill", translatable("belongs to a drill")}, {"watched", translatable("watched by you")}, {"mine", translatable("you ordered something")}};
     static const std::vector<FilterChoice> none;
     switch (field) {
         case FilterField::state: return states;

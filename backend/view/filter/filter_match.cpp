@@ -27,38 +27,13 @@ int compare_amount(std::int64_t minor, Currency currency, const FilterDecimal& d
     return left < right ? -1 : left > right ? 1 : 0;
 }
 
-bool amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) {
-    for (const FilterValue& value : term.values) {
-        if (!value.currency.empty() && value.currency != currency) continue;
-        bool good = true;
-        if (value.low_decimal) {
-            const int order = compare_amount(minor, currency, *value.low_decimal);
-            good = order > 0 || (order == 0 && term.compare != Compare::more);
-        }
-        if (good && value.high_decimal) {
-            const int order = compare_amount(minor, currency, *value.high_decimal);
-            good = order < 0 || (order == 0 && term.compare != Compare::less);
-        }
-        if (good) return true;
-    }
-    return false;
-}
-
 bool within(const FilterNode& term, std::int64_t number) {
     return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (!value.low || number >= *value.low) && (!value.high || number <= *value.high); });
 }
 
-bool text_matches(const FilterValue& value, std::string_view text) {
-    if (text.empty() && !value.needle.empty()) return false;
-    if (value.from_start) return value.needle.begins(text);
-    if (value.to_end) return value.needle.ends(text);
-    if (value.needle.text() == "*") return true;
-    return value.needle.within(text);
-}
-
 template <class... Texts>
 bool any_text(const FilterNode& term, const Texts&... texts) {
-    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (text_matches(value, texts) || ...); });
+    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (filter_text_matches(value, texts) || ...); });
 }
 
 bool account_matches(const FilterValue& value, const Transaction& tx) {
@@ -93,7 +68,7 @@ bool claimed_matches(const FilterValue& value, std::string_view by, std::string_
     if (value.needle.equals("none")) return by.empty();
     if (by.empty()) return false;
     if (value.needle.equals("me") && !actor.empty()) return by == actor;
-    if (value.text.find('*') != std::string::npos) return text_matches(value, by);
+    if (value.text.find('*') != std::string::npos) return filter_text_matches(value, by);
     return value.quoted ? value.needle.equals(by) : begins_a_word(value.needle, by);
 }
 
@@ -101,10 +76,10 @@ bool claimed_matches(const FilterValue& value, std::string_view by, std::string_
 bool words_match(const FilterValue& value, const Transaction& tx) {
     const Needle& needle = value.needle;
     if (value.search && value.search->fits(tx)) return true;
-    if (needle.within(tx.reason)) return true;
+    if (needle.within(tx.reason.english())) return true;
     for (const Branch& branch : tx.branches)
-        if (needle.within(branch.reason)) return true;
-    return needle.within(word(tx.state)) || needle.within(tx.last_event);
+        if (needle.within(branch.reason.english())) return true;
+    return needle.within(word(tx.state)) || needle.within(tx.last_event.english());
 }
 
 bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& context) {
@@ -136,11 +111,32 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
 
 }  // namespace
 
-bool filter_text_matches(const FilterValue& value, std::string_view text) { return text_matches(value, text); }
-bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) { return amount_matches(term, minor, currency); }
+bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) {
+    for (const FilterValue& value : term.values) {
+        if (!value.currency.empty() && value.currency != currency) continue;
+        bool good = true;
+        if (value.low_decimal) {
+            const int order = compare_amount(minor, currency, *value.low_decimal);
+            good = order > 0 || (order == 0 && term.compare != Compare::more);
+        }
+        if (good && value.high_decimal) {
+            const int order = compare_amount(minor, currency, *value.high_decimal);
+            good = order < 0 || (order == 0 && term.compare != Compare::less);
+        }
+        if (good) return true;
+    }
+    return false;
+}
+
+bool filter_text_matches(const FilterValue& value, std::string_view text) {
+    if (text.empty() && !value.needle.empty()) return false;
+    if (value.from_start) return value.needle.begins(text);
+    if (value.to_end) return value.needle.ends(text);
+    if (value.needle.text() == "*") return true;
+    return value.needle.within(text);
+}
 
 bool term_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context) {
-    static const std::string nothing;
     const events::Payment* payment = tx.payment.get();
     switch (term.field) {
         case FilterField::state: return names_choice(term, tx.state);
@@ -154,14 +150,14 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
             const Branch* branch = tx.branch(term.branch);
             return branch && names_choice(term, branch->vote);
         }
-        case FilterField::amount: return payment && amount_matches(term, payment->amount.minor, payment->amount.currency);
+        case FilterField::amount: return payment && filter_amount_matches(term, payment->amount.minor, payment->amount.currency);
         case FilterField::currency:
             return payment && std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return value.currency == payment->amount.currency; });
         case FilterField::held: {
             if (!payment) return false;
             const auto held = tx.held();
-            if (held.empty()) return amount_matches(term, 0, payment->amount.currency);
-            return std::any_of(held.begin(), held.end(), [&](const auto& one) { return amount_matches(term, one.second, one.first); });
+            if (held.empty()) return filter_amount_matches(term, 0, payment->amount.currency);
+            return std::any_of(held.begin(), held.end(), [&](const auto& one) { return filter_amount_matches(term, one.second, one.first); });
         }
         case FilterField::due: return tx.next_due_ns() != 0 && within(term, tx.next_due_ns() - context.now_hlc);
         case FilterField::ref:
@@ -176,10 +172,10 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::party: return payment && any_text(term, payment->debtor.name, payment->creditor.name);
         case FilterField::bic: return payment && any_text(term, payment->debtor.bic, payment->creditor.bic);
         case FilterField::reason:
-            if (any_text(term, tx.reason, tx.refusal == Refusal::none ? std::string_view() : events::word(tx.refusal), tx.decision == Outcome::abort ? iso_reason(tx) : std::string_view()))
+            if (any_text(term, tx.reason.english(), tx.refusal == Refusal::none ? std::string_view() : events::word(tx.refusal), tx.decision == Outcome::abort ? iso_reason(tx) : std::string_view()))
                 return true;
             return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
-                return any_text(term, branch.reason, branch.refusal == Refusal::none ? std::string_view() : events::word(branch.refusal));
+                return any_text(term, branch.reason.english(), branch.refusal == Refusal::none ? std::string_view() : events::word(branch.refusal));
             });
         case FilterField::is: {
             for (std::size_t i = 0; i <= static_cast<std::size_t>(FilterIs::mine); ++i)

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "view/filter/filter.h"
 #include "view/filter/search.h"
 #include "view/fold/text_match.h"
@@ -110,7 +111,6 @@ bool names_choice(const FilterNode& term, Enum choice) {
     return names_choice(term, static_cast<std::size_t>(choice));
 }
 
-constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
 std::string_view without_blanks(std::string_view text);  // around it
 
@@ -155,18 +155,18 @@ bool may_be_thousands(const FilterDecimal& decimal);
 // "1 min 35 s", "1h30m", "30 seconds", in ns.
 std::optional<std::int64_t> read_filter_duration(std::string_view text);
 // A code in any case, a sign or a word. Empty: it is none; `why` where it can be several.
-Currency read_filter_currency(std::string_view text, std::string* why = nullptr);
+Currency read_filter_currency(std::string_view text, Text* why = nullptr);
 // An amount with its currency, wherever that stands: 1250 EUR, EUR 1.250,00, 1'250.00. False: `error` says what is wrong with it.
 struct WrittenAmount {
     FilterDecimal decimal;
     Currency currency;
 };
-bool read_written_amount(std::string_view text, WrittenAmount& amount, std::string& error);
+bool read_written_amount(std::string_view text, WrittenAmount& amount, Text& error);
 // Both ends of 100..200, 100 - 200, 1s~30s; the second is missing where it is no range.
 std::pair<std::string_view, std::optional<std::string_view>> filter_range(std::string_view text);
 
 // False: `error` says what is wrong with this value.
-bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, std::string& error);
+bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, Text& error);
 
 bool filter_text_matches(const FilterValue& value, std::string_view text);
 bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency);

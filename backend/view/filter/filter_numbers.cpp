@@ -4,6 +4,7 @@
 #include <array>
 #include <iterator>
 
+#include "base/text.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {
@@ -109,7 +110,7 @@ std::string_view word_of(std::string_view text) {
 }
 
 bool is_currency(std::string_view text) {
-    std::string why;
+    Text why;
     return !text.empty() && (!read_filter_currency(text, &why).empty() || !why.empty());
 }
 
@@ -263,11 +264,11 @@ std::optional<std::int64_t> read_filter_duration(std::string_view text) {
     return std::nullopt;
 }
 
-Currency read_filter_currency(std::string_view text, std::string* why) {
+Currency read_filter_currency(std::string_view text, Text* why) {
     const std::string wanted = lower(text);
     for (const CurrencyWord& one : currency_words)
         if (one.written == wanted) return Currency::of(one.code);
-    if ((wanted == "\u00a5" || wanted == "\uffe5") && why) *why = "\u00a5 is JPY or CNY: write which";
+    if ((wanted == "\u00a5" || wanted == "\uffe5") && why) *why = msg("¥ is JPY or CNY: write which");
     std::string code;
     for (const char c : wanted) code += static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
     const auto parsed = Currency::parse_any(code);

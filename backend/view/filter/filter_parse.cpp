@@ -27,7 +27,7 @@ class Parser {
         if (m_tokens.empty()) return nullptr;
         auto root = alternatives(0);
         if (m_failed) return nullptr;
-        if (m_next < m_tokens.size()) return fail(m_tokens[m_next], "this ')' closes nothing");
+        if (m_next < m_tokens.size()) return fail(m_tokens[m_next], msg("this ')' closes nothing"));
         return root;
     }
     bool failed() const { return m_failed; }
@@ -36,12 +36,12 @@ class Parser {
     using Kind = FilterToken::Kind;
     bool at(Kind kind) const { return m_next < m_tokens.size() && m_tokens[m_next].kind == kind; }
 
-    FilterNodePtr fail(std::size_t from, std::size_t to, std::string message) {
+    FilterNodePtr fail(std::size_t from, std::size_t to, Text message) {
         if (!m_failed) m_error = {from, std::max<std::size_t>(to - from, 1), std::move(message)};
         m_failed = true;
         return nullptr;
     }
-    FilterNodePtr fail(const FilterToken& token, std::string message) { return fail(token.from, token.to, std::move(message)); }
+    FilterNodePtr fail(const FilterToken& token, Text message) { return fail(token.from, token.to, std::move(message)); }
 
     static FilterNodePtr joined(FilterNode::Op op, std::vector<FilterNodePtr> children) {
         if (children.size() == 1) return children.front();
@@ -78,7 +78,7 @@ class Parser {
     }
 
     FilterNodePtr negation(int depth) {
-        if (depth > depth_max) return fail(m_tokens[std::min(m_next, m_tokens.size() - 1)], "too deeply nested");
+        if (depth > depth_max) return fail(m_tokens[std::min(m_next, m_tokens.size() - 1)], msg("too deeply nested"));
         if (at(Kind::word_not) || at(Kind::minus)) {
             ++m_next;
             auto inner = negation(depth + 1);
@@ -86,10 +86,10 @@ class Parser {
         }
         if (at(Kind::open)) {
             const FilterToken open = m_tokens[m_next++];
-            if (at(Kind::close)) return fail(open.from, m_tokens[m_next].to, "nothing stands between these parentheses");
+            if (at(Kind::close)) return fail(open.from, m_tokens[m_next].to, msg("nothing stands between these parentheses"));
             auto inner = alternatives(depth + 1);
             if (m_failed) return nullptr;
-            if (!at(Kind::close)) return fail(open, "this '(' is not closed");
+            if (!at(Kind::close)) return fail(open, msg("this '(' is not closed"));
             ++m_next;
             return inner;
         }
@@ -97,7 +97,7 @@ class Parser {
     }
 
     FilterNodePtr term() {
-        if (m_next == m_tokens.size()) return fail(m_text.size(), m_text.size(), "a term is missing here");
+        if (m_next == m_tokens.size()) return fail(m_text.size(), m_text.size(), msg("a term is missing here"));
         const FilterToken token = m_tokens[m_next++];
         auto node = std::make_shared<FilterNode>();
         node->op = FilterNode::Op::term;
@@ -105,12 +105,12 @@ class Parser {
             case Kind::star: node->op = FilterNode::Op::everything; return node;
             case Kind::quoted:
             case Kind::bare: {
-                if (!token.closed) return fail(token, "this quotation is not closed");
+                if (!token.closed) return fail(token, msg("this quotation is not closed"));
                 const auto pieces = token.kind == Kind::quoted ? filter_pieces(m_text, token) : std::vector<FilterPiece>{};
                 FilterValue value;
                 value.text = token.kind == Kind::quoted ? pieces.front().text : std::string(m_text.substr(token.from, token.to - token.from));
-                if (value.text.empty()) return fail(token, "an empty quotation finds nothing");
-                if (token.kind == Kind::bare && is_operator(value.text)) return fail(token, "a field is missing before \"" + value.text + "\", as in amount>100");
+                if (value.text.empty()) return fail(token, msg("an empty quotation finds nothing"));
+                if (token.kind == Kind::bare && is_operator(value.text)) return fail(token, msg("a field is missing before \"%1\", as in amount>100", value.text));
                 value.needle = Needle(value.text);
                 value.search = std::make_shared<const SearchWord>(value.text, false);
                 node->field = FilterField::words;
@@ -118,43 +118,44 @@ class Parser {
                 return node;
             }
             case Kind::term: return field_term(token, node);
-            case Kind::close: return fail(token, "a term is missing before ')'");
-            default: return fail(token, "a term is missing before \"" + std::string(m_text.substr(token.from, token.to - token.from)) + "\"");
+            case Kind::close: return fail(token, msg("a term is missing before ')'"));
+            default: return fail(token, msg("a term is missing before \"%1\"", m_text.substr(token.from, token.to - token.from)));
         }
     }
 
     // What is said of a field that does not exist.
-    std::string no_field(const FilterToken& token) const {
+    Text no_field(const FilterToken& token) const {
         const std::string written(token.name), near = near_filter_field(written);
         if (!written.empty() && is_digit(written.front()) && read_time(m_text.substr(token.from, token.to - token.from)))
-            return "a time needs its field: at:" + std::string(m_text.substr(token.from, token.to - token.from));
-        return "no field is called \"" + written + "\"" + (near.empty() ? "; the fields are " : "; did you mean " + near + "? The fields are ") + all_fields();
+            return msg("a time needs its field: %1", "at:" + std::string(m_text.substr(token.from, token.to - token.from)));
+        if (near.empty()) return msg("no field is called \"%1\"; the fields are %2", written, all_fields());
+        return msg("no field is called \"%1\"; did you mean %2? The fields are %3", written, near, all_fields());
     }
 
     FilterNodePtr field_term(const FilterToken& token, const std::shared_ptr<FilterNode>& node) {
         if (const auto dot = token.name.find('.'); dot != std::string_view::npos && (!token.field || token.field->field == FilterField::branch_vote)) {
             const auto branch = NodeId::parse(token.name.substr(0, dot));
             if (!branch) return fail(token.from, token.from + dot, branch.error().message);
-            if (!token.field) return fail(token.from + dot + 1, token.op_at, "of a branch, only its vote can be asked: " + branch->name() + ".vote:no");
+            if (!token.field) return fail(token.from + dot + 1, token.op_at, msg("of a branch, only its vote can be asked: %1", branch->name() + ".vote:no"));
             node->branch = *branch;
         }
         if (!token.field) return fail(token.from, token.op_at, no_field(token));
-        if (!token.closed) return fail(token.value_at, token.to, "this quotation is not closed");
+        if (!token.closed) return fail(token.value_at, token.to, msg("this quotation is not closed"));
         node->field = token.field->field;
         node->compare = token.compare;
         const auto pieces = filter_pieces(m_text, token);
         for (const FilterPiece& piece : pieces) {
             if (piece.text.empty() && token.to < m_text.size() && m_text[token.to] == '(')
-                return fail(token.to, token.to + 1, "several values are separated by commas, without parentheses");
-            if (piece.text.empty()) return fail(piece.from, piece.to, "a value is missing after " + std::string(m_text.substr(token.from, token.value_at - token.from)));
+                return fail(token.to, token.to + 1, msg("several values are separated by commas, without parentheses"));
+            if (piece.text.empty()) return fail(piece.from, piece.to, msg("a value is missing after %1", m_text.substr(token.from, token.value_at - token.from)));
             FilterValue value;
-            std::string why;
+            Text why;
             if (!read_filter_value(*token.field, token.compare, piece, value, why)) return fail(piece.from, piece.to, why);
             node->values.push_back(std::move(value));
         }
         if (const auto one = filter_pieces_as_one(token, pieces)) {
             FilterValue value;
-            std::string why;
+            Text why;
             if (read_filter_value(*token.field, token.compare, *one, value, why)) node->values.push_back(std::move(value));
         }
         return token.negated ? negated(node) : node;
@@ -256,12 +257,12 @@ base::Result<Filter> Filter::parse(std::string_view text) {
     FilterError error;
     if (parse(text, filter, error)) return filter;
     const auto ahead = std::count_if(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(error.at), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; });
-    return base::invalid_argument("filter, character " + std::to_string(ahead + 1) + ": " + error.message);
+    return base::invalid_argument(msg("filter, character %1: %2", ahead + 1, error.message));
 }
 
 bool Filter::needs_events() const { return m_root && asks_for_events(*m_root); }
 std::string Filter::to_text() const { return m_root ? text_of(*m_root, 0) : std::string(); }
-Text Filter::hint() const { return m_root && without_currency(*m_root) ? "amount without a currency means any" : ""; }
+Text Filter::hint() const { return m_root && without_currency(*m_root) ? msg("amount without a currency means any") : Text(); }
 
 std::vector<Filter> Filter::conjuncts() const {
     std::vector<Filter> all;

@@ -2,6 +2,7 @@
 // at:, ended: and since:, for readers in any zone.
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {
@@ -87,7 +88,7 @@ std::string filter_in_utc(std::string_view written, Zone zone, std::int64_t now_
         bool any = false, good = token.closed;
         for (const FilterPiece& piece : filter_pieces(text, token)) {
             FilterValue value;
-            std::string error;
+            Text error;
             good = good && read_filter_value(*token.field, token.compare, piece, value, error);
             if (!good) break;  // whoever is asked says what is wrong
             const bool here = !value.utc && (value.clock || token.field->type == FilterType::time);

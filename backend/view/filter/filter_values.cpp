@@ -1,25 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How the value of a field is read, and what is said when it cannot be.
 #include <algorithm>
+#include <array>
+#include <span>
 
+#include "base/text.h"
 #include "view/filter/filter_node.h"
+#include "view/fold/causes.h"
 
 namespace indoubt::view {
 
 std::string_view word(Compare compare) {
-    switch (compare) {
-        case Compare::has:
-            return ":";
-        case Compare::less:
-            return "<";
-        case Compare::most:
-            return "<=";
-        case Compare::more:
-            return ">";
-        case Compare::least:
-            return ">=";
-    }
-    return ":";
+    constexpr std::array signs{":", "<", "<=", ">", ">="};
+    return signs.at(static_cast<std::size_t>(compare));
 }
 
 namespace {
@@ -44,17 +37,17 @@ struct ValueReader {
     const FilterFieldInfo& field;
     const Compare compare;
     FilterValue& value;
-    std::string& error;
+    Text& error;
     const std::string name{field.name};
     std::string_view text{value.text};
     const std::pair<std::string_view, std::optional<std::string_view>> ends = filter_range(text);
 
-    bool wrong(std::string why) {
+    bool wrong(Text why) {
         error = std::move(why);
         return false;
     }
-    bool half_a_range(const char* whole) { return wrong(name + " needs both ends of a range, as in " + name + ":" + whole); }
-    bool refuse_range() { return wrong(name + " takes a range after ':' only, as in " + name + ":" + value.text); }
+    bool half_a_range(const char* whole) { return wrong(msg("%1 needs both ends of a range, as in %2", name, name + ":" + whole)); }
+    bool refuse_range() { return wrong(msg("%1 takes a range after ':' only, as in %2", name, name + ":" + value.text)); }
 
     bool read() {
         switch (field.type) {
@@ -79,7 +72,7 @@ struct ValueReader {
     }
 
     bool read_words() {
-        if (compare != Compare::has) return wrong(name + " is a text; use " + name + ":");
+        if (compare != Compare::has) return wrong(msg("%1 is a text; use %2", name, name + ":"));
         if (field.field == FilterField::claimed && !meant_person()) return false;
         if (field.field == FilterField::cause && !meant_cause()) return false;
         bool open_start = false, open_end = false;
@@ -95,36 +88,27 @@ struct ValueReader {
     // Words for "me" and "none" that would pass for a name, and find nothing.
     bool meant_person() {
         const std::string word = lower(text);
-        if (word == "mine" || word == "myself") return wrong("what you have claimed is claimed:me");
-        if (word == "nobody" || word == "unclaimed") return wrong("what nobody has claimed is claimed:none");
+        if (word == "mine" || word == "myself") return wrong(msg("what you have claimed is claimed:me"));
+        if (word == "nobody" || word == "unclaimed") return wrong(msg("what nobody has claimed is claimed:none"));
         return true;
     }
 
     // An id that no cause can have would find nothing, as if all were well: "no-answer.Aamount>5".
     bool meant_cause() {
         const auto wrong_name = [this] {
-            return wrong("no cause is called \"" + value.text + "\"; it is written as Watch and alerts name it, such as node-down.T");
+            return wrong(msg("no cause is called \"%1\"; it is written as Watch and alerts name it, such as node-down.T", value.text));
         };
         if (auto ended = ended_cause(text)) {
             value.ended = std::make_shared<const EndedCause>(std::move(*ended));
             return true;
         }
-        std::string_view rest = text;
-        const auto next = [&rest] {
-            const std::string_view piece = rest.substr(0, rest.find('.'));
-            rest.remove_prefix(std::min(rest.size(), piece.size() + 1));
-            return piece;
-        };
-        const std::string kind = lower(next());
-        bool known = false;
-        for (auto one = Cause::Kind::node_down; one <= Cause::Kind::rule; one = static_cast<Cause::Kind>(static_cast<int>(one) + 1))
-            known = known || word(one) == kind;
-        if (!known) return wrong_name();
-        if (kind == word(Cause::Kind::rule))
-            return wrong("a rule counts payments by a filter of its own: write that one, as Watch and \"alert-rule list\" show it");
-        while (!rest.empty()) {
-            const std::string_view piece = next();
-            const bool since = rest.empty() && std::all_of(piece.begin(), piece.end(), is_digit);
+        const auto pieces = split_at(text.substr(0, text.size() - text.ends_with('.')), '.');
+        const auto kind = cause_kind(pieces.front());
+        if (!kind) return wrong_name();
+        if (kind == Cause::Kind::rule)
+            return wrong(msg("a rule counts payments by a filter of its own: write that one, as Watch and \"alert-rule list\" show it"));
+        for (const std::string_view& piece : std::span(pieces).subspan(1)) {
+            const bool since = &piece == &pieces.back() && std::all_of(piece.begin(), piece.end(), is_digit);
             if (!since && !NodeId::parse(piece)) return wrong_name();
         }
         return true;
@@ -140,16 +124,17 @@ struct ValueReader {
         for (std::size_t i = 0; i < choices.size(); ++i)
             if (choices[i].text == wanted) value.bits = std::uint64_t{1} << i;
         value.text = wanted;
-        if (compare != Compare::has) return wrong(name + " takes ':'");
+        if (compare != Compare::has) return wrong(msg("%1 takes ':'", name));
         if (value.bits == 0 && field.field == FilterField::state)  // a fact of a payment in any state, such as heuristic
             for (const auto& fact : filter_choices(FilterField::is))
-                if (fact.text == wanted) return wrong("\"" + written + "\" is no state, for it goes with several: write is:" + wanted);
-        if (value.bits == 0) return wrong("\"" + written + "\" is no " + name + "; it is one of " + choices_text(choices));
+                if (fact.text == wanted)
+                    return wrong(msg("\"%1\" is no state, for it goes with several: write %2", written, "is:" + wanted));
+        if (value.bits == 0) return wrong(msg("\"%1\" is no %2; it is one of %3", written, name, choices_text(choices)));
         return true;
     }
 
     bool read_node() {
-        if (compare != Compare::has) return wrong(name + " takes ':'");
+        if (compare != Compare::has) return wrong(msg("%1 takes ':'", name));
         const auto node = NodeId::parse(text);
         if (!node) return wrong(node.error().message);
         value.node = *node;
@@ -157,9 +142,9 @@ struct ValueReader {
     }
 
     bool read_currency() {
-        if (compare != Compare::has) return wrong(name + " takes ':'");
+        if (compare != Compare::has) return wrong(msg("%1 takes ':'", name));
         value.currency = read_filter_currency(text, &error);
-        if (value.currency.empty()) return error.empty() ? wrong("no currency is called \"" + value.text + "\"") : false;
+        if (value.currency.empty()) return error.empty() ? wrong(msg("no currency is called \"%1\"", value.text)) : false;
         value.text = value.currency.code();
         return true;
     }
@@ -173,16 +158,16 @@ struct ValueReader {
             if (!first.empty() && is_digit(first.back()))
                 first += ends.second->substr(ends.second->find_last_of("0123456789 ") + 1);  // 1..30s
             const auto low = read_filter_duration(first);
-            if (!low || !high || *low > *high) return wrong("a range of time is written 1s..30s, the shorter first");
+            if (!low || !high || *low > *high) return wrong(msg("a range of time is written 1s..30s, the shorter first"));
             value.low = *low;
             value.high = *high;
             value.text = span_text(first, *low) + ".." + span_text(*ends.second, *high);
             return true;
         }
         const auto span = read_filter_duration(text);
-        if (!span) return wrong("a time is a number with a unit (ms, s, m, h, d), such as 30s");
+        if (!span) return wrong(msg("a time is a number with a unit (ms, s, m, h, d), such as 30s"));
         if (compare == Compare::has && field.field != FilterField::since)
-            return wrong(name + " needs < or > or a range, as in " + name + ">30s");
+            return wrong(msg("%1 needs < or > or a range, as in %2", name, name + ">30s"));
         if (compare == Compare::has || compare == Compare::most) value.high = *span;
         if (compare == Compare::less) value.high = *span - 1;
         if (compare == Compare::more) value.low = *span + 1;
@@ -200,9 +185,10 @@ struct ValueReader {
             return value.clock = true;
         }
         const bool clocks = text.find(':') != text.npos;
-        if (clocks && text.find("..") != text.npos) return wrong("since: has no end; a stretch of the clock is at:" + value.text);
+        if (clocks && text.find("..") != text.npos)
+            return wrong(msg("since: has no end; a stretch of the clock is %1", "at:" + value.text));
         if (clocks || !read_filter_duration(text))
-            return wrong("since: takes how long ago (30s, 15m) or a time (09:15, 09:15:30, 2026-11-20T09:15)");
+            return wrong(msg("since: takes how long ago (30s, 15m) or a time (09:15, 09:15:30, 2026-11-20T09:15)"));
         return read_span();
     }
 
@@ -229,7 +215,7 @@ struct ValueReader {
         if (ends.second && compare != Compare::has) return refuse_range();
         if (ends.second && ends.second->empty()) return half_a_range("1..10");
         const auto low = whole(ends.first), high = ends.second ? whole(*ends.second) : low;
-        if (!low || !high || *low > *high) return wrong(name + " is a whole number");
+        if (!low || !high || *low > *high) return wrong(msg("%1 is a whole number", name));
         value.text = std::to_string(*low) + (ends.second ? ".." + std::to_string(*high) : "");
         if (compare == Compare::has || compare == Compare::most) value.high = *high;
         if (compare == Compare::has || compare == Compare::least) value.low = *low;
@@ -245,17 +231,18 @@ struct ValueReader {
         if (range && ends.second->empty()) return half_a_range("100..200");
         if (!read_written_amount(range ? ends.first : text, low, error) || (range && !read_written_amount(*ends.second, high, error)))
             return false;
-        if (!low.currency.empty() && !high.currency.empty() && low.currency != high.currency) return wrong("one range has one currency");
+        if (!low.currency.empty() && !high.currency.empty() && low.currency != high.currency)
+            return wrong(msg("one range has one currency"));
         value.currency = low.currency.empty() ? high.currency : low.currency;
         // Few currencies have three decimals, and who means one of them can name it.
         for (const WrittenAmount* one : {&low, &high})
             if (may_be_thousands(one->decimal) && (value.currency.empty() || value.currency.minor_digits() < 3)) {
                 const std::string digits = std::to_string(one->decimal.digits);
-                return wrong(decimal_text(one->decimal) + " can be read in two ways: write " + digits + " or " +
-                             digits.substr(0, digits.size() - 3) + "." + digits.substr(digits.size() - 3, 2));
+                return wrong(msg("%1 can be read in two ways: write %2 or %3", decimal_text(one->decimal), digits,
+                                 digits.substr(0, digits.size() - 3) + "." + digits.substr(digits.size() - 3, 2)));
             }
         if (range && decimal_value(low.decimal) > decimal_value(high.decimal))
-            return wrong("a range of amounts is written 100..200, the smaller first");
+            return wrong(msg("a range of amounts is written 100..200, the smaller first"));
         value.text = decimal_text(low.decimal) + (range ? ".." + decimal_text(high.decimal) : "") + value.currency.code();
         if (range || (compare != Compare::less && compare != Compare::most)) value.low_decimal = low.decimal;
         if (range)
@@ -290,8 +277,8 @@ struct ValueReader {
         if (second.empty() && range_or_zone()) {
             const std::string from(text.substr(0, text.find('-'))), to(text.substr(text.find('-') + 1));
             if (read_time(text))
-                return wrong(value.text + " is a stretch of time or a time in another zone: write " + from + ".." + to + " or \"" + from +
-                             " -" + to + "\"");
+                return wrong(msg("%1 is a stretch of time or a time in another zone: write %2 or %3", value.text, from + ".." + to,
+                                 "\"" + from + " -" + to + "\""));
             first = text.substr(0, from.size());
             second = text.substr(from.size() + 1);
         }
@@ -299,7 +286,7 @@ struct ValueReader {
         if (range && compare != Compare::has) return refuse_range();
         const auto begin = read_time(first), end = range ? read_time(second) : begin;
         if (!begin || !end || begin->of_day != end->of_day || begin->of_year != end->of_year)
-            return wrong("a time is written 09:00, 09:00:30 or 2026-11-20T09:00, a range 09:00..09:15");
+            return wrong(msg("a time is written 09:00, 09:00:30 or 2026-11-20T09:00, a range 09:00..09:15"));
         take(*begin, *end, range);
         if (range) value.text = std::string(first) + ".." + std::string(second);
         const std::int64_t from = *value.low, last = *value.high;
@@ -313,14 +300,14 @@ struct ValueReader {
 
 }  // namespace
 
-bool read_written_amount(std::string_view text, WrittenAmount& amount, std::string& error) {
+bool read_written_amount(std::string_view text, WrittenAmount& amount, Text& error) {
     const auto none = [&] {
-        error = "an amount is digits with an optional point and currency, such as 120.00EUR";
+        error = msg("an amount is digits with an optional point and currency, such as 120.00EUR");
         return false;
     };
     text = without_blanks(text);
     if (text.starts_with("-")) {
-        error = "an amount has no minus: it is what the debtor pays";
+        error = msg("an amount has no minus: it is what the debtor pays");
         return false;
     }
     if (text.starts_with("+")) text = without_blanks(text.substr(1));
@@ -341,11 +328,11 @@ bool read_written_amount(std::string_view text, WrittenAmount& amount, std::stri
     if (named.empty()) return true;
     amount.currency = read_filter_currency(named, &error);
     if (!amount.currency.empty()) return true;
-    if (error.empty()) error = "no currency is called \"" + std::string(named) + "\"";
+    if (error.empty()) error = msg("no currency is called \"%1\"", named);
     return false;
 }
 
-bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, std::string& error) {
+bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, Text& error) {
     value.text = piece.text;
     value.quoted = piece.quoted;
     return ValueReader{field, compare, value, error}.read();

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/notes.h"
 #include "events/order_record.h"
 #include "view/filter/filter_node.h"
@@ -25,8 +26,8 @@ NodeId named_node(std::string_view action) {
 bool order_says(const FilterNode& term, const GivenOrder& order) {
     return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
         const std::string xid = order.xid.empty() ? std::string() : order.xid.short_text();
-        for (const std::string* text :
-             {&order.action, &order.actor, &order.reason, &order.ticket, &order.payment, &order.account, &order.outcome, &xid})
+        for (const std::string* text : {&order.action.english(), &order.actor, &order.reason.english(), &order.ticket, &order.payment,
+                                        &order.account, &order.outcome.english(), &xid})
             if (value.needle.within(*text)) return true;
         return false;
     });
@@ -45,10 +46,10 @@ FilterNode without_refused(FilterNode term) {
 }
 
 // One that a person made by hand: the record that holds it names them.
-GivenOrder given_payment(const events::Event& event, const events::Record& record) {  // translated: longer sentences hold these
-    GivenOrder order{event.node, event.lsn, event.hlc, "pay", record.payment->by, {}, {}, event.xid, {}, {}, {}};
+GivenOrder given_payment(const events::Event& event, const events::Record& record) {
+    GivenOrder order{event.node, event.lsn, event.hlc, msg("pay"), record.payment->by, {}, {}, event.xid, {}, {}, {}};
     order.payment = events::best_reference(*record.payment);
-    if (record.parking) order.outcome = "kept until " + record.parking->due;
+    if (record.parking) order.outcome = msg("kept until %1", record.parking->due);
     return order;
 }
 
@@ -126,19 +127,19 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     order.facts.inferred = false;  // a row is sent with its facts, because it lacks some of the strings that they were inferred from
     switch (record->kind) {
         case events::RecordKind::account:
-            if (order.action.empty()) order.action = "open accounts";
+            if (order.action.empty()) order.action = msg("open accounts");
             if (record->accounts.size() == 1)
                 order.account = record->accounts.front().name();
             else
-                order.outcome = "several accounts";
+                order.outcome = msg("several accounts");
             break;
         case events::RecordKind::account_set:
-            order.account = record->text;
+            order.account = record->text.english();
             if (!record->accounts.empty()) order.outcome = settings_words(record->accounts.front());
             break;
         case events::RecordKind::scheduled_over:
             order.payment = record->idempotency_key;
-            order.outcome = "withdrawn";
+            order.outcome = msg("withdrawn");
             break;
         case events::RecordKind::lost:
             order.outcome = record->text;
@@ -153,7 +154,7 @@ bool is_refused(const GivenOrder& order) { return order.facts.kind == events::No
 
 NodeId node_of(const GivenOrder& order) {
     const bool own = !order.xid.empty() || !order.payment.empty() || !order.account.empty() || !order.outcome.empty();
-    return own ? order.node : named_node(order.action);
+    return own ? order.node : named_node(order.action.english());
 }
 
 base::Result<OrderFilter> OrderFilter::parse(std::string_view text) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/record.h"
 #include "view/filter/filter_node.h"
 
@@ -12,23 +13,23 @@ namespace {
 
 struct RowFields {
     std::vector<FilterField> known;
-    const char* refusal;
+    Text refusal;
     bool has(FilterField field) const { return std::find(known.begin(), known.end(), field) != known.end(); }
 };
 
 RowFields row_fields(RowsOf rows) {
     using F = FilterField;
-    switch (rows) {  // translated: whole sentences
+    switch (rows) {
         case RowsOf::accounts:
             return {{F::node, F::account, F::party, F::currency, F::amount, F::held, F::state, F::kind},
-                    "accounts are filtered by words and by node, account, party, currency, amount, held, state and kind"};
+                    msg("accounts are filtered by words and by node, account, party, currency, amount, held, state and kind")};
         case RowsOf::positions:
             return {{F::node, F::party, F::currency, F::amount, F::is},
-                    "positions are filtered by words and by node, party, currency, amount, is:open and is:stuck"};
+                    msg("positions are filtered by words and by node, party, currency, amount, is:open and is:stuck")};
         case RowsOf::types:
             break;
     }
-    return {{F::type, F::follows, F::account}, "types are filtered by words and by type, follows and account"};
+    return {{F::type, F::follows, F::account}, msg("types are filtered by words and by type, follows and account")};
 }
 
 // Of the values of `is:` a row knows two.
@@ -56,9 +57,9 @@ base::Result<> check_account_choices(const FilterNode& node) {
         if (auto known = check_account_choices(*child); !known) return known;
     for (const FilterValue& value : node.values) {
         if (node.field == account_state_field && !begins_a_choice<events::AccountState>(value, events::account_states))
-            return base::invalid_argument("the state of an account is open, no-payments-out, frozen, closing or closed");
+            return base::invalid_argument(msg("the state of an account is open, no-payments-out, frozen, closing or closed"));
         if (node.field == account_kind_field && !begins_a_choice<events::AccountKind>(value, events::account_kinds))
-            return base::invalid_argument("the kind of an account is current, wallet, loan, own, outside, settlement or mirror");
+            return base::invalid_argument(msg("the kind of an account is current, wallet, loan, own, outside, settlement or mirror"));
     }
     return base::Ok{};
 }

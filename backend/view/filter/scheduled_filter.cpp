@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/filter/scheduled_filter.h"
+#include "base/text.h"
+#include "view/fold/text_match.h"
 
 #include <algorithm>
 
@@ -11,16 +13,12 @@ base::Result<ScheduledFilter> ScheduledFilter::parse(std::string text) {
     for (std::size_t at = text.find(field); at != text.npos; at = text.find(field, at)) {
         const std::size_t end = std::min(text.find_first_of(" )", at), text.size());
         std::vector<events::ParkedEnd> named;
-        for (std::size_t from = at + field.size(); from < end;) {
-            const std::size_t to = std::min(text.find(',', from), end);
+        for (const std::string_view state : split_at(std::string_view(text).substr(0, end).substr(at + field.size()), ','))
             for (int i = 0; i <= events::scheduled_ends; ++i)
-                if (events::word(static_cast<events::ParkedEnd>(i)) == text.substr(from, to - from))
-                    named.push_back(static_cast<events::ParkedEnd>(i));
-            from = to + 1;
-        }
+                if (events::word(static_cast<events::ParkedEnd>(i)) == state) named.push_back(static_cast<events::ParkedEnd>(i));
         const bool alone = at == 0 || text[at - 1] == ' ';
         if (named.empty() || !alone)
-            return base::invalid_argument("filter: the state of a parked payment is waiting, started, refused, withdrawn or expired");
+            return base::invalid_argument(msg("filter: the state of a parked payment is waiting, started, refused, withdrawn or expired"));
         filter.m_states = std::move(named);
         text.erase(at, end - at);
     }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/text.h"
 #include "events/references.h"
 #include "view/filter/filter_node.h"
 
@@ -15,26 +16,8 @@ constexpr std::size_t account_tail_min = 4;
 constexpr std::size_t account_part_min = 2;  // beside other words
 constexpr std::size_t xid_prefix_min = 4, xid_digits_max = 40;
 
-bool decimal_digit(char c) { return c >= '0' && c <= '9'; }
-
 bool is_hex(std::string_view text) {
     return std::all_of(text.begin(), text.end(), [](char c) { return std::isxdigit(static_cast<unsigned char>(c)) != 0; });
-}
-
-std::string_view trimmed(std::string_view text) {
-    while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-    while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-    return text;
-}
-
-std::vector<std::string_view> words_of(std::string_view text) {
-    std::vector<std::string_view> words;
-    while (!(text = trimmed(text)).empty()) {
-        const std::size_t end = std::min(text.find(' '), text.size());
-        words.push_back(text.substr(0, end));
-        text.remove_prefix(end);
-    }
-    return words;
 }
 
 }  // namespace
@@ -45,9 +28,9 @@ SearchWord::SearchWord(std::string_view text, bool alone) : m_needle(text), m_he
         m_head.resize(dots);
     }
     m_as_xid = m_head.size() >= xid_prefix_min && m_head.size() <= xid_digits_max && is_hex(m_head) && is_hex(m_tail);
-    const bool part = !alone && m_account.size() >= account_part_min && std::any_of(m_account.begin(), m_account.end(), decimal_digit);
+    const bool part = !alone && m_account.size() >= account_part_min && std::any_of(m_account.begin(), m_account.end(), is_digit);
     m_as_account = m_account.size() >= account_tail_min || part;
-    std::string why;
+    Text why;
     WrittenAmount written;
     if (!read_written_amount(m_needle.text(), written, why)) {
         m_currency = read_filter_currency(m_needle.text());
@@ -98,7 +81,7 @@ bool SearchWord::fits(const Transaction& tx) const {
     const auto& payment = *tx.payment;
     for (const events::ReferenceKind& kind : events::reference_kinds)
         if (m_needle.within(payment.refs.*kind.text)) return true;
-    for (const std::string* one : {&payment.idempotency_key, &payment.debtor.name, &payment.creditor.name, &payment.debtor.bic, &payment.creditor.bic, &payment.remark})
+    for (const std::string* one : {&payment.idempotency_key, &payment.debtor.name, &payment.creditor.name, &payment.debtor.bic, &payment.creditor.bic, &payment.remark.english()})
         if (m_needle.within(*one)) return true;
     if (m_as_account) {
         if (fits_account(payment.debtor.account) || fits_account(payment.creditor.account)) return true;
@@ -112,10 +95,10 @@ bool SearchWord::fits(const Transaction& tx) const {
 
 SearchQuery::SearchQuery(std::string_view typed) {
     const std::string text = base::plain_text(typed);
-    const auto words = words_of(text);
+    const auto words = words_in(text);
     if (words.empty()) return;
     // As it stands first: "4711 08" is one tail and "120.00 EUR" one amount.
-    m_whole.emplace(trimmed(text), true);
+    m_whole.emplace(text, true);
     for (const auto word : words) m_words.emplace_back(word, words.size() == 1);
 }
 
@@ -133,11 +116,11 @@ std::string SearchQuery::as_filter(std::string_view typed) {
             if (c != '"' && c != '\\') out += c;
         return out + '"';
     };
-    const auto words = words_of(text);
+    const auto words = words_in(text);
     if (words.size() < 2) return words.empty() ? std::string() : quoted(words.front());
     std::string all;
     for (const auto word : words) all += (all.empty() ? "" : " ") + quoted(word);
-    return quoted(trimmed(text)) + " or (" + all + ")";
+    return quoted(text) + " or (" + all + ")";
 }
 
 std::vector<Xid> View::search(std::string_view text, std::size_t most) const {

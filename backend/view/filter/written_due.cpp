@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "base/text.h"
 #include "events/record.h"
 #include "view/filter/filter_node.h"
 #include "view/filter/written_limit.h"
@@ -46,8 +47,8 @@ base::Result<std::int64_t> read_due(std::string_view written, std::int64_t now_n
     const bool tomorrow = takes_tomorrow(text);
     auto time = read_time(tomorrow ? std::string_view(text) : std::string_view(given));
     if (!time || (tomorrow && !time->of_day))
-        return base::invalid_argument("\"" + given +
-                                      "\" is no time to look again; write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none");
+        return base::invalid_argument(
+            msg("\"%1\" is no time to look again; write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none", given));
     const Zone in = time->offset_s ? nullptr : zone;
     if (time->offset_s) time = time->at_offset(*time->offset_s);
     std::int64_t shown = time->covers.from;
@@ -58,7 +59,7 @@ base::Result<std::int64_t> read_due(std::string_view written, std::int64_t now_n
         for (int years = 0; at <= now_ns && years <= 9; ++years)
             at = first_shown(in_last_year(shown, shown_ns(now_ns, in) + years * due_year_ns), in);
     }
-    if (at <= now_ns) return base::invalid_argument("\"" + given + "\" is over; write a time that is ahead, such as tomorrow 9:00");
+    if (at <= now_ns) return base::invalid_argument(msg("\"%1\" is over; write a time that is ahead, such as tomorrow 9:00", given));
     return at;
 }
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <iterator>
 
+#include "base/text.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {
@@ -93,9 +94,9 @@ std::optional<std::int64_t> written_duration_ns(std::string_view text) { return 
 
 base::Result<base::Amount> written_money(std::string_view text) {
     WrittenAmount written;
-    std::string error;
+    Text error;
     if (!read_written_amount(text, written, error)) return base::invalid_argument(error);
-    if (written.currency.empty()) return base::invalid_argument("an amount needs its currency: " + decimal_text(written.decimal) + " EUR");
+    if (written.currency.empty()) return base::invalid_argument(msg("an amount needs its currency: %1 EUR", decimal_text(written.decimal)));
     return base::parse_amount(decimal_text(written.decimal), written.currency);
 }
 

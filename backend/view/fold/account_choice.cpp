@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "view/fold/text_match.h"
 
 namespace indoubt::view {
 
@@ -30,12 +31,8 @@ bool is_other_spelling(const View& view, NodeId node, const std::string& number)
 std::vector<std::string> banks_of(const AccountRow& row) {
     const std::string in_name = base::parts_of(row.account).bank;
     if (!in_name.empty()) return {in_name};
-    std::vector<std::string> banks;
-    for (std::size_t from = 0, to = 0; from < row.bank.size(); from = to + 1) {
-        to = std::min(row.bank.find(' ', from), row.bank.size());
-        banks.push_back(row.bank.substr(from, to - from));
-    }
-    return banks;
+    const auto banks = words_in(row.bank);
+    return {banks.begin(), banks.end()};
 }
 
 std::string full_name(const AccountRow& row) {
@@ -48,14 +45,12 @@ ChosenAccount choose_account(const std::vector<AccountRow>& of_number, std::stri
     if (bank.empty()) {
         if (of_number.size() == 1) chosen.row = of_number.front();
         if (of_number.size() < 2) return chosen;
-        std::string all;
-        for (const AccountRow& row : of_number) all += (all.empty() ? "" : ", ") + full_name(row) + " at " + row.node.name();
-        if (base::parts_of(of_number.front().account).number != base::parts_of(of_number.back().account).number) {
-            chosen.unclear = "BE23: several accounts have this other name (" + all + "); name one of them by its number";
-            return chosen;
-        }
-        chosen.unclear =
-            "several accounts have the number " + base::parts_of(of_number.front().account).number + " (" + all + "); name the bank";
+        std::vector<Text> all;
+        for (const AccountRow& row : of_number) all.push_back(msg("%1 at %2", full_name(row), row.node.name()));
+        const std::string number = base::parts_of(of_number.front().account).number;
+        chosen.unclear = number == base::parts_of(of_number.back().account).number
+                             ? msg("several accounts have the number %1 (%2); name the bank", number, base::join(all))
+                             : msg("BE23: several accounts have this other name (%1); name one of them by its number", base::join(all));
         return chosen;
     }
     for (const AccountRow& row : of_number) {

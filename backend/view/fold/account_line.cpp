@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/account_line.h"
 #include "base/text.h"
+#include "view/fold/text_match.h"
 
 #include <algorithm>
 
@@ -35,30 +36,22 @@ bool has_settings(const AccountRow& row, const events::AccountLine& line) {
     return line_of(after) == line_of(row);
 }
 
-std::vector<std::string_view> aliases_of(std::string_view aliases) {
-    std::vector<std::string_view> list;
-    for (std::size_t from = 0; from < aliases.size();) {
-        const std::size_t to = std::min(aliases.find(' ', from), aliases.size());
-        if (to > from) list.push_back(aliases.substr(from, to - from));
-        from = to + 1;
-    }
-    return list;
-}
+std::vector<std::string_view> aliases_of(std::string_view aliases) { return words_in(aliases); }
 
 Text settings_words(const events::AccountLine& line) {
-    std::string all;
-    const auto add = [&all](const std::string& words) { all += all.empty() ? words : "; " + words; };
+    Text all;
+    const auto add = [&all](const Text& words) { all = all.empty() ? words : msg("%1; %2", all, words); };
     const auto amount = [&line](std::int64_t minor) { return base::text({minor, line.currency}); };
-    if (line.state != events::AccountState::open) add(std::string(events::word(line.state)));
-    if (line.kind != events::AccountKind::current) add(std::string(events::word(line.kind)));
-    if (line.floor_minor < 0) add("credit line " + amount(-line.floor_minor));
-    if (line.floor_minor > 0) add("keeps at least " + amount(line.floor_minor));
-    if (line.ceiling_minor != 0) add("holds at most " + amount(line.ceiling_minor));
-    if (line.day_limit_minor != 0) add("pays at most " + amount(line.day_limit_minor) + " a day");
-    if (line.alone) add("one debit at a time");
-    if (!line.bank.empty()) add("belongs to " + line.bank);
-    if (!line.aliases.empty()) add("also called " + line.aliases);
-    return all.empty() ? "debits wait only where money is short" : all;
+    if (line.state != events::AccountState::open) add(base::term(events::word(line.state)));
+    if (line.kind != events::AccountKind::current) add(base::term(events::word(line.kind)));
+    if (line.floor_minor < 0) add(msg("credit line %1", amount(-line.floor_minor)));
+    if (line.floor_minor > 0) add(msg("keeps at least %1", amount(line.floor_minor)));
+    if (line.ceiling_minor != 0) add(msg("holds at most %1", amount(line.ceiling_minor)));
+    if (line.day_limit_minor != 0) add(msg("pays at most %1 a day", amount(line.day_limit_minor)));
+    if (line.alone) add(msg("one debit at a time"));
+    if (!line.bank.empty()) add(msg("belongs to %1", line.bank));
+    if (!line.aliases.empty()) add(msg("also called %1", line.aliases));
+    return all.empty() ? msg("debits wait only where money is short") : all;
 }
 
 }  // namespace indoubt::view

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Cause before cases: what is wrong, grouped by why, and the counters beside it.
 #include <algorithm>
-#include <cctype>
+#include <charconv>
 #include <limits>
 #include <tuple>
 
@@ -12,6 +12,7 @@
 #include "view/fold/obstacles.h"
 #include "view/fold/pace.h"
 #include "view/fold/state.h"
+#include "view/fold/text_match.h"
 #include "view/fold/why.h"
 
 namespace indoubt::view {
@@ -90,6 +91,18 @@ std::string_view word(Kind kind) {
         case Kind::rule: return "rule";
     }
     return "no-answer";
+}
+
+std::optional<Kind> cause_kind(std::string_view written) {
+    for (auto kind = Kind::node_down; kind <= Kind::rule; kind = static_cast<Kind>(static_cast<int>(kind) + 1))
+        if (same_but_for_case(word(kind), written)) return kind;
+    return std::nullopt;
+}
+
+std::int64_t cause_time(std::string_view digits) {
+    std::int64_t hlc = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), hlc);
+    return digits.size() >= 15 && error == std::errc() && end == digits.data() + digits.size() ? hlc : 0;
 }
 
 std::string Cause::id() const { return place() + "." + std::to_string(since_hlc); }
@@ -196,9 +209,8 @@ bool View::waits_for(const Transaction& tx, std::string_view written, std::int64
         cause.node = reason->node;
         if (reason->broken != Reason::none) cause.peer = state.causes.outages()[reason->broken].peer;
         const std::string place = cause.place() + ".";
-        const auto alike = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == std::tolower(static_cast<unsigned char>(b)); };
         const std::size_t both = std::min(place.size(), named.size());
-        if (!std::equal(named.begin(), named.begin() + static_cast<std::ptrdiff_t>(both), place.begin(), alike)) return false;
+        if (!same_but_for_case(named.substr(0, both), place.substr(0, both))) return false;
         return named.size() >= place.size() ? named.size() == place.size() || since_then(*reason, named.substr(place.size())) : place[named.size()] == '.';
     };
     return (tx.open() && is_meant(state.diagnosis().why_open(slot, tx, now_hlc))) || (tx.forced_open() && is_meant(why_forced(tx)));

@@ -20,6 +20,10 @@ inline constexpr std::int64_t slow_ns = 400'000'000;
 // Snapshot records that the log cannot date are numbered from 1 (cluster/history/history_replay.cpp).
 inline bool is_a_time(std::int64_t hlc) { return hlc >= 1'000'000'000; }
 
+// The parts of a cause's id. Times have at least 15 digits, because a node or a rule may be called "5".
+std::optional<Cause::Kind> cause_kind(std::string_view word);  // in any case
+std::int64_t cause_time(std::string_view digits);              // 0: not a time
+
 // A node that is slow is late with its votes and with what it is told: that is one cause.
 inline Cause::Kind root(Cause::Kind kind) { return kind == Cause::Kind::not_delivered ? Cause::Kind::no_answer : kind; }
 

@@ -2,6 +2,7 @@
 // A payment's state from its branches and the decision, as one rule: whatever is in doubt somewhere is not finished.
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/fold/folds.h"
 #include "view/fold/force_request.h"
 #include "view/fold/obstacles.h"
@@ -82,7 +83,7 @@ void blame_refusal(Transaction& tx) {
         if (branch.vote == Vote::no && branch.decided_lsn != 0 && branch.decided_hlc <= tx.decided_hlc && (!first || branch.decided_hlc < first->decided_hlc)) first = &branch;
     if (!first) return;
     tx.refusal = first->refusal;
-    tx.reason = first->node.name() + " voted NO: " + first->reason;
+    tx.reason = msg("%1 voted NO: %2", first->node.name(), first->reason);
 }
 
 }  // namespace
@@ -153,8 +154,8 @@ void PaymentLifecycle::never_began(Transaction& tx, std::int64_t hlc) {
     tx.decision_durable = true;
     tx.decided_at = tx.xid.coordinator;
     tx.refusal = Refusal::coordinator_restart;
-    tx.reason = "the coordinator crashed before it had anything of this payment on disk";
-    tx.last_event = "lost with " + tx.xid.coordinator.name();
+    tx.reason = msg("the coordinator crashed before it had anything of this payment on disk");
+    tx.last_event = msg("lost with %1", tx.xid.coordinator.name());
     decided(tx, Outcome::abort, hlc);
 }
 

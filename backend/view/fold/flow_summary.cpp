@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/flow_summary.h"
+#include "base/text.h"
+#include "view/fold/history_gaps.h"
 
 #include <algorithm>
 #include <sstream>
@@ -7,7 +9,7 @@
 namespace indoubt::view {
 namespace {
 
-constexpr std::string_view marker = "payments before: ";  // untranslated: no screen shows it
+constexpr std::string_view marker = "payments before: ";
 constexpr std::int64_t second_ns = 1'000'000'000;
 constexpr std::size_t samples_kept = 24, samples_most = 256;
 
@@ -53,15 +55,8 @@ events::Event delivered(NodeId node, const FlowSummary& of) {
          << bucket.aborted << ' ' << bucket.oldest_in_doubt_ns;
     put(text, bucket.latency);
     put(text, bucket.abort_latency);
-    auto note = std::make_shared<events::Note>();
-    note->text = text.str();
-    note->topic = events::NoteTopic::flow_summary;
-    events::Event event;  // of no life: no node made it
-    event.node = node;
-    event.hlc = event.at_ns = bucket.second * second_ns;
-    event.kind = events::EventKind::note;
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    return event;
+    return synthetic_event(events::EventKind::note, node, bucket.second * second_ns, base::verbatim(text.str()),
+                           events::NoteTopic::flow_summary);
 }
 
 }  // namespace
@@ -101,7 +96,7 @@ FlowSummary bucket_of(const events::Event& event) {
     FlowSummary delivered;
     FlowBucket& bucket = delivered.bucket;
     bucket.second = event.hlc / second_ns;
-    std::istringstream in{std::string(event.note()->detail())};
+    std::istringstream in{event.note()->detail().english()};
     in >> delivered.begun_before >> delivered.last_commit_hlc >> bucket.begun >> bucket.committed >> bucket.aborted >>
         bucket.oldest_in_doubt_ns;
     take(in, bucket.latency);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "view/fold/decision_record.h"
 #include "view/fold/folds.h"
 
@@ -63,7 +64,7 @@ void RecordFold::forget_after(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
             tx.pre_committed_lsn = 0;
         }
         tx.ended = false;
-        tx.last_event = id.name() + " has lost its records";
+        tx.last_event = msg("%1 has lost its records", id.name());
         m_changed.push_back(tx.xid);
         m_lifecycle.derive(tx, slot, hlc);
     }

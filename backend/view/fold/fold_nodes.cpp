@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "base/text.h"
 #include "view/fold/causes.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/folds.h"
@@ -54,7 +55,7 @@ void NodeFold::fold_node(const Event& event) {
         case EventKind::suspend:
             turn(event.node, NodeState::suspended, event.hlc);
             // Whoever only heard that it is suspended (client/batch/surroundings.h) cannot tell since when: no node made that event.
-            if (event.seq != 0) row.why_down = note && !note->text.empty() ? note->text : std::string(word(NodeState::suspended));
+            if (event.seq != 0) row.why_down = note && !note->text.empty() ? note->text : base::term(word(NodeState::suspended));
             m_lifecycle.node_changed(event.node, event.hlc);
             break;
         case EventKind::resume:
@@ -110,8 +111,8 @@ void NodeFold::synced(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
 void NodeFold::fold_crash(const Event& event, std::int64_t heard_hlc) {
     turn(event.node, NodeState::down, event.hlc, begin_of_crash(event, heard_hlc));
     m_nodes.edit(event.node).leads_term = 0;
-    m_nodes.edit(event.node).why_down = event.note() ? event.note()->text : std::string();
-    m_nodes.edit(event.node).why_not_started = event.topic() == events::NoteTopic::start_failed ? event.note()->detail() : "";
+    m_nodes.edit(event.node).why_down = event.note() ? event.note()->text : Text();
+    m_nodes.edit(event.node).why_not_started = event.topic() == events::NoteTopic::start_failed ? event.note()->detail() : Text();
     for (const UnsyncedRecord& one : m_logs.unsynced(event.node)) {
         if (!one.forced || one.record->xid.empty()) continue;
         const Slot slot = m_payments.find(one.record->xid);
@@ -171,9 +172,9 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
     // Whoever had asked this coordinator will ask again or be told; until then it is merely in doubt.
     for (Slot slot : m_payments.open_slots()) {
         if (m_payments.get(slot)->xid.coordinator != event.node) continue;
-        Transaction& tx = m_payments.edit(slot);
+        FoldedTransaction& tx = m_payments.edit(slot);
         for (Branch& branch : tx.branches) branch.asked_hlc = 0;
-        if (tx.events > 1 || tx.last_event != submitted) continue;
+        if (!tx.only_submitted) continue;
         m_lifecycle.never_began(tx, event.hlc);  // a crash came before its BEGIN
         m_lifecycle.derive(tx, slot, event.hlc);
     }
@@ -181,9 +182,9 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
 }
 
 void NodeFold::fold_fault(const events::Note& note, std::int64_t hlc) {
-    if (!m_faults.activate({note.count, note.text, true, hlc})) return;
+    if (!m_faults.activate({note.count, note.text.english(), true, hlc})) return;
     m_causes.end_cut(m_diagnosis, note.count, hlc);
-    if (const auto cut = cut_of(note.text)) m_causes.begin(m_diagnosis, {Cause::Kind::cut_link, cut->from, cut->to, cut->both_ways, note.count, cut->xid, hlc});
+    if (const auto cut = cut_of(note.text.english())) m_causes.begin(m_diagnosis, {Cause::Kind::cut_link, cut->from, cut->to, cut->both_ways, note.count, cut->xid, hlc});
 }
 
 void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin known) {

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/text.h"
 #include "events/notes.h"
 #include "events/order.h"
 #include "view/fold/folds.h"
@@ -79,7 +80,7 @@ void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const
     }
     if (written->facts.kind != events::NoteKind::expiry) {
         order_given(tx, events::as_given(written), hlc);
-        if (tx.order_hlc == hlc) tx.last_event = tx.order->actor + ": " + tx.order->action;
+        if (tx.order_hlc == hlc) tx.last_event = msg("%1: %2", tx.order->actor, tx.order->action);
     }
     // What another program's log says of its own transaction.
     if (tx.decision == Outcome::none && nodes.is_foreign(tx.xid) && written->actor == tx.xid.coordinator.name()) {

@@ -2,6 +2,7 @@
 // Events of one payment. Trace fills in votes, counts and words; what changes state or money is left to the records.
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/notes.h"
 #include "view/fold/causes.h"
 #include "view/fold/folds.h"
@@ -24,15 +25,9 @@ std::size_t acks(const Transaction& tx) {
     return static_cast<std::size_t>(std::count_if(tx.branches.begin(), tx.branches.end(), [](const Branch& b) { return b.acked; }));
 }
 
-std::string said(NodeId node, Vote vote) { return node.name() + " said " + std::string(events::word(vote)); }
-
-std::string reason_of(const events::Note& note) { return note.text.empty() ? std::string(events::word(note.refusal)) : note.text; }
-
-// One that has said otherwise turns away only a PREPARE that comes again.
-void say_no(Transaction& tx, const Branch& branch) {
-    const std::string why = branch.refusal == Refusal::none ? branch.reason : std::string(events::word(branch.refusal));
-    tx.last_event = branch.node.name() + (branch.vote == Vote::no ? " NO, " : " turned the PREPARE away: ") + why;
-}
+const Text& said(NodeId node, Vote vote) { return recurring(translatable("%1 said %2"), node, events::word(vote)); }
+const Text& syncing(NodeId node, std::string_view record) { return recurring(translatable("%1 syncing %2"), node, record); }
+const Text& commit_sent(const Transaction& tx) { return recurring(translatable("COMMIT sent, %1 ACK"), acks(tx)); }
 
 Vote vote_of(MessageKind kind) {
     return kind == MessageKind::vote_yes ? Vote::yes : kind == MessageKind::vote_no ? Vote::no : Vote::read_only;
@@ -80,15 +75,16 @@ bool is_message(EventKind kind) {
 
 void TraceFold::fold_payment(const Event& event, Slot slot) {
     const auto stuck_for = m_causes.remember_why(m_diagnosis, slot, *m_payments.get(slot), event.hlc);
-    Transaction& tx = m_payments.edit(slot);
+    FoldedTransaction& tx = m_payments.edit(slot);
     ++tx.events;
+    tx.only_submitted = tx.events == 1 && event.kind == EventKind::submit && event.note();
     if (event.fault != 0) tx.faulted = true;
     if (event.hlc < tx.begun_hlc || tx.begun_hlc == 0) tx.begun_hlc = event.hlc;
     const bool newest = event.hlc >= tx.last_hlc;
     tx.last_hlc = std::max(tx.last_hlc, event.hlc);
     if (m_changed.empty() || m_changed.back() != tx.xid) m_changed.push_back(tx.xid);
     // The words for the list are the newest event's; one that arrives late fills in the rest.
-    std::string words;
+    Text words;
     if (!newest) words = tx.last_event;
     if (is_message(event.kind)) fold_message(event, tx, slot);
     else if (event.kind == EventKind::append) fold_append(event, tx, slot);
@@ -110,13 +106,13 @@ void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
             if (kind == MessageKind::prepare) {
                 if (!message->enrolled.empty() && tx.branches.empty()) enrol(tx, message->enrolled);
                 if (!tx.payment) learn_payment(tx, message->payment, false);
-                tx.last_event = "PREPARE sent, 0 of " + std::to_string(tx.branches.size());
+                tx.last_event = recurring(translatable("PREPARE sent, 0 of %1"), tx.branches.size());
                 m_lifecycle.derive(tx, slot, event.hlc);
             } else if (kind == MessageKind::commit) {  // an ABORT keeps the words that say why
-                tx.last_event = std::string(name) + " sent, " + std::to_string(acks(tx)) + " ACK";
+                tx.last_event = commit_sent(tx);
             } else if (kind == MessageKind::inquiry || kind == MessageKind::peer_inquiry) {
                 if (kind == MessageKind::inquiry) count_question(event, tx);
-                tx.last_event = event.node.name() + " asks " + event.peer.name();
+                tx.last_event = msg("%1 asks %2", event.node.name(), event.peer.name());
             }
             return;
         case EventKind::receive:
@@ -137,7 +133,7 @@ void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
             } else if (kind == MessageKind::ack) {
                 Branch& branch = branch_of(tx, event.peer);
                 branch.acked = true;
-                if (!tx.ended) tx.last_event = "COMMIT sent, " + std::to_string(acks(tx)) + " ACK";
+                if (!tx.ended) tx.last_event = commit_sent(tx);
             } else if (kind == MessageKind::prepare) {
                 Branch& branch = branch_of(tx, event.node);
                 if (branch.phase == BranchPhase::none && branch.vote == Vote::none) branch.phase = BranchPhase::active;
@@ -152,11 +148,11 @@ void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
             }
             return;
         case EventKind::drop:
-            tx.last_event = std::string(name) + " to " + message->to.name() + " lost";
+            tx.last_event = msg("%1 to %2 lost", name, message->to.name());
             return;
         case EventKind::hold:
             m_faults.hold({slot, event.node, event.hlc});
-            tx.last_event = std::string(name) + " from " + message->from.name() + " held back";
+            tx.last_event = msg("%1 from %2 held back", name, message->from.name());
             return;
         case EventKind::release: return m_faults.release(slot, event.node);
         default: return;
@@ -169,7 +165,7 @@ void TraceFold::fold_append(const Event& event, Transaction& tx, Slot slot) {
     if (!event.durable) {
         m_records.take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
         if (record->kind == RecordKind::decision && record->coordinator && record->outcome == Outcome::abort && tx.reason.empty())
-            tx.reason = std::string(events::word(record->refusal));
+            tx.reason = base::term(events::word(record->refusal));
         return;
     }
     ++tx.forced_writes;
@@ -179,12 +175,12 @@ void TraceFold::fold_append(const Event& event, Transaction& tx, Slot slot) {
             m_locks.stop_waiting(slot, branch);
             if (branch.phase == BranchPhase::none) branch.phase = BranchPhase::active;
             learn_payment(tx, record->payment, false);
-            tx.last_event = event.node.name() + " syncing PREPARED";
+            tx.last_event = syncing(event.node, "PREPARED");
             break;
         }
         case RecordKind::decision:
             if (record->coordinator && !tx.decision_durable) tx.decision = record->outcome;
-            tx.last_event = event.node.name() + " syncing " + std::string(events::word(record->outcome));
+            tx.last_event = syncing(event.node, events::word(record->outcome));
             break;
         default: break;
     }
@@ -209,14 +205,14 @@ void TraceFold::fold_note(const Event& event, Transaction& tx, Slot slot) {
             Branch& branch = branch_of(tx, event.node);
             ++branch.asks;
             if (branch.in_doubt()) branch.asked_hlc = event.hlc;
-            tx.last_event = event.node.name() + " asks " + (event.peer.empty() ? tx.xid.coordinator.name() : event.peer.name());
+            tx.last_event = msg("%1 asks %2", event.node.name(), (event.peer.empty() ? tx.xid.coordinator : event.peer).name());
             break;
         }
         case EventKind::order:
         case EventKind::approval:
             if (!note || !note->order || events::is_refused(*note->order) || note->order->facts.kind == events::NoteKind::expiry) return;
             order_given(tx, events::as_given(note->order), event.hlc);
-            tx.last_event = tx.order->actor + ": " + tx.order->action;
+            tx.last_event = msg("%1: %2", tx.order->actor, tx.order->action);
             return;
         case EventKind::fault_on: tx.faulted = true; return;
         case EventKind::gap: count_tries(event, tx); return;
@@ -231,7 +227,7 @@ bool TraceFold::fold_submit(const events::Note& note, Transaction& tx) {
         tx.protocol = note.protocol;
         enrol(tx, note.enrolled);
     }
-    tx.last_event = submitted;
+    tx.last_event = recurring(translatable("submitted"));
     return true;
 }
 
@@ -242,7 +238,7 @@ bool TraceFold::fold_wait(const Event& event, const events::Note& note, Transact
     if (tx.decision == Outcome::abort && tx.decision_durable) return false;
     branch.phase = BranchPhase::active;
     m_locks.start_waiting(slot, branch, note, event.hlc);
-    tx.last_event = event.node.name() + " waits for " + events::text(branch.waits_for);
+    tx.last_event = msg("%1 waits for %2", event.node.name(), events::text(branch.waits_for));
     return true;
 }
 
@@ -252,19 +248,26 @@ bool TraceFold::fold_vote(const Event& event, const events::Note& note, Transact
     m_locks.stop_waiting(slot, branch);
     if (note.vote == Vote::yes) {  // nobody hears it before it is on disk, and a crash may take it back until then
         branch.phase = BranchPhase::active;
-        tx.last_event = event.node.name() + " syncing PREPARED";
+        tx.last_event = syncing(event.node, "PREPARED");
         return true;
     }
     branch.vote = note.vote;
     if (note.vote == Vote::no) {
         branch.refusal = note.refusal;
-        branch.reason = reason_of(note);
+        branch.reason = reason_or(note.text, note.refusal);
         say_no(tx, branch);
         return true;
     }
     if (note.vote == Vote::read_only) branch.phase = BranchPhase::read_only;
     tx.last_event = said(event.node, note.vote);
     return true;
+}
+
+// One that has said otherwise turns away only a PREPARE that comes again.
+void say_no(Transaction& tx, const Branch& branch) {
+    const Text why = branch.refusal == Refusal::none ? branch.reason : base::term(events::word(branch.refusal));
+    const std::string node = branch.node.name();
+    tx.last_event = branch.vote == Vote::no ? msg("%1 NO, %2", node, why) : msg("%1 turned the PREPARE away: %2", node, why);
 }
 
 // Who refused and why, or what else ended it: that a branch asked in between is not what the list should keep. Of several that
@@ -277,8 +280,8 @@ void say_abort(Transaction& tx) {
         say_no(tx, *refused);
         return;
     }
-    const std::string why = tx.refusal == Refusal::none ? tx.reason : std::string(events::word(tx.refusal));
-    tx.last_event = why.empty() ? "ABORT" : "ABORT, " + why;
+    const Text why = tx.refusal == Refusal::none ? tx.reason : base::term(events::word(tx.refusal));
+    tx.last_event = why.empty() ? base::verbatim("ABORT") : msg("ABORT, %1", why);
 }
 
 // A decided ABORT is presumed: nothing has to reach the disk for it to be true. A COMMIT waits for its record.
@@ -288,7 +291,7 @@ bool TraceFold::fold_abort(const Event& event, const events::Note& note, Transac
     tx.decision_durable = true;
     if (event.node == tx.xid.coordinator || (m_nodes.shape() && m_nodes.shape()->manages(event.node))) tx.decided_at = event.node;  // else a branch that leads a termination
     tx.refusal = note.refusal;
-    tx.reason = reason_of(note);
+    tx.reason = reason_or(note.text, note.refusal);
     say_abort(tx);
     m_lifecycle.decided(tx, Outcome::abort, event.hlc);
     return true;
@@ -302,8 +305,8 @@ bool TraceFold::fold_refuse(const Event& event, const events::Note& note, Transa
     tx.decision_durable = tx.ended = true;
     tx.decided_at = event.node;
     tx.refusal = note.refusal;
-    tx.reason = reason_of(note);
-    tx.last_event = "refused, " + tx.reason;
+    tx.reason = reason_or(note.text, note.refusal);
+    tx.last_event = msg("refused, %1", tx.reason);
     m_lifecycle.decided(tx, Outcome::abort, event.hlc);
     return true;
 }
@@ -314,7 +317,7 @@ void TraceFold::fold_end(const Event& event, Transaction& tx) {
         tx.decision = Outcome::commit;  // all read-only: nothing to decide, nothing to undo
         tx.decision_durable = true;
         m_lifecycle.decided(tx, Outcome::commit, event.hlc);
-        tx.last_event = "END, all read-only";
+        tx.last_event = msg("END, all read-only");
     }
 }
 

@@ -2,6 +2,7 @@
 // What a record does to payments and money once it counts: a forced one when a sync covers it, a lazy one when appended.
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/compensation.h"
 #include "view/fold/folds.h"
 
@@ -33,7 +34,7 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
             });
             return;
         case RecordKind::account_set:
-            for (const auto& line : record.accounts) m_accounts.settle(node, record.text, line, hlc);
+            for (const auto& line : record.accounts) m_accounts.settle(node, record.text.english(), line, hlc);
             return;
         case RecordKind::lost: return lost(node, record, hlc);
         case RecordKind::scheduled:
@@ -56,7 +57,7 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
     else if (record.kind == RecordKind::accepted || record.kind == RecordKind::promised) {  // an acceptor has no branch, but it knows who takes part
         if (!record.enrolled.empty()) enrol(tx, record.enrolled);
         if (!record.protocol.name.empty()) tx.protocol = record.protocol;
-        tx.last_event = node.name() + " " + std::string(events::word(record.kind));
+        tx.last_event = recurring("%1 %2", node, events::word(record.kind));
     }
     else branch_record(tx, slot, node, record, lsn, hlc);
     m_lifecycle.derive(tx, slot, hlc);
@@ -76,7 +77,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
         learn_payment(tx, record.payment, true);
         tx.protocol = record.protocol;
         enrol(tx, record.enrolled);
-        tx.last_event = "begun";
+        tx.last_event = recurring(translatable("begun"));
         m_flow.count_begin(hlc);
         return;
     }
@@ -92,7 +93,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
             if (tx.decision == Outcome::commit) branch.acked = true;
         }
         if (tx.decision == Outcome::commit)
-            tx.last_event = readers.empty() ? "END, " + std::to_string(updaters) + " of " + std::to_string(updaters) + " ACK" : "END, " + readers + " read-only";
+            tx.last_event = readers.empty() ? recurring(translatable("END, %1 of %1 ACK"), updaters) : msg("END, %1 read-only", readers);
         return;
     }
     if (!record.enrolled.empty()) enrol(tx, record.enrolled);
@@ -100,7 +101,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
         tx.pre_committed = true;
         tx.pre_committed_lsn = lsn;
         for (Branch& branch : tx.branches) branch.vote_received = true;
-        tx.last_event = "PRE-COMMITTED on disk";
+        tx.last_event = recurring(translatable("PRE-COMMITTED on disk"));
         return;
     }
     // Of another program's transaction people may say something else until a server has carried it out: the last record counts.
@@ -112,7 +113,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
     // Who has said how another program's transaction ends, and why. What people write down later does not take its place.
     if (record.order && others) {
         tx.order = record.order;
-        tx.reason = (record.order->actor == tx.xid.coordinator.name() ? std::string() : record.order->actor + ": ") + record.order->reason;
+        tx.reason = record.order->actor == tx.xid.coordinator.name() ? record.order->reason : msg("%1: %2", record.order->actor, record.order->reason);
         tx.set_manager_log(record.order->actor == tx.xid.coordinator.name() ? record.order->facts.manager_log : events::ManagerLog{});
     }
     if (tx.decided_at.empty() || tx.decision_lsn == 0 || node == tx.xid.coordinator || anew) {  // of several managers each keeps its own
@@ -128,7 +129,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
         }
         say_abort(tx);
     } else {
-        tx.last_event = "COMMIT on disk";
+        tx.last_event = recurring(translatable("COMMIT on disk"));
         for (Branch& branch : tx.branches) branch.vote_received = true;  // it rests on every vote
     }
     m_lifecycle.decided(tx, record.outcome, hlc);
@@ -138,7 +139,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
 static void compensate_by(Transaction& tx, Branch& branch, const events::Record& record, AccountTable& accounts, std::uint64_t lsn, std::int64_t hlc) {
     const auto done = record.outcome == Outcome::commit ? BranchPhase::committed : BranchPhase::aborted;
     order_given(tx, record.order, hlc);
-    tx.last_event = "damage at " + branch.node.name() + " compensated";
+    tx.last_event = msg("damage at %1 compensated", branch.node.name());
     if (branch.phase == done) return;
     branch.phase = done;
     branch.closed_by = record.order;
@@ -157,7 +158,7 @@ void RecordFold::book_again(Transaction& tx, Branch& branch, const events::Recor
         tx.decision = record.outcome;
         tx.decision_durable = true;
     }
-    tx.last_event = branch.node.name() + " has booked it again";
+    tx.last_event = msg("%1 has booked it again", branch.node.name());
     branch.enrolled = true;
     branch.vote = Vote::yes;
     set_phase(tx, branch, BranchPhase::committed, hlc);
@@ -202,23 +203,24 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             }
             m_locks.stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::prepared, hlc);
-            tx.last_event = node.name() + " prepared";
+            tx.last_event = recurring(translatable("%1 prepared"), node);
             return;
         case RecordKind::pre_committed:
         case RecordKind::pre_aborted:
             branch.stand = record.kind == RecordKind::pre_committed ? Branch::Stand::pre_committed : Branch::Stand::pre_aborted;
             branch.stand_lsn = lsn;
             branch.asked_hlc = 0;
-            tx.last_event = node.name() + " " + std::string(branch.state());
+            if (!branch.in_doubt()) tx.last_event = msg("%1 %2", node.name(), base::term(branch.state()));
+            else tx.last_event = recurring(record.kind == RecordKind::pre_committed ? translatable("%1 pre-committed") : translatable("%1 pre-aborted"), node);
             return;
         case RecordKind::refused:
             branch.vote = Vote::no;
             branch.refusal = record.refusal;
-            branch.reason = record.text.empty() ? std::string(events::word(record.refusal)) : record.text;
+            branch.reason = reason_or(record.text, record.refusal);
             decided_by(branch, lsn, hlc);
             m_locks.stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::aborted, hlc);
-            tx.last_event = node.name() + " NO, " + std::string(record.refusal == Refusal::none ? branch.reason : events::word(record.refusal));
+            say_no(tx, branch);
             return;
         case RecordKind::decision:
             // What was forced stays what this branch did, and when: the decision that comes later is only heard.
@@ -233,7 +235,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             }
             if (branch.heuristic == Heuristic::none) settle(tx, branch, record.outcome, hlc);
             else branch.heard = true;
-            if (tx.decision == Outcome::commit && !tx.ended) tx.last_event = node.name() + " committed";
+            if (tx.decision == Outcome::commit && !tx.ended) tx.last_event = recurring(translatable("%1 committed"), node);
             else if (tx.decision == Outcome::abort) say_abort(tx);
             return;
         case RecordKind::heuristic: {
@@ -243,7 +245,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             decided_by(branch, lsn, hlc);
             branch.asked_hlc = 0;
             if (record.order) order_given(tx, record.order, hlc);
-            tx.last_event = node.name() + (commit ? " forced COMMIT" : " forced ROLLBACK");
+            tx.last_event = msg("%1 forced %2", node.name(), commit ? "COMMIT" : "ROLLBACK");
             return;
         }
         case RecordKind::damage:
@@ -254,13 +256,13 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
                 tx.decision_durable = true;
                 m_lifecycle.decided(tx, record.outcome, hlc);
             }
-            tx.last_event = "damage at " + node.name();
+            tx.last_event = msg("damage at %1", node.name());
             return;
         case RecordKind::forget:
             branch.phase = BranchPhase::forgotten;
             branch.closed_by = record.order;
             if (record.order) order_given(tx, record.order, hlc);
-            tx.last_event = node.name() + " forgotten";
+            tx.last_event = msg("%1 forgotten", node.name());
             return;
         default: return;
     }

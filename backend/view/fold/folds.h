@@ -5,10 +5,14 @@
 // the few event kinds that are always published. A late trace event adds its facts without undoing newer ones.
 #pragma once
 #include <functional>
+#include <map>
 #include <memory>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
+#include "base/overloaded.h"
+#include "base/text.h"
 #include "view/fold/state.h"
 
 namespace indoubt::view {
@@ -165,12 +169,26 @@ class NodeFold {
     RecordFold& m_records;
 };
 
-inline constexpr std::string_view submitted = "submitted";  // The last event of a payment that has not begun.
+// Every payment that commits passes through the same few values of Transaction::last_event, so each thread formats them only once.
+// `pattern` and string arguments must be constants.
+template <class... Arguments>
+const Text& recurring(const char* pattern, Arguments... arguments) {
+    thread_local std::map<std::tuple<std::string_view, Arguments...>, Text> texts;
+    [[maybe_unused]] const base::Overloaded printable{[](NodeId node) { return node.name(); }, [](auto other) { return other; }};
+    Text& text = texts[{pattern, arguments...}];
+    if (text.empty()) text = base::format_message(pattern, {base::MessageArgument(printable(arguments))...});
+    return text;
+}
+
+// The text of a refusal, or else the word for its kind.
+inline Text reason_or(const Text& text, Refusal refusal) { return text.empty() ? base::term(events::word(refusal)) : text; }
+
 Branch& branch_of(Transaction& tx, NodeId node);
 void enrol(Transaction& tx, const std::vector<events::Enrolled>& enrolled);
 // Adds the legs that are not known yet. A whole payment replaces parts.
 void learn_payment(Transaction& tx, const PaymentPtr& payment, bool whole);
-void say_abort(Transaction& tx);  // Sets the reason for the abort as the last event.
+void say_no(Transaction& tx, const Branch& branch);  // Sets the refusal of the branch as the last event.
+void say_abort(Transaction& tx);                     // Sets the reason for the abort as the last event.
 
 // Operator actions (fold_orders.cpp).
 void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const std::shared_ptr<const events::OperatorNote>& written,

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "events/note_phrases.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -16,17 +15,17 @@ using events::EvidenceFact;
 
 // Without text: nothing of the branch is on disk.
 EvidenceFact branch_fact(const Branch& branch) {
-    const std::string name = branch.node.name() + " ";
+    const std::string name = branch.node.name();
     if (branch.heuristic != Heuristic::none && branch.phase == BranchPhase::forgotten)
-        return {name + "forgotten", EvidenceFact::Kind::forgotten, branch.node};
+        return {msg("%1 forgotten", name), EvidenceFact::Kind::forgotten, branch.node};
     if (branch.heuristic != Heuristic::none) {
         const bool commit = branch.heuristic == Heuristic::commit;
-        return {name + (commit ? "forced COMMIT" : "forced ROLLBACK"),
+        return {msg("%1 forced %2", name, commit ? "COMMIT" : "ROLLBACK"),
                 commit ? EvidenceFact::Kind::forced_commit : EvidenceFact::Kind::forced_rollback, branch.node};
     }
     // What a branch does before its vote leaves no record, and neither does READ-ONLY.
     const bool on_disk = branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && branch.phase != BranchPhase::read_only;
-    return {on_disk ? name + std::string(branch.state()) : std::string()};
+    return {on_disk ? msg("%1 %2", name, base::term(branch.state())) : Text()};
 }
 
 bool includes_fact(const Evidence& evidence, const EvidenceFact& fact) {
@@ -36,13 +35,13 @@ bool includes_fact(const Evidence& evidence, const EvidenceFact& fact) {
 // The decision comes first, because it matters most.
 Evidence payment_facts(const Transaction& tx) {
     Evidence facts;
-    if (tx.decision_durable && tx.decision != Outcome::none) facts.push_back({std::string(events::word(tx.decision)) + " decided"});
-    if (tx.pre_committed) facts.push_back({tx.xid.coordinator.name() + " pre-committed"});
+    if (tx.decision_durable && tx.decision != Outcome::none) facts.push_back({msg("%1 decided", events::word(tx.decision))});
+    if (tx.pre_committed) facts.push_back({msg("%1 pre-committed", tx.xid.coordinator.name())});
     for (const Branch& branch : tx.branches)
         if (EvidenceFact fact = branch_fact(branch); !fact.text.empty()) facts.push_back(std::move(fact));
     for (const Accepted& one : tx.accepted) {
         if (one.value.node.empty()) continue;  // the branch's own state, which is listed above
-        EvidenceFact fact{one.by.name() + " has " + std::string(events::word(one.value.vote)) + " of " + one.value.node.name()};
+        EvidenceFact fact{msg("%1 has %2 of %3", one.by.name(), events::word(one.value.vote), one.value.node.name())};
         if (!includes_fact(facts, fact)) facts.push_back(std::move(fact));  // a later ballot repeats it
     }
     return facts;
@@ -55,10 +54,8 @@ Evidence reach_facts(const Transaction& tx, const std::vector<NodeRow>& nodes) {
         if (!row.coordinator && row.node != tx.xid.coordinator && !tx.branch(row.node)) continue;
         const std::string name = row.node.name();
         if (row.state == NodeState::down)
-            facts.push_back({name + std::string(events::phrase::after_start) + std::to_string(row.incarnation), EvidenceFact::Kind::down,
-                             row.node, row.incarnation});
-        if (row.state == NodeState::suspended)
-            facts.push_back({name + std::string(events::phrase::suspended), EvidenceFact::Kind::suspended, row.node});
+            facts.push_back({msg("%1 down after start %2", name, row.incarnation), EvidenceFact::Kind::down, row.node, row.incarnation});
+        if (row.state == NodeState::suspended) facts.push_back({msg("%1 suspended", name), EvidenceFact::Kind::suspended, row.node});
     }
     return facts;
 }
@@ -70,22 +67,21 @@ bool is_back(const EvidenceFact& fact, const std::vector<NodeRow>& nodes) {
 }
 
 // The first difference from the evidence of a request, in words; empty: there is none.
-std::pair<std::string, ForceRequest::Change> changed_since(const Evidence& before, const Transaction& tx,
-                                                           const std::vector<NodeRow>& nodes) {
+std::pair<Text, ForceRequest::Change> changed_since(const Evidence& before, const Transaction& tx, const std::vector<NodeRow>& nodes) {
     using Change = ForceRequest::Change;
     const Evidence now = payment_facts(tx);
     for (const EvidenceFact& fact : now)
         if (!includes_fact(before, fact)) return {fact.text, Change::records};
     for (const EvidenceFact& fact : before) {
         const bool away = fact.kind == EvidenceFact::Kind::down || fact.kind == EvidenceFact::Kind::suspended;
-        if (away && is_back(fact, nodes)) return {fact.node.name() + " came back", Change::reach};
-        if (!away && !includes_fact(now, fact)) return {"no longer " + fact.text, Change::records};  // a crash lost the record
+        if (away && is_back(fact, nodes)) return {msg("%1 came back", fact.node.name()), Change::reach};
+        if (!away && !includes_fact(now, fact)) return {msg("no longer %1", fact.text), Change::records};  // a crash lost the record
     }
     // A node that could be asked then, and cannot now, may come back and know the outcome.
     for (const EvidenceFact& fact : reach_facts(tx, nodes)) {
         if (includes_fact(before, fact)) continue;
-        if (fact.kind == EvidenceFact::Kind::suspended) return {fact.node.name() + " was suspended", Change::reach};
-        return {fact.node.name() + " went down", Change::reach};
+        if (fact.kind == EvidenceFact::Kind::suspended) return {msg("%1 was suspended", fact.node.name()), Change::reach};
+        return {msg("%1 went down", fact.node.name()), Change::reach};
     }
     return {};
 }
@@ -105,7 +101,7 @@ bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64
         request->commit = facts.request.kind == events::OrderKind::force_commit;
         request->branch = facts.request.branch;
         request->asked_by = order.actor;
-        request->reason = order.reason;
+        request->reason = order.reason.english();
         request->ticket = order.ticket;
         request->owner = order.owner;
         request->asked_hlc = hlc;

@@ -5,22 +5,18 @@
 
 #include "base/text.h"
 #include "view/fold/damage.h"
+#include "view/fold/node_names.h"
 
 namespace indoubt::view {
 
 namespace {
 
-std::string named(const std::vector<NodeId>& nodes) {
-    std::string names;
-    for (std::size_t i = 0; i < nodes.size(); ++i) names += (i == 0 ? "" : i + 1 == nodes.size() ? " and " : ", ") + nodes[i].name();
-    return names;
-}
+Text named(const std::vector<NodeId>& nodes) { return base::join_and(names_of(nodes)); }
 
-std::vector<NodeId> unforced(const Transaction& tx, BranchPhase phase) {
-    std::vector<NodeId> nodes;
-    for (const Branch& branch : tx.branches)
-        if (branch.heuristic == Heuristic::none && branch.enrolled && branch.updater && branch.phase == phase) nodes.push_back(branch.node);
-    return nodes;
+Text unforced(const Transaction& tx, BranchPhase phase) {
+    return named(branches_where(tx, [&](const Branch& branch) {
+        return branch.heuristic == Heuristic::none && branch.enrolled && branch.updater && branch.phase == phase;
+    }));
 }
 
 }  // namespace
@@ -28,10 +24,8 @@ std::vector<NodeId> unforced(const Transaction& tx, BranchPhase phase) {
 std::vector<ForcedOutcome> forced_outcomes(const Transaction& tx) {
     std::vector<ForcedOutcome> outcomes;
     for (const auto& [heuristic, outcome] : {std::pair{Heuristic::commit, Outcome::commit}, {Heuristic::rollback, Outcome::abort}}) {
-        ForcedOutcome forced_outcome{outcome, {}};
-        for (const Branch& branch : tx.branches)
-            if (branch.heuristic == heuristic) forced_outcome.at.push_back(branch.node);
-        if (!forced_outcome.at.empty()) outcomes.push_back(std::move(forced_outcome));
+        auto at = branches_where(tx, [wanted = heuristic](const Branch& branch) { return branch.heuristic == wanted; });
+        if (!at.empty()) outcomes.push_back({outcome, std::move(at)});
     }
     return outcomes;
 }
@@ -43,20 +37,20 @@ std::int64_t forced_since(const Transaction& tx) {
     return since;
 }
 
-static std::string outcomes_text(const std::vector<ForcedOutcome>& outcomes) {
-    const std::string first = named(outcomes.front().at);
-    if (outcomes.size() > 1) return "COMMIT was forced at " + first + ", and ROLLBACK at " + named(outcomes.back().at);
-    return outcomes.front().outcome == Outcome::commit ? "COMMIT was forced at " + first : "ROLLBACK was forced at " + first;
+static Text outcomes_text(const std::vector<ForcedOutcome>& outcomes) {
+    const Text first = named(outcomes.front().at);
+    if (outcomes.size() > 1) return msg("COMMIT was forced at %1, and ROLLBACK at %2", first, named(outcomes.back().at));
+    return outcomes.front().outcome == Outcome::commit ? msg("COMMIT was forced at %1", first) : msg("ROLLBACK was forced at %1", first);
 }
 
 Text forced_text(const Transaction& tx) {
     const std::vector<ForcedOutcome> outcomes = forced_outcomes(tx);
     if (outcomes.empty()) return {};
-    const std::string forced = outcomes_text(outcomes), committed = named(unforced(tx, BranchPhase::committed)),
-                      undone = named(unforced(tx, BranchPhase::aborted));
-    if (!committed.empty() && !undone.empty()) return forced + "; " + committed + " committed, and " + undone + " rolled back";
-    if (!committed.empty()) return forced + "; " + committed + " committed";
-    return undone.empty() ? forced : forced + "; " + undone + " rolled back";
+    const Text forced = outcomes_text(outcomes), committed = unforced(tx, BranchPhase::committed),
+               undone = unforced(tx, BranchPhase::aborted);
+    if (!committed.empty() && !undone.empty()) return msg("%1; %2 committed, and %3 rolled back", forced, committed, undone);
+    if (!committed.empty()) return msg("%1; %2 committed", forced, committed);
+    return undone.empty() ? forced : msg("%1; %2 rolled back", forced, undone);
 }
 
 }  // namespace indoubt::view

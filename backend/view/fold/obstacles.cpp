@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/obstacles.h"
+#include "view/fold/text_match.h"
 
 #include <algorithm>
-#include <cctype>
 #include <sstream>
 
 namespace indoubt::view {
@@ -51,17 +51,12 @@ std::optional<LostMessages> lost_by(const std::string& rule) {
 
 // "not-delivered.B": B. "cut-link.T.B": T and B. Of a rule nothing: it counts payments anywhere.
 std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
-    const auto alike = [](char a, char b) {
-        return std::tolower(static_cast<unsigned char>(a)) == std::tolower(static_cast<unsigned char>(b));
-    };
+    const auto parts = split_at(cause, '.');
     std::vector<NodeId> nodes;
-    std::istringstream parts{std::string(cause)};
-    std::string part;
-    if (!std::getline(parts, part, '.') || part == word(Cause::Kind::rule)) return nodes;
-    while (std::getline(parts, part, '.'))
+    if (parts.front() == word(Cause::Kind::rule)) return nodes;
+    for (std::size_t i = 1; i < parts.size(); ++i)
         for (const NodeRow& row : view.nodes())
-            if (const auto name = row.node.name(); std::equal(name.begin(), name.end(), part.begin(), part.end(), alike))
-                nodes.push_back(row.node);
+            if (same_but_for_case(row.node.name(), parts[i])) nodes.push_back(row.node);
     return nodes;
 }
 

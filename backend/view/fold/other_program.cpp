@@ -6,19 +6,15 @@
 
 namespace indoubt::view {
 
-static std::string subscription() {  // translated: lists show it, and a longer sentence holds it
-    return "PostgreSQL subscription";
-}
-
 Text program_name(const View& view, const Cause& cause) {
     for (const Xid& xid : cause.payments) {
         const TransactionPtr tx = view.find(xid);
         if (!tx || !tx->payment || tx->payment->debtor.name.empty()) continue;
         // "Narayana (WildFly, Quarkus), payroll": which of them, each transaction tells.
         const std::string& name = tx->payment->debtor.name;
-        return name.substr(0, std::min(name.find(" ("), name.find(", ")));
+        return base::verbatim(name.substr(0, std::min(name.find(" ("), name.find(", "))));
     }
-    return settles_itself(cause.node) ? subscription() : cause.node.name();
+    return settles_itself(cause.node) ? msg("PostgreSQL subscription") : base::verbatim(cause.node.name());
 }
 
 bool settles_itself(NodeId program) { return program == NodeId::of("pg-subs"); }

@@ -55,9 +55,9 @@ NodeId kept_by(const Transaction& tx) {
 
 Text pace_text(const Episode& episode) {
     if (episode.took_ns == 0) return {};
-    const std::string now = base::short_duration_text(episode.took_ns);
-    return episode.usual_ns == 0 ? "payments take " + now
-                                 : "payments take " + now + ", usually " + base::short_duration_text(episode.usual_ns);
+    const Text now = base::short_duration_text(episode.took_ns);
+    return episode.usual_ns == 0 ? msg("payments take %1", now)
+                                 : msg("payments take %1, usually %2", now, base::short_duration_text(episode.usual_ns));
 }
 
 void PaceMonitor::observe(const Transaction& tx, const NodeTable& nodes, CauseHistory& causes) {

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "view/fold/cause_text.h"
+#include "view/fold/history_gaps.h"
 
 namespace indoubt::view {
 
@@ -15,26 +16,15 @@ bool turns_payments_away(const View& view, const Cause& cause) {
     const bool away = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
     if (!shape || !away || cause.mended_hlc != 0 || !shape->manages(cause.node)) return false;
     const auto managers = shape->managers();
-    return std::all_of(managers.begin(), managers.end(), [&](NodeId node) {
-        const NodeRow* row = view.node(node);
-        return row && (row->state == NodeState::down || row->state == NodeState::suspended);
-    });
+    return std::all_of(managers.begin(), managers.end(), [&](NodeId node) { return view.is_away(node); });
 }
 
 Text text_at_the_door(const View& view, const Cause& cause) {
-    return text(view, cause) + (turns_payments_away(view, cause) ? "; new payments are turned away" : "");
+    return turns_payments_away(view, cause) ? msg("%1; new payments are turned away", text(view, cause)) : text(view, cause);
 }
 
 events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc) {
-    auto note = std::make_shared<events::Note>();
-    note->text = why;
-    note->count = payments;
-    events::Event event;  // of no life: no node made it
-    event.node = node;
-    event.hlc = event.at_ns = hlc;
-    event.kind = events::EventKind::refuse;
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    return event;
+    return synthetic_event(events::EventKind::refuse, node, hlc, why, {}, payments);
 }
 
 std::uint64_t turned_away(const events::Event& event) {
@@ -68,7 +58,7 @@ void join_rejected(std::vector<events::Event>& marks, std::size_t most) {
         events::Event* last = nullptr;
     };
     const std::size_t together = (all + most - 1) / most;
-    std::map<std::pair<NodeId, std::string>, Run> runs;
+    std::map<std::pair<NodeId, Text>, Run> runs;
     for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
         if (!tells(*mark)) continue;
         Run& run = runs[{mark->node, mark->note()->text}];

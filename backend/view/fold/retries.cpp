@@ -9,6 +9,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "view/fold/history_gaps.h"
 
 namespace indoubt::view {
 
@@ -20,7 +21,6 @@ using events::EventKind;
 using events::EventRef;
 using events::RecordKind;
 
-constexpr std::string_view trying_again = "of trying again: ";
 constexpr std::size_t alone = std::numeric_limits<std::size_t>::max();
 
 // What becomes of a message, and that a record is on disk: it stays or goes with what it follows.
@@ -52,7 +52,7 @@ Key key_of(const Event& event, EventKind fate) {
         }
     } else if (event.kind == EventKind::ask || event.kind == EventKind::timer) {
         base::Hasher hasher;
-        if (event.kind == EventKind::timer && event.note()) hasher.add(event.note()->text);
+        if (event.kind == EventKind::timer && event.note()) hasher.add(event.note()->text.english());
         what = hasher.value() | 1;
     }
     return {event.kind, event.node, event.peer, what, fate};
@@ -74,19 +74,14 @@ void count(Event& gap, std::uint64_t more, std::int64_t until_hlc) {
 }
 
 Event gap_at(const Event& first, const std::string& text) {
-    auto note = std::make_shared<events::Note>();
-    note->text = std::string(trying_again) + text;
-    note->topic = events::NoteTopic::retries;
-    Event gap;
-    gap.node = first.node;
+    Event gap = synthetic_event(EventKind::gap, first.node, first.hlc,
+                                msg("of trying again: %1", first.kind == EventKind::ask ? base::term(text) : base::verbatim(text)),
+                                events::NoteTopic::retries);
     gap.incarnation = first.incarnation;
     gap.seq = first.seq;
-    gap.hlc = first.hlc;
     gap.at_ns = first.at_ns;
     gap.xid = first.xid;
     gap.peer = first.peer;
-    gap.kind = EventKind::gap;
-    gap.payload = std::shared_ptr<const events::Note>(std::move(note));
     return gap;
 }
 
@@ -94,7 +89,9 @@ Event gap_at(const Event& first, const std::string& text) {
 
 std::string_view tried_again(const Event& event) {
     if (event.kind != EventKind::gap || event.xid.empty() || event.topic() != events::NoteTopic::retries) return {};
-    return event.note()->detail();
+    const std::string_view text = event.note()->text.english();
+    const std::size_t colon = text.find(": ");
+    return colon == text.npos ? std::string_view() : text.substr(colon + 2);
 }
 
 std::optional<events::MessageKind> message_tried_again(const Event& event) {
@@ -107,11 +104,12 @@ std::optional<events::MessageKind> message_tried_again(const Event& event) {
 
 Text gap_label(const Event& gap) {
     const events::Note* note = gap.note();
-    if (!note) return "events missing";
-    const std::string_view what = tried_again(gap);
-    if (what.empty()) return note->count == 1 ? "1 event missing" : std::to_string(note->count) + " events missing";
-    return (note->count == 1 ? "once more: " : std::to_string(note->count) + " times more: ") + std::string(what) +
-           (gap.peer.empty() ? "" : " to " + gap.peer.name());
+    if (!note) return msg("events missing");
+    if (tried_again(gap).empty()) return note->count == 1 ? msg("1 event missing") : msg("%1 events missing", note->count);
+    const Text what = note->detail();
+    if (gap.peer.empty()) return note->count == 1 ? msg("once more: %1", what) : msg("%1 times more: %2", note->count, what);
+    return note->count == 1 ? msg("once more: %1 to %2", what, gap.peer.name())
+                            : msg("%1 times more: %2 to %3", note->count, what, gap.peer.name());
 }
 
 void leave_out_tries(std::vector<Event>& events) {

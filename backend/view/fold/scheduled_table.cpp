@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "base/text.h"
 #include "events/likeness.h"
 
 namespace indoubt::view {
@@ -62,7 +63,7 @@ bool ScheduledTable::lose(NodeId node, const events::Record& lost, std::int64_t 
         over->idempotency_key = row.key();
         over->low_water = row.scheduled->low_water;
         over->at_ns = lost.at_ns;
-        over->text = events::scheduled_before_loss;
+        over->text = base::term(events::scheduled_before_loss);
         auto parking = std::make_shared<events::Parking>(*row.scheduled->parking);
         parking->end = ParkedEnd::refused;
         over->parking = std::move(parking);

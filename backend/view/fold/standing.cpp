@@ -2,12 +2,11 @@
 // When a cause began, and whether it still lasts. A view may not have seen the beginning: a console starts from a summary, history is read
 // from some point in time, and a restarted cluster knows only what the logs contain.
 #include <algorithm>
-#include <cctype>
-#include <charconv>
 
 #include "view/fold/cause_text.h"
 #include "view/fold/causes.h"
 #include "view/fold/state.h"
+#include "view/fold/text_match.h"
 
 namespace indoubt::view {
 
@@ -15,20 +14,7 @@ namespace {
 
 // "cut-link.T.B", "cut-link.T", "cut-link.T.B.1700000000000000000": an id, or how one begins.
 bool names(std::string_view written, const std::string& id) {
-    const auto alike = [](char a, char b) {
-        return std::tolower(static_cast<unsigned char>(a)) == std::tolower(static_cast<unsigned char>(b));
-    };
-    return written.size() <= id.size() && std::equal(written.begin(), written.end(), id.begin(), alike) &&
-           (written.size() == id.size() || id[written.size()] == '.');
-}
-
-// Since when, as the last part of an id; 0: it names no time.
-std::int64_t since_in(std::string_view written) {
-    constexpr std::size_t digits_least = 15;  // a rule may be called "5"
-    const std::string_view last = written.substr(written.rfind('.') + 1);
-    std::int64_t since = 0;
-    const auto [end, error] = std::from_chars(last.data(), last.data() + last.size(), since);
-    return last.size() >= digits_least && error == std::errc() && end == last.data() + last.size() ? since : 0;
+    return same_but_for_case(written, id.substr(0, written.size())) && (written.size() == id.size() || id[written.size()] == '.');
 }
 
 Cause place_of(Cause::Kind kind, NodeId node, NodeId peer, std::int64_t since_hlc) {
@@ -45,7 +31,7 @@ Cause place_of(Cause::Kind kind, NodeId node, NodeId peer, std::int64_t since_hl
 Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     const std::string id = cause_id(written);
     const State& state = *m_state;
-    const std::int64_t since = since_in(id);
+    const std::int64_t since = cause_time(id.substr(id.rfind('.') + 1));
     if (since > now_hlc) return Standing::not_begun;
     for (const Cause& cause : causes(now_hlc))
         if (names(id, cause.id())) return Standing::lasts;

@@ -3,6 +3,7 @@
 #pragma once
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/plain_text.h"
 #include "base/spelling.h"
@@ -15,6 +16,21 @@ inline std::string lower(std::string_view text) {
     std::string lowered(text);
     for (char& c : lowered) c = lower(c);
     return lowered;
+}
+
+inline bool same_but_for_case(std::string_view a, std::string_view b) { return lower(a) == lower(b); }
+constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
+
+// The pieces between the separators, including empty ones. There is always at least one.
+inline std::vector<std::string_view> split_at(std::string_view text, char separator) {
+    std::vector<std::string_view> pieces;
+    for (std::size_t from = 0; from <= text.size(); from += pieces.back().size() + 1) pieces.push_back(text.substr(from, text.find(separator, from) - from));
+    return pieces;
+}
+inline std::vector<std::string_view> words_in(std::string_view text) {
+    auto words = split_at(text, ' ');
+    std::erase(words, std::string_view());
+    return words;
 }
 
 inline bool is_ascii(std::string_view text) {

@@ -9,33 +9,33 @@ namespace indoubt::view {
 
 std::string_view word(PaymentState state) {
     switch (state) {
-        case PaymentState::active: return "active";
-        case PaymentState::preparing: return "preparing";
-        case PaymentState::in_doubt: return "in-doubt";
-        case PaymentState::blocked: return "blocked";
-        case PaymentState::committing: return "committing";
-        case PaymentState::committed: return "committed";
-        case PaymentState::aborting: return "aborting";
-        case PaymentState::aborted: return "aborted";
+        case PaymentState::active: return translatable("active");
+        case PaymentState::preparing: return translatable("preparing");
+        case PaymentState::in_doubt: return translatable("in-doubt");
+        case PaymentState::blocked: return translatable("blocked");
+        case PaymentState::committing: return translatable("committing");
+        case PaymentState::committed: return translatable("committed");
+        case PaymentState::aborting: return translatable("aborting");
+        case PaymentState::aborted: return translatable("aborted");
     }
     return "active";
 }
 
 std::string_view word(BranchPhase phase) {
     switch (phase) {
-        case BranchPhase::none: return "none";
-        case BranchPhase::active: return "active";
-        case BranchPhase::prepared: return "prepared";
-        case BranchPhase::committed: return "committed";
-        case BranchPhase::aborted: return "aborted";
-        case BranchPhase::read_only: return "read-only";
-        case BranchPhase::forgotten: return "forgotten";
+        case BranchPhase::none: return translatable("none");
+        case BranchPhase::active: return translatable("active");
+        case BranchPhase::prepared: return translatable("prepared");
+        case BranchPhase::committed: return translatable("committed");
+        case BranchPhase::aborted: return translatable("aborted");
+        case BranchPhase::read_only: return translatable("read-only");
+        case BranchPhase::forgotten: return translatable("forgotten");
     }
     return "none";
 }
 
 std::string_view Branch::state() const {
-    if (phase == BranchPhase::prepared && stand != Stand::none) return stand == Stand::pre_committed ? "pre-committed" : "pre-aborted";
+    if (phase == BranchPhase::prepared && stand != Stand::none) return stand == Stand::pre_committed ? translatable("pre-committed") : translatable("pre-aborted");
     return word(phase);
 }
 

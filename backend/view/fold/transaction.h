@@ -105,7 +105,7 @@ struct Transaction {
     std::int64_t last_hlc = 0;
     std::uint32_t events = 0, messages = 0, forced_writes = 0, repeats = 0;
     bool traced = false;                     // message events were seen: counts are complete
-    std::string last_event;                  // "COMMIT sent, 1 ACK", for the list
+    Text last_event;                         // "COMMIT sent, 1 ACK", for the list
     std::shared_ptr<const events::OperatorNote> order;  // the last operator's order that concerned it; null: none
     std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
     std::string claimed_by;                  // who works on it; empty: nobody has said so

@@ -36,10 +36,10 @@ void find_begun(const View& view, std::span<ScheduledRow> rows) {
 
 std::string_view word(NodeState state) {
     switch (state) {
-        case NodeState::unknown: return "unknown";
-        case NodeState::up: return "up";
-        case NodeState::down: return "down";
-        case NodeState::suspended: return "suspended";
+        case NodeState::unknown: return translatable("unknown");
+        case NodeState::up: return translatable("up");
+        case NodeState::down: return translatable("down");
+        case NodeState::suspended: return translatable("suspended");
     }
     return "unknown";
 }
@@ -146,6 +146,7 @@ std::vector<Xid> View::to_tell() const {
 
 const std::vector<NodeRow>& View::nodes() const { return m_state->nodes.rows(); }
 const NodeRow* View::node(NodeId id) const { return m_state->nodes.find(id); }
+bool View::is_away(NodeId id) const { return !m_state->nodes.is_up(id); }
 const events::ClusterShape* View::shape() const { return m_state->nodes.shape(); }
 
 std::vector<LockRow> View::locks() const {

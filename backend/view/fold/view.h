@@ -203,6 +203,7 @@ class View {
 
     const std::vector<NodeRow>& nodes() const;                // coordinator first, then participants by id
     const NodeRow* node(NodeId id) const;
+    bool is_away(NodeId id) const;                            // known to be down or suspended
     const events::ClusterShape* shape() const;                // null until seen
     // Until then: who the nodes are, as a later view of the same cluster knows it.
     void introduce(const View& later);

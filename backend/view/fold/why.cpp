@@ -9,6 +9,7 @@
 #include "view/fold/cause_text.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
+#include "view/fold/node_names.h"
 #include "view/fold/obstacles.h"
 
 namespace indoubt::view {
@@ -21,61 +22,59 @@ const LostNode* lost_of(const Broken& broken, NodeId node) {
 }
 
 // "T is down"; empty: it can be reached.
-std::string away(const Broken& broken, NodeId node) {
+Text away(const Broken& broken, NodeId node) {
     const LostNode* found = lost_of(broken, node);
-    return found ? found->text : std::string();
+    return found ? found->text : Text();
 }
 
 // What is broken between the payment and its end, in the order in which causes blame it. Who has nothing to say or to hear any more is not.
-std::string lock_blockers(const Transaction& tx, const Broken& broken) {
-    if (std::string so = away(broken, answer_at(tx)); !so.empty()) return so;
+Text lock_blockers(const Transaction& tx, const Broken& broken) {
+    if (Text so = away(broken, answer_at(tx)); !so.empty()) return so;
     for (const Branch& branch : tx.branches)
-        if (std::string so = away(broken, branch.node); !so.empty() && branch.in_doubt()) return so;
+        if (Text so = away(broken, branch.node); !so.empty() && branch.in_doubt()) return so;
     for (const CutLink& cut : broken.cuts)
         if (keeps_apart(cut, tx, broken.life_of(tx.xid.coordinator))) return cut_text(cut);
     const bool commits = tx.decision == Outcome::commit;
     for (const Branch& branch : tx.branches) {
         const bool to_commit = commits && branch.updater && (branch.phase == BranchPhase::none || branch.phase == BranchPhase::active);
-        if (std::string so = away(broken, branch.node); !so.empty() && (to_commit || vote_missing(tx, branch))) return so;
+        if (Text so = away(broken, branch.node); !so.empty() && (to_commit || vote_missing(tx, branch))) return so;
     }
     return {};
 }
 
 bool owes_an_ack(const Branch& branch) { return branch.updater && !branch.acked && branch.phase != BranchPhase::read_only; }
 
-std::string amounts(const events::Sums& sums) {
-    std::string text;
-    for (const auto& [currency, minor] : sums) text += (text.empty() ? "" : " and ") + base::text({minor, currency}, true);
-    return text;
+Text amounts(const events::Sums& sums) {
+    std::vector<Text> all;
+    for (const auto& [currency, minor] : sums) all.push_back(base::verbatim(base::text({minor, currency}, true)));
+    return chained(all);
 }
 
-std::string holder_of(const Branch& branch) { return branch.waits_for.empty() ? std::string() : ", held by " + events::text(branch.waits_for); }
-
 // What keeps the outcome from a branch that is prepared.
-std::string kept_from(const Transaction& tx, const Branch& branch, const Broken& broken) {  // untranslated: the command line says this
+Text kept_from(const Transaction& tx, const Branch& branch, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
     for (const NodeId node : {branch.node, answer_at(tx)})
-        if (std::string so = away(broken, node); !so.empty()) return so;
+        if (Text so = away(broken, node); !so.empty()) return so;
     for (const CutLink& cut : broken.cuts)
         if ((cut.from == branch.node || cut.to == branch.node) && keeps_apart(cut, tx, broken.life_of(tx.xid.coordinator))) return cut_text(cut);
-    if (tx.decision != Outcome::none && tx.decision_durable)
-        return std::string(tx.decision == Outcome::commit ? "COMMIT" : "ABORT") + (tx.decided_at.empty() ? "" : " of " + tx.decided_at.name()) + " has not reached it";
-    if (tx.orphaned) return coordinator + " has lost its records of that time";
-    if (branch.asked_hlc != 0)
-        return "no answer from " + coordinator + (branch.asks > 1 ? ", asked " + std::to_string(branch.asks) + " times" : branch.asks == 1 ? ", asked once" : "");
-    std::string missing;
-    for (const Branch& other : tx.branches)
-        if (other.vote == Vote::none) missing += (missing.empty() ? "" : ", ") + other.node.name();
-    return missing.empty() ? "waits for the decision of " + coordinator : "no vote from " + missing;
+    if (tx.decision != Outcome::none && tx.decision_durable) {
+        if (tx.decided_at.empty()) return msg("%1 has not reached it", events::word(tx.decision));
+        return msg("%1 of %2 has not reached it", events::word(tx.decision), tx.decided_at.name());
+    }
+    if (tx.orphaned) return msg("%1 has lost its records of that time", coordinator);
+    if (branch.asked_hlc != 0 && branch.asks > 1) return msg("no answer from %1, asked %2 times", coordinator, branch.asks);
+    if (branch.asked_hlc != 0) return branch.asks == 1 ? msg("no answer from %1, asked once", coordinator) : msg("no answer from %1", coordinator);
+    const auto missing = branches_where(tx, [](const Branch& other) { return other.vote == Vote::none; });
+    return missing.empty() ? msg("waits for the decision of %1", coordinator) : msg("no vote from %1", base::join(names_of(missing)));
 }
 
 }  // namespace
 
-LostNode lost(NodeId node, std::string_view state) {  // translated: longer sentences hold these
+LostNode lost(NodeId node, std::string_view state) {
     const std::string name = node.name();
-    if (state == word(NodeState::down)) return {node, name + " is down"};
-    if (state == word(NodeState::suspended)) return {node, name + " is suspended"};
-    return {node, name + " is not reached"};
+    if (state == word(NodeState::down)) return {node, msg("%1 is down", name)};
+    if (state == word(NodeState::suspended)) return {node, msg("%1 is suspended", name)};
+    return {node, msg("%1 is not reached", name)};
 }
 
 Incarnation Broken::life_of(NodeId node) const {
@@ -96,65 +95,67 @@ bool blocked(const Transaction& tx, const Branch& branch) {
 }
 
 Text why_aborted(const Transaction& tx) {
-    const auto late = events::missing_voters(tx.refusal, tx.reason);
+    const auto late = events::missing_voters(tx.refusal, tx.reason.english());
     const bool voted = std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
         return branch.vote != Vote::none && std::find(late.begin(), late.end(), branch.node.name()) != late.end();
     });
-    return voted ? tx.xid.coordinator.name() + " heard " + tx.reason : tx.reason;  // it was cast, and came too late or never
+    return voted ? msg("%1 heard %2", tx.xid.coordinator.name(), tx.reason) : tx.reason;  // it was cast, and came too late or never
 }
 
-Text why(const Transaction& tx, const Broken& broken) {  // untranslated: the command line says this
+Text why(const Transaction& tx, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
-    if (compensated(tx)) return "a forced outcome contradicted the decision; the damage is compensated";
-    if (tx.damage) return "a forced outcome contradicts the decision";
+    if (compensated(tx)) return msg("a forced outcome contradicted the decision; the damage is compensated");
+    if (tx.damage) return msg("a forced outcome contradicts the decision");
     if (!tx.open()) return forced_text(tx);
-    if (std::string so = lock_blockers(tx, broken); !so.empty()) return so;
-    if (tx.orphaned) return coordinator + " has lost its records of that time, and no branch that answers knows the outcome";
+    if (Text so = lock_blockers(tx, broken); !so.empty()) return so;
+    if (tx.orphaned) return msg("%1 has lost its records of that time, and no branch that answers knows the outcome", coordinator);
     for (const Branch& branch : tx.branches)
-        if (blocked(tx, branch)) return "blocked at " + branch.node.name() + ": no answer from " + coordinator;
-    for (const Branch& branch : tx.branches)
-        if (branch.waiting) return "waits at " + branch.node.name() + " for the lock of " + events::mask_account(branch.waits_at) + (branch.waits_for.empty() ? "" : " held by " + events::text(branch.waits_for));
-    for (const Branch& branch : tx.branches)
-        if (branch.in_doubt() && branch.asked_hlc != 0) return "no answer from " + coordinator + " at " + branch.node.name();
-    if (tx.decision != Outcome::none) {
-        std::string missing;
-        for (const Branch& branch : tx.branches)
-            if (tx.decision == Outcome::commit ? owes_an_ack(branch) : branch.in_doubt()) missing += (missing.empty() ? "" : ", ") + branch.node.name();
-        return "decided; not confirmed by " + (missing.empty() ? "all" : missing);
+        if (blocked(tx, branch)) return msg("blocked at %1: no answer from %2", branch.node.name(), coordinator);
+    for (const Branch& branch : tx.branches) {
+        if (!branch.waiting) continue;
+        const Text waits = msg("waits at %1 for the lock of %2", branch.node.name(), events::mask_account(branch.waits_at));
+        return branch.waits_for.empty() ? waits : msg("%1 held by %2", waits, events::text(branch.waits_for));
     }
     for (const Branch& branch : tx.branches)
-        if (branch.vote == Vote::none) return "no vote from " + branch.node.name();
-    return "waits for the decision of " + coordinator;
+        if (branch.in_doubt() && branch.asked_hlc != 0) return msg("no answer from %1 at %2", coordinator, branch.node.name());
+    if (tx.decision != Outcome::none) {
+        const auto missing = branches_where(tx, [&](const Branch& branch) { return tx.decision == Outcome::commit ? owes_an_ack(branch) : branch.in_doubt(); });
+        return missing.empty() ? msg("decided; not confirmed by all") : msg("decided; not confirmed by %1", base::join(names_of(missing)));
+    }
+    for (const Branch& branch : tx.branches)
+        if (branch.vote == Vote::none) return msg("no vote from %1", branch.node.name());
+    return msg("waits for the decision of %1", coordinator);
 }
 
-Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {  // untranslated: the command line says this
-    if (compensated(tx, branch)) return "what was forced contradicted the decision; it is compensated";
+Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
+    using base::term;
+    if (compensated(tx, branch)) return msg("what was forced contradicted the decision; it is compensated");
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};
-        return meaning::contradicts + (stake.empty() ? "" : ": " + amounts(stake) + " at stake");
+        return stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at stake", term(meaning::contradicts), amounts(stake));
     }
     if (branch.heuristic != Heuristic::none) {
-        const std::string forced = "an operator forced " + std::string(events::word(branch.heuristic));
-        if (branch.phase == BranchPhase::forgotten) return forced + "; " + meaning::forgotten;
-        if (tx.decision == Outcome::none || !tx.decision_durable) return tx.open() ? forced + "; " + meaning::no_evidence : forced;
+        const Text forced = msg("an operator forced %1", term(events::word(branch.heuristic)));
+        if (branch.phase == BranchPhase::forgotten) return msg("%1; %2", forced, term(meaning::forgotten));
+        if (tx.decision == Outcome::none || !tx.decision_durable) return tx.open() ? msg("%1; %2", forced, term(meaning::no_evidence)) : forced;
         const bool agrees = (tx.decision == Outcome::commit) == (branch.heuristic == Heuristic::commit);
-        return agrees ? forced + "; the decision agrees" : forced + ": " + meaning::contradicts;
+        return agrees ? msg("%1; the decision agrees", forced) : msg("%1: %2", forced, term(meaning::contradicts));
     }
-    if (branch.waiting) return "waits for " + branch.waits_at + holder_of(branch);
-    if (branch.in_doubt()) return kept_from(tx, branch, broken) + ": " + meaning::prepared;
+    if (branch.waiting) return branch.waits_for.empty() ? msg("waits for %1", branch.waits_at) : msg("waits for %1, held by %2", branch.waits_at, events::text(branch.waits_for));
+    if (branch.in_doubt()) return msg("%1: %2", kept_from(tx, branch, broken), term(meaning::prepared));
     if (!branch.reason.empty()) return branch.reason;
-    if (branch.refusal != Refusal::none) return std::string(events::word(branch.refusal));
-    if (!tx.open()) return "";
+    if (branch.refusal != Refusal::none) return term(events::word(branch.refusal));
+    if (!tx.open()) return {};
     if (branch.phase == BranchPhase::none || branch.phase == BranchPhase::active) {
         if (const LostNode* gone = lost_of(broken, branch.node)) {
             if (branch.vote != Vote::none) return gone->text;
             const bool never_asked = gone->since_hlc != 0 && gone->since_hlc < tx.begun_hlc;
-            return gone->text + (never_asked ? ", and has not voted: " : ": ") + (never_asked ? meaning::not_voted : meaning::out_of_reach);
+            return never_asked ? msg("%1, and has not voted: %2", gone->text, term(meaning::not_voted)) : msg("%1: %2", gone->text, term(meaning::out_of_reach));
         }
-        if (branch.vote == Vote::none) return std::string("has not voted: ") + meaning::not_voted;
+        if (branch.vote == Vote::none) return msg("has not voted: %1", term(meaning::not_voted));
     }
-    if (branch.phase == BranchPhase::committed && owes_an_ack(branch)) return "has committed; " + tx.xid.coordinator.name() + " has not heard so";
-    return "";
+    if (branch.phase == BranchPhase::committed && owes_an_ack(branch)) return msg("has committed; %1 has not heard so", tx.xid.coordinator.name());
+    return {};
 }
 
 }  // namespace indoubt::view

@@ -17,13 +17,11 @@ constexpr std::int64_t one_second = 1'000'000'000, day_s = 86400, day = day_s * 
 
 std::int64_t seconds_of(std::int64_t ns) { return ns / one_second - (ns % one_second < 0); }
 
-bool digit(char c) { return c >= '0' && c <= '9'; }
-
 bool read_digits(std::string_view& text, std::size_t count, std::int64_t most, std::int64_t& value) {
     value = 0;
     if (text.size() < count) return false;
     for (std::size_t i = 0; i < count; ++i) {
-        if (!digit(text[i])) return false;
+        if (!is_digit(text[i])) return false;
         value = value * 10 + (text[i] - '0');
     }
     text.remove_prefix(count);
@@ -49,7 +47,7 @@ std::int64_t read_month(std::string_view text, std::size_t& size) {
 
 std::int64_t read_some_digits(std::string_view& text, std::size_t most) {
     std::int64_t value = 0;
-    for (; most > 0 && !text.empty() && digit(text[0]); --most, text.remove_prefix(1)) value = value * 10 + (text[0] - '0');
+    for (; most > 0 && !text.empty() && is_digit(text[0]); --most, text.remove_prefix(1)) value = value * 10 + (text[0] - '0');
     return value;
 }
 
@@ -60,7 +58,7 @@ bool read_spoken_date(std::string_view& text, std::int64_t& y, std::int64_t& m, 
         d = first;
         m = read_month(text, size);
         text.remove_prefix(size);
-        if (text.size() >= 5 && text[0] == ' ' && std::all_of(text.begin() + 1, text.begin() + 5, digit))
+        if (text.size() >= 5 && text[0] == ' ' && std::all_of(text.begin() + 1, text.begin() + 5, is_digit))
             text.remove_prefix(1), y = read_some_digits(text, 4);
         return m != 0;
     }
@@ -101,9 +99,9 @@ std::optional<Stretch> read_clock(std::string_view& text) {
     if (!read_digits(text, 2, 59, seconds)) return std::nullopt;
     std::int64_t from = minute + seconds * one_second, unit = one_second;
     // Some lists part the thousandths from the millionths: "30.221.507".
-    while (text.size() > 1 && text[0] == '.' && digit(text[1]) && unit > 1) {
+    while (text.size() > 1 && text[0] == '.' && is_digit(text[1]) && unit > 1) {
         text.remove_prefix(1);
-        for (; !text.empty() && digit(text[0]) && unit > 1; text.remove_prefix(1)) from += (text[0] - '0') * (unit /= 10);
+        for (; !text.empty() && is_digit(text[0]) && unit > 1; text.remove_prefix(1)) from += (text[0] - '0') * (unit /= 10);
     }
     return Stretch{from, from + unit - 1};
 }
@@ -203,7 +201,7 @@ std::int64_t in_last_year(std::int64_t ns, std::int64_t now) {
 std::optional<WrittenTime> read_time(std::string_view text) {
     WrittenTime time;
     constexpr std::size_t ns_digits = 19;
-    if (text.size() == ns_digits && std::all_of(text.begin(), text.end(), digit)) {
+    if (text.size() == ns_digits && std::all_of(text.begin(), text.end(), is_digit)) {
         std::int64_t ns = 0;
         if (std::from_chars(text.data(), text.data() + text.size(), ns).ec != std::errc{}) return std::nullopt;
         time.covers = {ns, ns};
@@ -216,7 +214,7 @@ std::optional<WrittenTime> read_time(std::string_view text) {
         if (!date) return std::nullopt;
         midnight = *date;
         time.covers = {midnight, midnight + day - 1};
-        const bool clock = text.size() > 3 && (text[0] == 'T' || text[0] == 't' || text[0] == ' ') && digit(text[1]);
+        const bool clock = text.size() > 3 && (text[0] == 'T' || text[0] == 't' || text[0] == ' ') && is_digit(text[1]);
         if (!clock) return read_zone(text, time.offset_s) ? std::optional(time) : std::nullopt;
         text.remove_prefix(1);
     } else {

@@ -13,7 +13,7 @@ bool booked(const Transaction& tx) {
 }
 
 std::string_view iso_reason(const Transaction& tx) {
-    return tx.payment ? events::iso_reason(tx.refusal, tx.reason, *tx.payment) : events::iso_reason(tx.refusal);
+    return tx.payment ? events::iso_reason(tx.refusal, tx.reason.english(), *tx.payment) : events::iso_reason(tx.refusal);
 }
 
 std::string iso_text(const Transaction& tx) {

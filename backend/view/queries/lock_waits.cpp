@@ -2,6 +2,7 @@
 #include "view/queries/lock_waits.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <tuple>
 #include <unordered_map>
@@ -88,17 +89,8 @@ class Queues {
 }  // namespace
 
 std::string_view word(Why why) {
-    switch (why) {
-        case Why::slow:
-            return "slow";
-        case Why::in_doubt:
-            return "in-doubt";
-        case Why::waits:
-            return "waits";
-        case Why::stuck:
-            return "stuck";
-    }
-    return "slow";
+    constexpr std::array words{"slow", "in-doubt", "waits", "stuck"};
+    return words.at(static_cast<std::size_t>(why));
 }
 
 std::vector<LockQueue> lock_queues(std::span<const TransactionPtr> payments, std::int64_t now_hlc) {

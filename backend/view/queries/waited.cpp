@@ -2,7 +2,6 @@
 #include "view/queries/waited.h"
 
 #include <algorithm>
-#include <charconv>
 #include <vector>
 
 #include "view/fold/causes.h"
@@ -53,34 +52,20 @@ bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t unt
 std::string ended_id(const Cause& cause, std::int64_t until_hlc) { return cause.id() + "." + std::to_string(until_hlc); }
 
 std::optional<EndedCause> ended_cause(std::string_view written) {
-    std::vector<std::string_view> pieces;
-    for (std::size_t from = 0; from <= written.size();) {
-        const std::size_t to = std::min(written.find('.', from), written.size());
-        pieces.push_back(written.substr(from, to - from));
-        from = to + 1;
-    }
-    const auto time = [](std::string_view piece) {
-        constexpr std::size_t digits_least = 15;  // a node may be called "5"
-        std::int64_t hlc = 0;
-        const auto [end, error] = std::from_chars(piece.data(), piece.data() + piece.size(), hlc);
-        return piece.size() >= digits_least && error == std::errc() && end == piece.data() + piece.size() ? hlc : 0;
-    };
+    const auto pieces = split_at(written, '.');
     if (pieces.size() < 4 || pieces.size() > 5) return std::nullopt;
     EndedCause ended;
-    ended.until_hlc = time(pieces.back());
-    ended.cause.since_hlc = time(pieces[pieces.size() - 2]);
+    ended.until_hlc = cause_time(pieces.back());
+    ended.cause.since_hlc = cause_time(pieces[pieces.size() - 2]);
     const auto node = NodeId::parse(pieces[1]), peer = NodeId::parse(pieces[2]);
     const bool link = pieces.size() == 5;
     if (ended.until_hlc == 0 || ended.cause.since_hlc == 0 || !node || (link && !peer)) return std::nullopt;
     ended.cause.node = *node;
     if (link) ended.cause.peer = *peer;
-    const std::string kind = lower(pieces.front());
-    for (auto one = Cause::Kind::node_down; one <= Cause::Kind::rule; one = static_cast<Cause::Kind>(static_cast<int>(one) + 1)) {
-        if (word(one) != kind || !reported_afterwards(one) || link != (one == Cause::Kind::cut_link)) continue;
-        ended.cause.kind = one;
-        return ended;
-    }
-    return std::nullopt;
+    const auto kind = cause_kind(pieces.front());
+    if (!kind || !reported_afterwards(*kind) || link != (kind == Cause::Kind::cut_link)) return std::nullopt;
+    ended.cause.kind = *kind;
+    return ended;
 }
 
 }  // namespace indoubt::view

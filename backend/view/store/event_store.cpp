@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "events/fields.h"
 #include "events/replication.h"
 #include "view/store/payload_codec.h"

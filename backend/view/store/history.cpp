@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <memory>
 
+#include "base/text.h"
 #include "view/fold/flow_summary.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/retries.h"
 
 namespace indoubt::view {
@@ -140,15 +142,7 @@ History History::after(std::size_t cut) const {
     rest.m_folded_away = m_folded_away + cut - aside - kept - m_tries - (m_gap != no_row ? 1 : 0);
     if (rest.m_folded_away > 0) {
         // At the last event folded, under no incarnation: before all that is kept, and no node's own.
-        auto note = std::make_shared<events::Note>();
-        note->count = rest.m_folded_away;
-        note->text = "older events are folded into the state here";
-        note->topic = events::NoteTopic::folded;
-        events::Event gap;
-        gap.node = base.last_position().node;
-        gap.hlc = gap.at_ns = base.last_hlc();
-        gap.kind = events::EventKind::gap;
-        gap.payload = std::shared_ptr<const events::Note>(std::move(note));
+        const auto gap = synthetic_event(events::EventKind::gap, base.last_position().node, base.last_hlc(), msg("older events are folded into the state here"), events::NoteTopic::folded, rest.m_folded_away);
         rest.m_gap = static_cast<RowId>(rest.m_store.rows().size());
         if (!rest.m_store.append(gap)) rest.m_gap = no_row;
     }

@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "base/limits.h"
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "events/field_equality.h"
 
 namespace indoubt::view {

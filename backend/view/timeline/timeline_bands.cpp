@@ -4,6 +4,7 @@
 
 #include "base/duration_text.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "events/compensation.h"
 #include "view/timeline/timeline_parts.h"
 
@@ -63,7 +64,14 @@ class LaneBands {
   private:
     const Event& event(int i) const { return m_model.events[static_cast<std::size_t>(i)]; }
 
-    void push(BandKind kind, int begin, int end, std::string label = {}) {
+    Text lasting(BandKind kind, const Text& time) const {
+        const std::string node = m_model.lanes[static_cast<std::size_t>(m_lane)].node.name();
+        if (kind == BandKind::down) return msg("%1 down %2", node, time);
+        if (kind == BandKind::suspended) return msg("%1 suspended %2", node, time);
+        return kind == BandKind::in_doubt ? msg("in doubt %1", time) : kind == BandKind::blocked ? msg("blocked %1", time) : msg("waiting %1", time);
+    }
+
+    void push(BandKind kind, int begin, int end, Text label = {}) {
         TimelineBand band;
         band.kind = kind;
         band.lane = m_lane;
@@ -71,7 +79,7 @@ class LaneBands {
         band.end = end;
         band.from_hlc = event(begin).hlc;
         band.to_hlc = end >= 0 ? event(end).hlc : std::max(m_model.end_hlc, event(begin).hlc);
-        band.label = label.empty() ? std::string(word(kind)) + " " + base::short_duration_text(band.to_hlc - band.from_hlc) : std::move(label);
+        band.label = label.empty() ? lasting(kind, base::short_duration_text(band.to_hlc - band.from_hlc)) : std::move(label);
         m_model.bands.push_back(std::move(band));
     }
 
@@ -85,10 +93,7 @@ class LaneBands {
         m_begin = -1;
     }
     void close_life(int at) {
-        if (m_life_begin < 0) return;
-        const std::string node = m_model.lanes[static_cast<std::size_t>(m_lane)].node.name();
-        const std::int64_t end = at >= 0 ? event(at).hlc : std::max(m_model.end_hlc, event(m_life_begin).hlc);
-        push(m_life, m_life_begin, at, node + (m_life == BandKind::down ? " down " : " suspended ") + base::short_duration_text(end - event(m_life_begin).hlc));
+        if (m_life_begin >= 0) push(m_life, m_life_begin, at);
         m_life_begin = -1;
     }
     void close_forced(int at) {
@@ -144,14 +149,14 @@ class LaneBands {
                 m_known = m_known_durable = true;
                 close(at);
                 m_forced_begin = at;
-                m_forced_label = record.outcome == Outcome::commit ? "forced COMMIT" : "forced ROLLBACK";
+                m_forced_label = msg("forced %1", record.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK");
                 break;
             case RecordKind::damage: {
                 if (m_forced_begin >= 0) push(BandKind::heuristic, m_forced_begin, at, m_forced_label);
                 m_forced_begin = -1;
                 m_damage_begin = at;
                 const auto& amount = m_model.lanes[static_cast<std::size_t>(m_lane)].amount;
-                m_damage_label = "damage" + (amount.currency.empty() ? std::string() : " " + base::text(amount, true));
+                m_damage_label = amount.currency.empty() ? msg("damage") : msg("damage %1", base::text(amount, true));
                 break;
             }
             case RecordKind::forget: close_forced(at); break;
@@ -189,7 +194,7 @@ class LaneBands {
     std::vector<Turn> m_turns;
     BandKind m_kind = BandKind::in_doubt, m_life = BandKind::down;
     int m_begin = -1, m_life_begin = -1, m_forced_begin = -1, m_damage_begin = -1;
-    std::string m_forced_label, m_damage_label;
+    Text m_forced_label, m_damage_label;
     bool m_prepared = false, m_known = false, m_known_durable = false, m_blocked = false;
 };
 

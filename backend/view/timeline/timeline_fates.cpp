@@ -3,6 +3,7 @@
 // in the other protocols somebody else holds on disk what it rests on.
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/timeline/timeline_parts.h"
 
 namespace indoubt::view {
@@ -35,18 +36,10 @@ CommitFate commit_fate(const TimelineModel& model, int decide) {
     return next(crash, EventKind::restart) == model.events.end() ? CommitFate::unknown : CommitFate::lost;
 }
 
-std::string commit_text(CommitFate fate) {
-    switch (fate) {
-        case CommitFate::stands:
-            return "decides COMMIT";
-        case CommitFate::unwritten:
-            return "about to decide COMMIT";
-        case CommitFate::unknown:
-            return "decides COMMIT, perhaps lost";
-        case CommitFate::lost:
-            return "decides COMMIT, lost";
-    }
-    return {};
+Text commit_text(CommitFate fate) {
+    if (fate == CommitFate::unwritten) return msg("about to decide %1", "COMMIT");
+    if (fate == CommitFate::stands) return msg("decides %1", "COMMIT");
+    return msg("decides %1, %2", "COMMIT", fate == CommitFate::lost ? msg("lost") : msg("perhaps lost"));
 }
 
 }  // namespace indoubt::view

@@ -2,6 +2,7 @@
 // What happened at one moment of a payment's diagram: a decision, a crash, an order, an answer.
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/notes.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"
@@ -14,15 +15,21 @@ using events::EventKind;
 
 namespace {
 
-std::string fault_label(const Event& event) {
+Text fault_label(const Event& event) {
     if (const auto* message = event.message()) {
-        const std::string name(events::word(message->kind));
-        if (event.kind == EventKind::drop) return "FAULT drop " + name + " to " + message->to.name();
-        if (event.kind == EventKind::hold) return "FAULT hold " + name + " from " + message->from.name();
-        return "FAULT " + name + " to " + message->to.name();
+        const std::string_view name = events::word(message->kind);
+        if (event.kind == EventKind::drop) return msg("FAULT drop %1 to %2", name, message->to.name());
+        if (event.kind == EventKind::hold) return msg("FAULT hold %1 from %2", name, message->from.name());
+        return msg("FAULT %1 to %2", name, message->to.name());
     }
-    if (event.kind == EventKind::crash) return "FAULT crash " + event.node.name();
-    return "FAULT";
+    if (event.kind == EventKind::crash) return msg("FAULT crash %1", event.node.name());
+    return msg("FAULT");
+}
+
+Text decision_label(const TimelineModel& model, int decide, const events::Note& note) {
+    if (note.outcome == Outcome::commit) return commit_text(commit_fate(model, decide));
+    if (note.refusal == Refusal::none) return msg("decides %1", events::word(note.outcome));
+    return msg("decides %1, %2", events::word(note.outcome), base::term(events::word(note.refusal)));
 }
 
 }  // namespace
@@ -33,69 +40,65 @@ void build_marks(TimelineModel& model) {
         const int lane = model.lane_index(event.node);
         if (lane < 0) continue;
         const auto* note = event.note();
-        const auto add = [&](MarkKind kind, std::string label) {
+        const auto add = [&](MarkKind kind, Text label) {
             model.marks.push_back({kind, lane, static_cast<int>(i), std::move(label), event.fault != 0});
         };
         switch (event.kind) {
             case EventKind::submit:
-                add(MarkKind::submit, "submit");
+                add(MarkKind::submit, msg("submit"));
                 break;
             case EventKind::decide:
-                if (note) {
-                    const std::string why = note->refusal == Refusal::none ? "" : ", " + std::string(events::word(note->refusal));
-                    add(MarkKind::decide, note->outcome == Outcome::commit ? commit_text(commit_fate(model, static_cast<int>(i)))
-                                                                           : "decides " + std::string(events::word(note->outcome)) + why);
-                }
+                if (note) add(MarkKind::decide, decision_label(model, static_cast<int>(i), *note));
                 break;
             case EventKind::end:
-                add(MarkKind::end, "END");
+                add(MarkKind::end, base::verbatim("END"));
                 break;
             case EventKind::crash:
-                add(MarkKind::crash, event.node.name() + " crashes");
+                add(MarkKind::crash, msg("%1 crashes", event.node.name()));
                 break;
             case EventKind::restart: {
                 std::uint64_t reads = 0;
                 for (const TimelineWrite& write : model.writes)
                     if (write.lane == lane && write.append < static_cast<int>(i) && write.lsn <= event.lsn && !write.lost)
                         reads = std::max(reads, write.lsn);
-                add(MarkKind::restart, reads != 0 ? "restart, reads record " + std::to_string(reads) : "restart, knows nothing of it");
+                add(MarkKind::restart, reads != 0 ? msg("restart, reads record %1", reads) : msg("restart, knows nothing of it"));
                 break;
             }
             case EventKind::suspend:
-                add(MarkKind::suspend, "suspended");
+                add(MarkKind::suspend, msg("suspended"));
                 break;
             case EventKind::resume:
-                add(MarkKind::resume, "resumes");
+                add(MarkKind::resume, msg("resumes"));
                 break;
             case EventKind::order:
             case EventKind::approval:
                 if (const auto order = note ? events::as_given(note->order) : nullptr)
-                    add(MarkKind::order, order->actor + ": " + order->action);
+                    add(MarkKind::order, msg("%1: %2", order->actor, order->action));
                 break;
             case EventKind::ask:
-                add(MarkKind::ask, "asks " + (event.peer.empty() ? model.xid.coordinator.name() : event.peer.name()));
+                add(MarkKind::ask, msg("asks %1", (event.peer.empty() ? model.xid.coordinator : event.peer).name()));
                 break;
             case EventKind::timer:
-                add(MarkKind::timer, note ? note->text : "");
+                add(MarkKind::timer, note ? note->text : Text());
                 break;
             case EventKind::elect:
                 if (note) add(MarkKind::elect, note->text);
                 break;
             case EventKind::answer:
-                if (note) add(MarkKind::answer, "answers " + std::string(events::word(note->outcome)));
+                if (note) add(MarkKind::answer, msg("answers %1", events::word(note->outcome)));
                 break;
             case EventKind::vote:
-                if (note) add(MarkKind::vote, std::string(events::word(note->vote)));
+                if (note) add(MarkKind::vote, base::verbatim(events::word(note->vote)));
                 break;
             case EventKind::wait:
-                if (note) add(MarkKind::wait, "waits for " + events::text(events::lock_blockers(*note)));
+                if (note) add(MarkKind::wait, msg("waits for %1", events::text(events::lock_blockers(*note))));
                 break;
             case EventKind::forget:
-                add(MarkKind::forget, "forgotten");
+                add(MarkKind::forget, msg("forgotten"));
                 break;
             case EventKind::refuse:
                 add(MarkKind::refuse,
-                    note ? "refused, " + (note->text.empty() ? std::string(events::word(note->refusal)) : note->text) : "refused");
+                    note ? msg("refused, %1", note->text.empty() ? base::term(events::word(note->refusal)) : note->text) : msg("refused"));
                 break;
             case EventKind::gap:
                 add(MarkKind::gap, gap_label(event));

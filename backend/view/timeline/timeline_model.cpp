@@ -28,12 +28,12 @@ using events::RecordKind;
 
 std::string_view word(LaneRole role) {
     switch (role) {
-        case LaneRole::coordinator: return "coordinator";
-        case LaneRole::manager: return "manager";
-        case LaneRole::debit: return "debit";
-        case LaneRole::credit: return "credit";
-        case LaneRole::fee: return "fee";
-        case LaneRole::check: return "check";
+        case LaneRole::coordinator: return translatable("coordinator");
+        case LaneRole::manager: return translatable("manager");
+        case LaneRole::debit: return translatable("debit");
+        case LaneRole::credit: return translatable("credit");
+        case LaneRole::fee: return translatable("fee");
+        case LaneRole::check: return translatable("check");
         case LaneRole::none: return "";
     }
     return "";
@@ -41,18 +41,17 @@ std::string_view word(LaneRole role) {
 
 std::string_view word(BandKind kind) {
     switch (kind) {
-        case BandKind::in_doubt: return "in doubt";
-        case BandKind::blocked: return "blocked";
-        case BandKind::waiting: return "waiting";
-        case BandKind::down: return "down";
-        case BandKind::suspended: return "suspended";
-        case BandKind::heuristic: return "heuristic";
-        case BandKind::damage: return "damage";
+        case BandKind::in_doubt: return translatable("in doubt");
+        case BandKind::blocked: return translatable("blocked");
+        case BandKind::waiting: return translatable("waiting");
+        case BandKind::down: return translatable("down");
+        case BandKind::suspended: return translatable("suspended");
+        case BandKind::heuristic: return translatable("heuristic");
+        case BandKind::damage: return translatable("damage");
     }
     return "";
 }
 
-// Three digits at most and a unit: "0.9 ms", "41 s", "12 min".
 int TimelineModel::lane_index(NodeId node) const {
     for (std::size_t i = 0; i < lanes.size(); ++i)
         if (lanes[i].node == node) return static_cast<int>(i);
@@ -154,11 +153,19 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
     std::stable_sort(model.lanes.begin() + 1, model.lanes.end(), [](const TimelineLane& a, const TimelineLane& b) { return a.role < b.role; });
 }
 
-std::string message_label(const TimelineMessage& message, NodeId to) {
-    std::string label(events::word(message.kind));
-    if (message.kind == MessageKind::inquiry) label = "asks " + to.name();
-    if (message.number > 1) label += " x" + std::to_string(message.number);
-    return label;
+Text message_label(const TimelineMessage& message, NodeId to) {
+    const Text label = message.kind == MessageKind::inquiry ? msg("asks %1", to.name()) : base::verbatim(events::word(message.kind));
+    return message.number > 1 ? label + " x" + std::to_string(message.number) : label;
+}
+
+// The lane's node is down at this event, or crashes later.
+bool down_at_or_after(const TimelineModel& model, int lane, int event) {
+    for (std::size_t i = model.events.size(); i-- > 0;) {
+        if (model.lane_of[i] != lane) continue;
+        if (model.events[i].kind == EventKind::crash) return true;
+        if (model.events[i].kind == EventKind::restart && static_cast<int>(i) <= event) return false;
+    }
+    return false;
 }
 
 // Since when the node could have received what was sent to it: from its last resumption on; never while it is suspended.
@@ -172,13 +179,10 @@ std::int64_t awake_since(const TimelineModel& model, NodeId node) {
     return since;
 }
 
-void build_messages(TimelineModel& model, const TimelineLives& lives, bool finished, std::int64_t now_hlc) {
+void build_messages(TimelineModel& model, bool finished, std::int64_t now_hlc) {
     std::map<EventRef, std::size_t> by_send;
     std::map<std::tuple<MessageKind, NodeId, NodeId>, int> counts;
-    const auto message_of = [&](const Event& event) -> TimelineMessage& {
-        const auto known = event.causes.empty() ? by_send.end() : by_send.find(event.causes.front());
-        if (known != by_send.end()) return model.messages[known->second];
-        // Its send was not kept: the message stands alone at its other end.
+    const auto add = [&](const Event& event) -> TimelineMessage& {
         const events::Message& content = *event.message();
         TimelineMessage message;
         message.kind = content.kind;
@@ -188,9 +192,12 @@ void build_messages(TimelineModel& model, const TimelineLives& lives, bool finis
         message.presumed = content.presumed;
         message.number = ++counts[{content.kind, content.from, content.to}];
         message.label = message_label(message, content.to);
-        if (!event.causes.empty()) by_send[event.causes.front()] = model.messages.size();
-        model.messages.push_back(std::move(message));
-        return model.messages.back();
+        return model.messages.emplace_back(std::move(message));
+    };
+    const auto message_of = [&](const Event& event) -> TimelineMessage& {
+        if (!event.causes.empty())
+            if (const auto [known, added] = by_send.try_emplace(event.causes.front(), model.messages.size()); !added) return model.messages[known->second];
+        return add(event);  // its send was not kept: the message stands alone at its other end
     };
     for (std::size_t i = 0; i < model.events.size(); ++i) {
         const Event& event = model.events[i];
@@ -199,18 +206,10 @@ void build_messages(TimelineModel& model, const TimelineLives& lives, bool finis
         if (const auto kind = message_tried_again(event)) counts[{*kind, event.node, event.peer}] += static_cast<int>(event.note()->count);
         if (!content || event.xid != model.xid) continue;
         if (event.kind == EventKind::send) {
-            TimelineMessage message;
-            message.kind = content->kind;
-            message.from = model.lane_index(content->from);
-            message.to = model.lane_index(content->to);
-            message.sent = at;
-            message.repeat = content->repeat;
-            message.presumed = content->presumed;
-            message.injected = event.fault != 0;
-            message.number = ++counts[{content->kind, content->from, content->to}];
-            message.label = message_label(message, content->to);
             by_send[event.ref()] = model.messages.size();
-            model.messages.push_back(std::move(message));
+            TimelineMessage& message = add(event);
+            message.sent = at;
+            message.injected = event.fault != 0;
         } else if (event.kind == EventKind::receive) {
             TimelineMessage& message = message_of(event);
             if (message.received >= 0) {
@@ -240,7 +239,7 @@ void build_messages(TimelineModel& model, const TimelineLives& lives, bool finis
     constexpr std::int64_t longest_way_ns = 1'000'000'000;
     for (TimelineMessage& message : model.messages) {
         if (message.fate != MessageFate::under_way && message.fate != MessageFate::held) continue;
-        const bool gone = message.to >= 0 && message.sent >= 0 && lives.down_at_or_after(message.to, message.held >= 0 ? message.held : message.sent);
+        const bool gone = message.to >= 0 && message.sent >= 0 && down_at_or_after(model, message.to, message.held >= 0 ? message.held : message.sent);
         const auto overdue = [&] {  // a fault that delays it may do so for longer
             if (message.injected || message.sent < 0) return false;
             const std::int64_t sent = model.events[static_cast<std::size_t>(message.sent)].hlc;
@@ -260,13 +259,12 @@ void build_writes(TimelineModel& model) {
         write.append = static_cast<int>(i);
         write.forced = event.durable;
         write.lsn = event.lsn;
-        write.label = events::word(*event.record());
+        write.label = base::verbatim(events::word(*event.record()));
         for (std::size_t j = i + 1; j < model.events.size() && write.durable < 0; ++j) {
             const Event& later = model.events[j];
             if (later.node != event.node) continue;
             const bool covers = later.lsn >= event.lsn;
-            if (later.kind == EventKind::durable && (later.lsn == event.lsn || covers)) write.durable = static_cast<int>(j);
-            else if (later.kind == EventKind::sync && covers) write.durable = static_cast<int>(j);
+            if ((later.kind == EventKind::durable || later.kind == EventKind::sync) && covers) write.durable = static_cast<int>(j);
             else if (later.kind == EventKind::restart) {
                 if (covers) write.durable = static_cast<int>(j);  // the sync under way had landed
                 else write.lost = true;
@@ -330,7 +328,7 @@ void build_locks(TimelineModel& model) {
         if (model.events[i].kind != EventKind::crash) continue;
         const int lane = model.lane_index(model.events[i].node);
         const bool prepared = std::any_of(model.writes.begin(), model.writes.end(), [&](const TimelineWrite& write) {
-            return write.lane == lane && write.label == "PREPARED" && write.durable >= 0;
+            return write.lane == lane && model.events[static_cast<std::size_t>(write.append)].record()->kind == RecordKind::prepared && write.durable >= 0;
         });
         for (TimelineLock& lock : model.locks)
             if (lock.lane == lane && lock.end < 0 && lock.begin < static_cast<int>(i) && !prepared) lock.end = static_cast<int>(i);
@@ -346,32 +344,13 @@ void note_skew(TimelineModel& model) {
         std::nth_element(skews.begin(), skews.begin() + static_cast<std::ptrdiff_t>(skews.size() / 2), skews.end());
         lane.skew_ns = skews[skews.size() / 2];
         if (std::abs(lane.skew_ns) < 1'000'000) continue;
-        if (!model.skew_note.empty()) model.skew_note += "; ";
-        model.skew_note += lane.node.name() + "'s clock is " + base::short_duration_text(std::abs(lane.skew_ns)) + (lane.skew_ns < 0 ? " behind" : " ahead");
+        const Text skew = base::short_duration_text(std::abs(lane.skew_ns));
+        const Text note = lane.skew_ns < 0 ? msg("%1's clock is %2 behind", lane.node.name(), skew) : msg("%1's clock is %2 ahead", lane.node.name(), skew);
+        model.skew_note = model.skew_note.empty() ? note : msg("%1; %2", model.skew_note, note);
     }
 }
 
 }  // namespace
-
-TimelineLives::TimelineLives(const TimelineModel& model) : m_turns(model.lanes.size()) {
-    for (std::size_t i = 0; i < model.events.size(); ++i) {
-        const EventKind kind = model.events[i].kind;
-        if (model.lane_of[i] >= 0 && (kind == EventKind::crash || kind == EventKind::restart))
-            m_turns[static_cast<std::size_t>(model.lane_of[i])].push_back({static_cast<int>(i), kind == EventKind::crash});
-    }
-}
-
-bool TimelineLives::down_at(int lane, int event) const {
-    bool down = false;
-    for (const Turn& turn : m_turns[static_cast<std::size_t>(lane)])
-        if (turn.event <= event) down = turn.down;
-    return down;
-}
-
-bool TimelineLives::down_at_or_after(int lane, int event) const {
-    const auto& turns = m_turns[static_cast<std::size_t>(lane)];
-    return down_at(lane, event) || std::any_of(turns.begin(), turns.end(), [&](const Turn& turn) { return turn.down && turn.event > event; });
-}
 
 TimelineModel make_timeline(const Xid& xid, std::vector<Event> events, const TimelineOptions& options) {
     TimelineModel model;
@@ -412,7 +391,7 @@ TimelineModel make_timeline(const Xid& xid, std::vector<Event> events, const Tim
     build_lanes(model, tx, options);
     model.lane_of.reserve(model.events.size());
     for (const Event& event : model.events) model.lane_of.push_back(model.lane_index(event.node));
-    build_messages(model, TimelineLives(model), !tx.open() && tx.ended, std::max(model.end_hlc, options.now_hlc));
+    build_messages(model, !tx.open() && tx.ended, std::max(model.end_hlc, options.now_hlc));
     build_writes(model);
     build_locks(model);
     build_marks(model);

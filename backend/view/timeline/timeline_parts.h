@@ -1,22 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Inside of make_timeline: its later steps, which read what the earlier ones have built.
 #pragma once
+#include "base/text.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::view {
-
-// When each lane's node went down and came back.
-class TimelineLives {
-  public:
-    explicit TimelineLives(const TimelineModel& model);
-    // The lane's node is down at this event, or goes down behind it.
-    bool down_at_or_after(int lane, int event) const;
-    bool down_at(int lane, int event) const;
-
-  private:
-    struct Turn { int event; bool down; };
-    std::vector<std::vector<Turn>> m_turns;  // by lane
-};
 
 // What became of a COMMIT that its coordinator had in mind.
 enum class CommitFate : std::uint8_t {
@@ -26,7 +14,7 @@ enum class CommitFate : std::uint8_t {
     lost,       // and the log, once read, does not have it
 };
 CommitFate commit_fate(const TimelineModel& model, int decide);  // its event
-std::string commit_text(CommitFate fate);                        // "decides COMMIT", ...
+Text commit_text(CommitFate fate);                               // "decides COMMIT", ...
 
 // From this event on nobody can tell a branch the outcome, or somebody can again. The fold says so: heads, lists and lanes call the payment the
 // same, and for as long.

@@ -108,12 +108,12 @@ class Sheet {
             if (!m_model.payment->debtor.name.empty()) line += "  " + m_model.payment->debtor.name + " -> " + m_model.payment->creditor.name;
         }
         const bool over = m_model.state == PaymentState::committed || m_model.state == PaymentState::aborted;
-        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns) : ", begun " + base::short_duration_text(m_model.age_ns) + " ago"), m_width));
+        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns).english() : ", begun " + base::short_duration_text(m_model.age_ns).english() + " ago"), m_width));
         // What happened to whole nodes stands between them, and is none of its own.
         const auto own = std::count_if(m_model.events.begin(), m_model.events.end(), [&](const Event& event) { return event.xid == m_model.xid; });
         std::string second = "xid " + m_model.xid.short_text() + ", " + m_model.protocol.name + (m_model.protocol.cooperative ? ", cooperative" : "") + ", " + std::to_string(own) + (own == 1 ? " event" : " events");
         if (m_model.untraced != 0) second += ", messages not traced";
-        if (!m_model.skew_note.empty()) second += ", " + m_model.skew_note;
+        if (!m_model.skew_note.empty()) second += ", " + m_model.skew_note.english();
         put(cut(second, m_width));
         put("");
     }
@@ -200,18 +200,18 @@ class Sheet {
         for (const TimelineMessage& message : m_model.messages) {
             const bool both = message.from >= 0 && message.to >= 0 && message.from != message.to;
             if (message.received == at) {
-                if (both) arrow(at, message.from, message.to, message.label, false, message.repeat || message.number > 1);
+                if (both) arrow(at, message.from, message.to, message.label.english(), false, message.repeat || message.number > 1);
                 return;
             }
             if (message.dropped == at && message.fate == MessageFate::lost) {
-                if (both) arrow(at, message.from, message.to, (message.injected ? "FAULT " : "") + message.label, true, false);
+                if (both) arrow(at, message.from, message.to, (message.injected ? "FAULT " : "") + message.label.english(), true, false);
                 return;
             }
-            if (message.held == at) return say(at, lane, "(" + message.label + " held back)");
-            if (message.released == at) return say(at, lane, "(" + message.label + " released)");
+            if (message.held == at) return say(at, lane, "(" + message.label.english() + " held back)");
+            if (message.released == at) return say(at, lane, "(" + message.label.english() + " released)");
             if (message.sent == at) {
-                if (message.fate == MessageFate::lost && message.dropped < 0 && both) arrow(at, message.from, message.to, message.label, true, false);
-                else if (message.fate == MessageFate::under_way) say(at, lane, message.label + " under way");
+                if (message.fate == MessageFate::lost && message.dropped < 0 && both) arrow(at, message.from, message.to, message.label.english(), true, false);
+                else if (message.fate == MessageFate::under_way) say(at, lane, message.label.english() + " under way");
                 return;  // drawn where it arrives
             }
         }
@@ -221,7 +221,7 @@ class Sheet {
             case EventKind::crash: return say(at, lane, std::string("X CRASH") + (now.fault != 0 ? " (FAULT)" : ""));
             case EventKind::sync: {
                 for (const TimelineWrite& write : m_model.writes)
-                    if (write.durable == at) return say(at, lane, "# " + write.label + " on disk");
+                    if (write.durable == at) return say(at, lane, "# " + write.label.english() + " on disk");
                 return;
             }
             case EventKind::send:
@@ -238,8 +238,8 @@ class Sheet {
             }
             default:
                 for (const TimelineMark& mark : m_model.marks)
-                    if (mark.event == at && mark.kind != MarkKind::fault) return say(at, lane, (mark.kind == MarkKind::vote ? "votes " : "") + mark.label);
-                return say(at, lane, events::title(now));
+                    if (mark.event == at && mark.kind != MarkKind::fault) return say(at, lane, (mark.kind == MarkKind::vote ? "votes " : "") + mark.label.english());
+                return say(at, lane, events::title(now).english());
         }
     }
 
@@ -249,7 +249,7 @@ class Sheet {
             char& c = line[x_of(static_cast<int>(lane))];
             if (c == '|') c = '.';
         }
-        write(line, 1, "~ " + fold.label);
+        write(line, 1, "~ " + fold.label.english());
         put(line);
     }
 

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Node names as arguments of messages.
+#pragma once
+#include <vector>
+
+#include "base/text.h"
+#include "view/fold/transaction.h"
+
+namespace indoubt::view {
+
+inline std::vector<Text> names_of(const std::vector<NodeId>& nodes) {
+    std::vector<Text> names;
+    for (const NodeId node : nodes) names.push_back(base::verbatim(node.name()));
+    return names;
+}
+
+template <class Which>
+std::vector<NodeId> branches_where(const Transaction& tx, const Which& which) {
+    std::vector<NodeId> nodes;
+    for (const Branch& branch : tx.branches)
+        if (which(branch)) nodes.push_back(branch.node);
+    return nodes;
+}
+
+// "A and B and C"
+inline Text chained(const std::vector<Text>& items) {
+    Text all;
+    for (const Text& item : items) all = all.empty() ? item : msg("%1 and %2", all, item);
+    return all;
+}
+
+}  // namespace indoubt::view
