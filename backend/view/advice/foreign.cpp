@@ -102,14 +102,14 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
         case Ending::over: {
             const bool commits = t.state == view::PaymentState::committed;
             advice.title = commits ? msg("Committed") : msg("Rolled back");
-            const auto word = events::by_word_of(why);
+            const auto word = events::by_word_of(why.english());
             advice.by_word_at = word.server;
             if (word.server.empty())
                 say(commits ? msg("Every server has committed it.") : msg("Every server has rolled it back."));
             else
                 say(msg("%1 does not remember how it ended: a person has looked at the data there and said so.", word.server));
             say(msg("Its locks are gone."));
-            say(word.reason);
+            say(why.substr(0, word.reason.size()));
         }
     }
     return advice;

@@ -140,6 +140,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.number(24, "repeats", x.repeats);
     v.flag(25, "traced", x.traced);
     v.text(26, "last_event", x.last_event);
+    v.ids(45, "last_event_ids", x.last_event);
     v.list(27, "branches", x.branches, events::entries_most);
     v.shared(28, "order", x.order);
     v.flag(32, "orphaned", x.orphaned);
