@@ -23,7 +23,7 @@ QString settingsText(const view::AccountRow& row) {
     events::AccountLine line = view::line_of(row);
     line.alone = false;  // a switch tells that
     if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return {};
-    return feed::localizedAs(view::settings_words(line), "%1; %2", translatable("%1, %2"));
+    return feed::localized(view::settings_words(line), {{"%1; %2", translatable("%1, %2")}});
 }
 
 AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
