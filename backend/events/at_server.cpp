@@ -9,7 +9,6 @@ namespace indoubt::events {
 
 namespace {
 
-constexpr std::string_view forgot = " does not remember how it ended)";
 constexpr std::size_t waiters_most = 20;  // in one event; there may be hundreds
 
 // Fields may hold anything: a backslash, a tab and the end of a line are written as \\, \t and \n.
@@ -72,14 +71,6 @@ Text text(const std::vector<AtServer>& branches) {
         if (!one.rollback.empty()) add("rollback", {one.rollback});
     }
     return all;
-}
-
-std::string by_word(const std::string& reason, const std::string& server) { return reason + " (" + server + std::string(forgot); }
-
-ByWord by_word_of(const std::string& reason) {
-    const std::size_t open = reason.rfind(" (");
-    if (open == std::string::npos || !reason.ends_with(forgot) || open + 2 + forgot.size() > reason.size()) return {reason, {}};
-    return {reason.substr(0, open), reason.substr(open + 2, reason.size() - forgot.size() - open - 2)};
 }
 
 ServerReport report_of(std::vector<AtServer> branches) {

@@ -33,7 +33,7 @@ struct AtServer {
     std::vector<Waiter> waiters;         // an event names the first of them
     std::uint64_t more_wait = 0;         // besides those
     std::vector<std::string> connected;  // sessions of its owner: its application may still be at it
-    std::vector<Text> missing;    // in words: what the server did not tell, and what would help
+    std::vector<Text> missing;           // in words: what the server did not tell, and what would help
     std::string commit, rollback;        // what settles it in the server's own client; empty: it is to be left alone
     friend bool operator==(const AtServer&, const AtServer&) = default;
 };
@@ -50,13 +50,5 @@ Text text(const std::vector<AtServer>& branches);
 
 // The text without what changes by itself while time passes.
 std::string without_ages(const std::vector<AtServer>& branches);
-
-// How a transaction ended is what a person has said, with this reason: the server itself does not remember. It stands in the decision's
-// reason, for whoever explains it.
-std::string by_word(const std::string& reason, const std::string& server);
-struct ByWord {
-    std::string reason, server;  // server empty: they all know how it ended
-};
-ByWord by_word_of(const std::string& reason);
 
 }  // namespace indoubt::events

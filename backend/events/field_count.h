@@ -10,7 +10,7 @@ namespace indoubt::events {
 
 // Counts the members that a list names. It needs their addresses only, so no struct is ever made.
 struct Members : ByType<Members> {
-    const void* seen[40] = {};
+    const void* seen[64] = {};
     std::size_t count = 0;
     constexpr void field(int, const char*, const auto& x) {
         const void* const member = std::addressof(x);

@@ -284,6 +284,10 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.part(10, "manager_log", x.manager_log);
     v.list(11, "evidence", x.evidence, entries_most);
     v.ids(12, "comment_ids", x.comment);
+    v.word(13, "action_kind", x.action_kind, 255);
+    v.node(14, "target", x.target);
+    v.node(15, "unconfirmed_at", x.unconfirmed_at);
+    v.ids(16, "informed_ids", x.informed);
 }
 
 template <class V>

@@ -93,16 +93,41 @@ NoteFacts remark_facts(std::string_view reason) {
         return facts;
     }
     const bool last_is_empty = words.ends_with(phrase::between_sentences);
-    while (!words.empty()) facts.informed.emplace_back(cut(words, phrase::between_sentences));
+    // A suggested sentence without arguments is its own pattern. The catalog knows no other, so the others stay as they are.
+    while (!words.empty()) facts.informed.push_back(base::term(cut(words, phrase::between_sentences)));
     if (last_is_empty) facts.informed.emplace_back();
     return facts;
 }
 
 NoteFacts forced_facts(std::string_view reason) {
-    const auto at = reason.rfind(phrase::informed_suffix);
+    constexpr std::string_view informed = " / customer was told: ";
+    const auto at = reason.rfind(informed);
     NoteFacts facts{.kind = NoteKind::action, .comment = base::verbatim(reason.substr(0, at))};
-    if (at != reason.npos) facts.informed.emplace_back(reason.substr(at + phrase::informed_suffix.size()));
+    if (at != reason.npos) facts.informed.push_back(base::verbatim(reason.substr(at + informed.size())));
     return facts;
+}
+
+// Removes unconfirmed_suffix() from a reason and returns its server.
+NodeId cut_unconfirmed(std::string_view& reason) {
+    const std::size_t open = reason.rfind(" (");
+    if (open == std::string_view::npos) return {};
+    std::string_view rest = reason.substr(open + 2);
+    const auto server = NodeId::parse(cut(rest, " "));
+    if (!server || rest != "does not remember how it ended)") return {};
+    reason = reason.substr(0, open);
+    return *server;
+}
+
+// "restart node B", after which more words may follow, or "add fault: crash after force COMMIT at B".
+NodeId target_in(std::string_view action) {
+    constexpr std::string_view verbs[] = {"start", "stop", "crash", "restart", "pause", "resume", "accept loss"};
+    consume(action, "refused: ");
+    if (consume(action, "add fault: "))
+        cut(action, " at ");
+    else if (std::find(std::begin(verbs), std::end(verbs), cut(action, " node ")) == std::end(verbs))
+        return {};
+    const auto node = NodeId::parse(cut(action, " "));
+    return node ? *node : NodeId();
 }
 
 NoteFacts rejection_facts(std::string_view action, std::string_view reason) {
@@ -183,10 +208,15 @@ NoteFacts facts_in_sentences(const OperatorNote& note) {
     if (action == phrase::withdraws) return {.kind = NoteKind::withdrawal, .comment = note.reason};
     if (action == word(OrderKind::decline_request))
         return {.kind = note.evidence == phrase::withdrawn ? NoteKind::withdrawal : NoteKind::decline, .comment = note.reason};
+    const NodeId unconfirmed_at = cut_unconfirmed(reason);
     std::string approver = cut_name(reason, "approved by ");
     const bool forces = action == word(OrderKind::force_commit) || action == word(OrderKind::force_rollback);
     NoteFacts facts = forces ? forced_facts(reason) : NoteFacts{.kind = NoteKind::action, .comment = base::verbatim(reason)};
     facts.approved_by = std::move(approver);
+    facts.unconfirmed_at = unconfirmed_at;
+    if (action == "open accounts") facts.action_kind = ActionKind::open_accounts;
+    if (action == "pay") facts.action_kind = ActionKind::pay;
+    if (action == "pay file") facts.action_kind = ActionKind::pay_file;
     return facts;
 }
 
@@ -253,6 +283,7 @@ NoteFacts legacy_facts(const OperatorNote& note) {
     NoteFacts facts = facts_in_sentences(note);
     if (facts.kind != NoteKind::withdrawal) facts.evidence = evidence_in(note.evidence.english());
     if (facts.comment == note.reason) facts.comment = note.reason;  // with its ids
+    facts.target = target_in(note.action.english());
     facts.manager_log = legacy_manager_log(note.reason.english());
     facts.inferred = true;
     return facts;
@@ -323,15 +354,12 @@ ManagerLog legacy_manager_log(std::string_view reason) {
     return {};
 }
 
+NodeId legacy_unconfirmed_at(std::string_view reason) { return cut_unconfirmed(reason); }
+
 NoteFacts facts_of_request(OrderKind action, std::string_view reason) {
     if (action == OrderKind::note) return remark_facts(reason);
     if (action == OrderKind::force_commit || action == OrderKind::force_rollback) return forced_facts(reason);
-    NoteFacts facts{.kind = NoteKind::action, .comment = base::verbatim(reason)};
-    if (action == OrderKind::claim) facts.kind = NoteKind::claim;
-    if (action == OrderKind::release_claim) facts.kind = NoteKind::release;
-    if (action == OrderKind::approve_request) facts.kind = NoteKind::approval;
-    if (action == OrderKind::decline_request) facts.kind = NoteKind::decline;
-    return facts;
+    return {.kind = note_kind(action), .comment = base::verbatim(reason)};
 }
 
 }  // namespace indoubt::events

@@ -24,8 +24,10 @@ std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text);
 NoteTopic legacy_topic(std::string_view text);
 // The finding that the reason of a note or of a transaction reports, if any.
 ManagerLog legacy_manager_log(std::string_view reason);
+// The XA server that the reason of a transaction names as not remembering the outcome, if any.
+NodeId legacy_unconfirmed_at(std::string_view reason);
 
-// The facts of a client's request. The API carries what the customer was told inside the reason, and that is all that is read from it.
+// The facts of a released client's request. It carries what the customer was told inside the reason, and that is all that is read from it.
 NoteFacts facts_of_request(OrderKind action, std::string_view reason);
 
 }  // namespace indoubt::events

@@ -28,6 +28,9 @@ enum class NoteKind : std::uint8_t {
     alert = 11,      // an alert fires or resolves
 };
 
+// The actions that programs treat differently from others. The numbers are those of v1::NoteFacts::ActionKind.
+enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pay_file = 3 };
+
 struct ApprovalRequest {
     OrderKind kind = OrderKind::force_rollback;  // or force_commit
     base::NodeId branch = {};                    // empty: every branch in doubt
@@ -48,12 +51,12 @@ using Evidence = std::vector<EvidenceFact>;
 // An expiry is recorded so that the request stays expired after a restart, when the evidence may be the same again.
 struct Expiry {
     std::int64_t asked_hlc = 0;  // identifies the request, since there may be a newer one
-    Text changed = {};    // "T came back"
+    Text changed = {};           // "T came back"
     friend bool operator==(const Expiry&, const Expiry&) = default;
 };
 
 struct Rejection {
-    Text action = {};   // what was attempted: "restart node B"
+    Text action = {};          // what was attempted: "restart node B"
     std::uint64_t number = 0;  // if not all rejections are recorded, how many there have been; otherwise 0
     bool bulk = false;         // `number` counts within one bulk action, not within the actor's last hour
     friend bool operator==(const Rejection&, const Rejection&) = default;
@@ -64,7 +67,7 @@ struct Alert {
     std::string rule = {};      // the rule's name
     std::int64_t since_ns = 0;  // hlc; together with the name, it identifies the alert
     bool firing = true;         // false: it has resolved
-    Text text = {};      // "63 % of 412 payments were refused within 5 min"
+    Text text = {};             // "63 % of 412 payments were refused within 5 min"
     std::string filter = {};    // the payments that the rule counts; empty: all
     friend bool operator==(const Alert&, const Alert&) = default;
 };
@@ -78,16 +81,19 @@ struct ManagerLog {
 
 struct NoteFacts {
     NoteKind kind = NoteKind::none;
-    Text comment = {};                // the reason in the operator's own words; of a rejection, the error message
-    ApprovalRequest request = {};            // request
-    std::string approved_by = {};            // action; empty: it needed no approval
-    std::string previous_owner = {};         // claim, release; empty: the payment was not claimed
-    std::vector<std::string> informed = {};  // remark, request, forced outcome: the sentences that the customer was told
-    Expiry expiry = {};                      // expiry
-    Rejection rejection = {};                // rejection
-    Alert alert = {};                        // alert
-    ManagerLog manager_log = {};             // remark, action
-    Evidence evidence = {};                  // request, approval, decline, expiry: the facts at that time
+    Text comment = {};                           // the reason in the operator's own words; of a rejection, the error message
+    ApprovalRequest request = {};                // request
+    std::string approved_by = {};                // action; empty: it needed no approval
+    std::string previous_owner = {};             // claim, release; empty: the payment was not claimed
+    std::vector<Text> informed = {};             // remark, request, forced outcome: the sentences that the customer was told
+    Expiry expiry = {};                          // expiry
+    Rejection rejection = {};                    // rejection
+    Alert alert = {};                            // alert
+    ManagerLog manager_log = {};                 // remark, action
+    Evidence evidence = {};                      // request, approval, decline, expiry: the facts at that time
+    ActionKind action_kind = ActionKind::other;  // action
+    base::NodeId target = {};          // action, rejection: the node that is started, stopped or paused, or that a fault rule crashes
+    base::NodeId unconfirmed_at = {};  // action: this XA server does not remember the outcome, so the actor has stated it
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

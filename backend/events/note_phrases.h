@@ -11,7 +11,7 @@ inline constexpr std::string_view alert_fires = translatable("alert"), alert_res
 inline constexpr std::string_view expired = translatable("request lapsed"), the_cluster = translatable("the cluster");
 inline constexpr std::string_view withdraws = translatable("withdraw request");
 inline constexpr std::string_view withdrawn = "withdrawn";  // it stands in place of the evidence, and is not shown
-inline constexpr std::string_view rule = "rule ", informed_suffix = " / customer was told: ";
+inline constexpr std::string_view rule = "rule ";
 inline constexpr std::string_view between_sentences = "\u00a0";  // operators do not type no-break spaces
 
 }  // namespace indoubt::events::phrase

@@ -29,7 +29,7 @@ Text rejection_reason(const Rejection& rejection, const Text& why) {
     return msg("number %1 within an hour, of which not all are written down: %2", rejection.number, why);
 }
 
-Text informed_reason(const std::vector<std::string>& sentences) {
+Text informed_reason(const std::vector<Text>& sentences) {
     Text words;
     for (std::size_t i = 0; i < sentences.size(); ++i) (words += i == 0 ? "" : phrase::between_sentences) += sentences[i];
     return with_reason(msg("told the customer"), words);
@@ -50,8 +50,8 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
         case NoteKind::action:
             if (!facts.approved_by.empty())
                 note.reason = with_reason(msg("approved by %1", facts.approved_by), requester_words(facts));
-            else if (!facts.comment.empty() || !facts.informed.empty())
-                note.reason = requester_words(facts);
+            else if (Text words = requester_words(facts); !words.empty())
+                note.reason = std::move(words);
             return;
         case NoteKind::remark:
             return say(base::term(word(OrderKind::note)), facts.informed.empty() ? facts.comment : informed_reason(facts.informed));
@@ -133,14 +133,33 @@ std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const Operato
     return differs ? std::make_shared<const OperatorNote>(as_given(*written)) : written;
 }
 
-std::string informed_note(const std::vector<std::string>& sentences) { return informed_reason(sentences).english(); }
-
-std::string forced_and_informed(const std::string& reason, const std::string& words) {
-    return words.empty() ? reason : reason + std::string(phrase::informed_suffix) + words;
+NoteKind note_kind(OrderKind action) {
+    switch (action) {
+        case OrderKind::note:
+            return NoteKind::remark;
+        case OrderKind::claim:
+            return NoteKind::claim;
+        case OrderKind::release_claim:
+            return NoteKind::release;
+        case OrderKind::approve_request:
+            return NoteKind::approval;
+        case OrderKind::decline_request:
+            return NoteKind::decline;
+        default:
+            return NoteKind::action;
+    }
 }
 
+std::string request_reason(OrderKind action, const std::string& comment, const std::vector<Text>& informed) {
+    if (action == OrderKind::note && !informed.empty()) return informed_reason(informed).english();
+    return requester_words({.comment = base::verbatim(comment), .informed = informed}).english();
+}
+
+Text unconfirmed_suffix(NodeId server) { return server.empty() ? Text() : msg(" (%1 does not remember how it ended)", server.name()); }
+
 Text requester_words(const NoteFacts& facts) {
-    return facts.informed.empty() ? facts.comment : msg("%1 / customer was told: %2", facts.comment, facts.informed.front());
+    const Text words = facts.informed.empty() ? facts.comment : msg("%1 / customer was told: %2", facts.comment, facts.informed.front());
+    return words + unconfirmed_suffix(facts.unconfirmed_at);
 }
 
 }  // namespace indoubt::events

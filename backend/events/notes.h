@@ -36,9 +36,12 @@ bool is_fixed_reason(std::string_view reason);
 OperatorNote as_given(const OperatorNote& written);
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written);
 
-// The reason of a request that reports what the customer was told: of a remark, and of a forced outcome (`words` may be empty).
-std::string informed_note(const std::vector<std::string>& sentences);
-std::string forced_and_informed(const std::string& reason, const std::string& words);
+NoteKind note_kind(OrderKind action);
+
+// The reason of a client's request as it is stored, and as released services expect it: with what the customer was told.
+std::string request_reason(OrderKind action, const std::string& comment, const std::vector<Text>& informed);
+// The end of a reason whose facts have `unconfirmed_at`; empty without a server.
+Text unconfirmed_suffix(NodeId server);
 // The reason of a request or a forced outcome without its approver.
 Text requester_words(const NoteFacts& facts);
 

@@ -39,6 +39,7 @@ class CustomerInformedTest : public QObject {
 
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "We call back at noon.", "--told", "--as", "ana"}).code, 0);
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "told the customer: nothing", "--as", "eve"}).code, 0);  // a remark like any other
+        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", QStringLiteral("told the customer:\u00a0nothing"), "--as", "eve"}).code, 0);
         const Answer later = daemon.json({"report", "payment", "INV-7"});
         QVERIFY2(informed(later, "the customer was told") == "We call back at noon." && informed(later, "told by").startsWith("ana, "),
                  later.text());

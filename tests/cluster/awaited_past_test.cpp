@@ -35,12 +35,12 @@ class AwaitedPastTest : public QObject {
     void a_claimed_payment_that_has_ended_waits_after_a_start_too() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
-        const auto order = [&](const base::Xid& xid, client::Action action, const std::string& reason = {}) {
+        const auto order = [&](const base::Xid& xid, client::Action action, const std::vector<Text>& informed = {}) {
             client::OrderRequest request;
             request.xid = xid;
             request.action = action;
             request.actor = "Ana";
-            request.reason = reason;
+            request.informed = informed;
             request.idempotency_key = std::string(events::word(action)) + xid.text();
             return live.client().order(request).ok();
         };
@@ -52,7 +52,7 @@ class AwaitedPastTest : public QObject {
             paid.push_back(payment->xid);
         }
         for (int i = 0; i < 3; ++i) QVERIFY(order(paid[i], client::Action::claim));
-        QVERIFY(order(paid[1], client::Action::note, events::informed_note({"Your payment went through."})));
+        QVERIFY(order(paid[1], client::Action::note, {"Your payment went through."}));
         QVERIFY(order(paid[2], events::OrderKind::release_claim));
         const auto balance = [&] {
             const auto accounts = live.client().accounts({}, 100);
@@ -468,7 +468,7 @@ class AwaitedPastTest : public QObject {
         };
         for (std::uint64_t i = 1; i <= 3; ++i) write("T", i, note(events::OrderKind::claim));
         write("A", 2, note(events::OrderKind::release_claim));  // T was down
-        write("T", 3, note(events::OrderKind::note, events::informed_note({"Your payment went through."})));
+        write("T", 3, note(events::OrderKind::note, events::request_reason(events::OrderKind::note, {}, {"Your payment went through."})));
         auto later = note(events::OrderKind::note, "the bank calls back");
         later.look_again_ns = 1'000'000;
         write("T", 4, later);

@@ -149,9 +149,8 @@ class ForeignBranchesTest : public QObject {
         const auto second = order(xid, Action::force_rollback);
         QVERIFY2(second, second ? "" : second.error().message.c_str());
         QVERIFY(ends(xid, PaymentState::aborted));
-        const auto word = events::by_word_of(m_live->show(xid)->reason);
-        QCOMPARE(word.server, std::string("orders"));
-        QCOMPARE(word.reason, std::string("ana: the shop says so"));
+        QCOMPARE(m_live->show(xid)->unconfirmed_at.name(), std::string("orders"));
+        QCOMPARE(m_live->show(xid)->reason.english(), std::string("ana: the shop says so (orders does not remember how it ended)"));
         QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
     }
 

@@ -30,16 +30,6 @@ class AtServerTest : public QObject {
         QVERIFY(!legacy_server_report("a remark of somebody"));
     }
 
-    void who_has_said_how_it_ended_comes_back() {
-        const auto word = by_word_of(by_word("the shop (ana) says so", "orders"));
-        QCOMPARE(word.reason, std::string("the shop (ana) says so"));
-        QCOMPARE(word.server, std::string("orders"));
-        for (const char* plain : {"", "paid (cash)", " does not remember how it ended)"}) {
-            QCOMPARE(by_word_of(plain).reason, std::string(plain));
-            QVERIFY(by_word_of(plain).server.empty());
-        }
-    }
-
     void its_event_has_one_line_for_people() {
         AtServer shop;
         shop.database = "shop";

@@ -162,6 +162,14 @@ class NotesTest : public QObject {
                 QCOMPARE(written_by_ana(facts_of_request(action, reason)).reason, reason);
     }
 
+    void an_unconfirmed_outcome_is_rendered_and_read_back() {
+        const NoteFacts facts{.kind = NoteKind::action, .comment = "the shop (ana) says so", .unconfirmed_at = NodeId::of("orders")};
+        const OperatorNote note = written_by_ana(facts);
+        QCOMPARE(note.reason.english(), std::string("the shop (ana) says so (orders does not remember how it ended)"));
+        QVERIFY(read_back(note) == facts);
+        for (const char* plain : {"", "paid (cash)", " does not remember how it ended)"}) QVERIFY(legacy_unconfirmed_at(plain).empty());
+    }
+
     void facts_that_contradict_the_sentences_are_detected() {
         OperatorNote note = written_by_ana({.kind = NoteKind::action, .comment = "it waits", .approved_by = "ben"});
         note.facts.approved_by = "cem";

@@ -55,7 +55,7 @@ class OlderNotesTest : public QObject {
                 events::OperatorNote rendered = note;
                 rendered.reason.clear();
                 rendered = events::with_facts(rendered, facts);
-                rendered.facts = {};
+                rendered.facts = facts;  // inferred, so neither they nor the ids are encoded
                 QCOMPARE(wire::encode_note(rendered), wire::encode_note(note));
             }
         }

@@ -151,6 +151,8 @@ class ActionPipelineTest : public QObject {
             {"branch: C has no part", {Action::retry, stuck_xid, ana, "C"}},
             {"reason: a note", {Action::note, stuck_xid, ana}},
             {"reason: a forced outcome", {Action::force_commit, stuck_xid, ana}},
+            {"informed: ", {.action = Action::retry, .xid = stuck_xid, .by = ana, .informed = {"It is late."}}},
+            {"informed: ", {.action = Action::force_commit, .xid = stuck_xid, .by = ana, .informed = {"It is late.", "Wait."}}},
             {"look_again_ns: goes with", {.action = Action::retry, .xid = stuck_xid, .by = ana, .look_again_ns = 1}},
             {"look_again_ns: a time", {.action = Action::unmask, .by = ana, .look_again_ns = 1}},
             {"look_again_ns: that time is over", {.action = Action::claim, .xid = stuck_xid, .by = ana, .look_again_ns = 1}},
@@ -162,6 +164,17 @@ class ActionPipelineTest : public QObject {
         }
         QCOMPARE(service.error({Action::retry, base::Xid{NodeId::of("T"), 1, 8}, ana}).code, ErrorCode::not_found);
         QCOMPARE(host.acts, 0);
+    }
+
+    void a_typed_comment_does_not_inform_the_customer() {
+        JournalHost host;
+        PipelineFixture service(host);
+        const std::string reason = "told the customer:\u00a0It is late.";
+        QVERIFY(service.run({Action::note, stuck_xid, {"Ana", reason, "", "1"}}).ok());
+        QVERIFY(host.notes.back().facts.informed.empty());
+        QVERIFY(service.run({.action = Action::note, .xid = stuck_xid, .by = {"Ana", "", "", "2"}, .informed = {"It is late."}}).ok());
+        QCOMPARE(host.notes.back().facts.informed.size(), std::size_t{1});
+        QCOMPARE(host.notes.back().reason.english(), reason);
     }
 
     void a_retry_after_a_restart_gets_the_first_answer() {

@@ -52,6 +52,7 @@ class Salaries : public tests::FakeHost {
         auto note = std::make_shared<events::OperatorNote>();
         note->actor = "cem";
         note->action = "pay file";
+        note->facts = {.kind = events::NoteKind::action, .action_kind = events::ActionKind::pay_file};
         note->reason = "salaries.csv";
         auto record = std::make_shared<events::Record>();
         record->kind = events::RecordKind::order;

@@ -47,6 +47,24 @@ class SqliteLogTest : public QObject {
         QVERIFY(holds_samples(WaitedLog(path).recovered(), 203));
     }
 
+    void message_ids_are_there_after_a_restart() {
+        const std::string path = fresh();
+        const Text reason = msg("no vote from %1 within %2", "B", "5 s");
+        {
+            events::Event event = *sample_record(1);
+            auto record = std::make_shared<events::Record>(*event.record());
+            record->text = reason;
+            event.payload = events::RecordPtr(std::move(record));
+            WaitedLog log(path);
+            QVERIFY(log.ok());
+            log.log().append(std::make_shared<const events::Event>(std::move(event)), true);
+            QVERIFY(log.wait_synced(1));
+        }
+        const WaitedLog again(path);
+        QCOMPARE(again.recovered().tail.size(), std::size_t{1});
+        QCOMPARE(again.recovered().tail.front()->record()->text.ids(), reason.ids());
+    }
+
     void a_commit_is_written_in_few_calls_however_large_it_is() {
         struct Writes : storage::DiskRecorder {
             std::size_t calls = 0, bytes = 0;

@@ -64,7 +64,7 @@ struct Claimed {
     }
 };
 
-const std::string informed = events::informed_note({"Your payment went through."});
+const std::string informed = events::request_reason(events::OrderKind::note, {}, {"Your payment went through."});
 
 }  // namespace
 
@@ -198,7 +198,7 @@ class CustomersToInformTest : public QObject {
     void a_customer_who_was_told_before_the_end_waits_for_word() {
         QFETCH(QStringList, claims);
         Claimed at;
-        at.order("ana", "note", events::informed_note({"Please do not pay again until we confirm."}));
+        at.order("ana", "note", events::request_reason(events::OrderKind::note, {}, {"Please do not pay again until we confirm."}));
         for (const QString& action : claims) at.order("ana", qPrintable(action));
         QVERIFY(at.to_tell().empty());
         at.commit();

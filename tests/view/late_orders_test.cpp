@@ -108,7 +108,7 @@ class LateOrdersTest : public QObject {
     }
     void the_customer_was_told_when_they_last_were() {
         DeliveredLate at;
-        const std::string received = events::informed_note({"We are looking into it."});
+        const std::string received = events::request_reason(events::OrderKind::note, {}, {"We are looking into it."});
         at.order(at.s.T, "ana", "note", received);
         const std::int64_t last = at.order(at.s.A, "ben", "note", received);
         QCOMPARE(at.seen().told_hlc, last);

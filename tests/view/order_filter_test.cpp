@@ -124,6 +124,7 @@ class OrderFilterTest : public QObject {
         row("add fault: crash after force COMMIT at B", "B");
         row("add fault: cut A and B", "");
         row("clear all faults", "");
+        row("add person the node B team: act", "");
     }
     void an_order_is_of_the_node_that_it_names() {
         QFETCH(QString, node);

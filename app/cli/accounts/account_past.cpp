@@ -21,7 +21,8 @@ std::vector<view::GivenOrder> account_changes(Context& context, client::Operator
     }
     auto& changes = found->orders;
     std::erase_if(changes, [&](const view::GivenOrder& order) {
-        return order.node != row.node || order.account != row.account || order.action == "open accounts" || view::is_refused(order);
+        return order.node != row.node || order.account != row.account || order.facts.action_kind == events::ActionKind::open_accounts ||
+               view::is_refused(order);
     });
     std::reverse(changes.begin(), changes.end());
     return std::move(changes);

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "events/notes.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
 #include "cli/tx/advise_foreign.h"
@@ -101,15 +100,15 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
 
 }  // namespace
 
-std::optional<std::string> informed_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
-    if (!words.empty()) return events::informed_note({words});
+std::optional<std::vector<Text>> informed_words(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
+    if (!words.empty()) return std::vector{base::verbatim(words)};
     auto* client = context.client();
     if (!client) return std::nullopt;
     auto xid = find_payment(context, *client, reference, For::annotating, key);
     if (!context.take(xid)) return std::nullopt;
     const auto asked = ask(context, *xid);
     if (!asked) return std::nullopt;
-    return events::informed_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
+    return advice::customer_words(asked->view, *asked->payment, asked->attempts);
 }
 
 void advise(Context& context, const base::Xid& xid) {

@@ -3,14 +3,14 @@
 #pragma once
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "cli/common/context.h"
 
 namespace indoubt::cli {
 
 void advise(Context& context, const base::Xid& xid);
-// The reason of a note that says what the customer was told: these words, or without any those that `tx advise` has for them. Nothing: the
-// context was told why.
-std::optional<std::string> informed_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key);
+// What the customer was told: these words, or without any the wording of `tx advise`. Returns nothing after reporting an error.
+std::optional<std::vector<Text>> informed_words(Context& context, const std::string& reference, const std::string& words, const std::string& key);
 
 }  // namespace indoubt::cli

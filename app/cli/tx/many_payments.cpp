@@ -257,8 +257,9 @@ void order_many(Context& context, Action action, const ForMany& options) {
     if (!context.json) print(*summary, options.filter);
     context.message(summary->missing);
     const std::size_t all = summary->ordered();
-    const batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key,
-                               options.look_again_ns};
+    const batch::Intent intent{context.actor,         options.reason,
+                               options.ticket,        options.key.empty() ? Context::new_key() : options.key,
+                               options.look_again_ns, options.informed};
     Json document{{"filter", options.filter},
                   {"order", events::word(action)},
                   {"summary", summary_json(*summary, options.filter)},

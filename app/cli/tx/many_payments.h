@@ -3,6 +3,7 @@
 // then a result for each (backend/batch).
 #pragma once
 #include <string>
+#include <vector>
 
 #include "cli/common/context.h"
 
@@ -12,6 +13,7 @@ struct ForMany {
     std::string filter, reason, ticket, key;
     bool yes = false;
     std::int64_t look_again_ns = 0;
+    std::vector<Text> informed = {};  // of a note: what the customers were told
 };
 void order_many(Context& context, client::Action action, const ForMany& options);
 

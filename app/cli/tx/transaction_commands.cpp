@@ -43,6 +43,7 @@ struct PaymentOptions {
     bool commit = false, rollback = false, yes = false, csv = false, informed = false;
     std::size_t limit = 100;
     std::int64_t asked_at = 0;
+    std::vector<Text> informed_words;
 };
 
 std::string parties(const events::Payment& payment) {
@@ -262,7 +263,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("name one payment, or with --filter many; not both"));
     const auto look_again = options.due.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : view::read_due(options.due, now_ns(), view::local_zone);
     if (!look_again) return context.fail(base::invalid_argument("--due: " + look_again.error().message));
-    if (!options.filter.empty()) return order_many(context, action, {options.filter, options.reason, options.ticket, options.key, options.yes, *look_again});
+    if (!options.filter.empty()) return order_many(context, action, {options.filter, options.reason, options.ticket, options.key, options.yes, *look_again, options.informed_words});
     if (options.reference.empty()) return context.fail(base::invalid_argument("name the payment: by its XID, whole or short (7f3a..91c2), or by a reference; or many with --filter"));
     if (action == client::Action::refuse && options.branch.empty()) return context.fail(base::invalid_argument("name the participant that is to refuse, with --branch"));
     auto* client = context.client();
@@ -281,6 +282,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     }
     request.actor = context.actor;
     request.reason = options.reason;
+    request.informed = options.informed_words;
     request.ticket = options.ticket;
     request.idempotency_key = options.key.empty() ? Context::new_key() : options.key;
     request.look_again_ns = *look_again;
@@ -431,11 +433,12 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     note->callback([&context, options] {
         if (!options->filter.empty() && options->reason.empty()) std::swap(options->reason, options->reference);  // the only word is the remark
         if (options->informed && (!options->reason.empty() || !options->reference.empty())) {
-            const auto informed = informed_reason(context, options->reference, options->reason, options->key);
+            const auto informed = informed_words(context, options->reference, options->reason, options->key);
             if (!informed) return;
-            options->reason = *informed;
+            options->informed_words = *informed;
+            options->reason.clear();
         }
-        if (options->reason.empty() && options->due.empty()) return context.fail(base::invalid_argument("a note needs words behind the payment, or behind --filter EXPR"));
+        if (options->reason.empty() && options->informed_words.empty() && options->due.empty()) return context.fail(base::invalid_argument("a note needs words behind the payment, or behind --filter EXPR"));
         order(context, *options, client::Action::note);
     });
     or_many(note, options);

@@ -16,6 +16,7 @@
 #include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
 #include "client/api/watch.h"
+#include "events/notes.h"
 #include "view/fold/account_line.h"
 #include "view/filter/filter.h"
 
@@ -400,6 +401,12 @@ Result<OrderReply> GrpcClient::order(const OrderRequest& order) {
     request.set_look_again_ns(order.look_again_ns);
     if (auto can = reminds(order); !can) return can.error();
     sign(request, order, "order-");
+    request.set_reason(events::request_reason(order.action, order.reason, order.informed));
+    request.set_comment(order.reason);
+    for (const Text& sentence : order.informed) {
+        request.add_informed(sentence.english());
+        request.add_informed_ids(sentence.ids());
+    }
     const auto reply = m_target->ask(&Stub::Order, request, act);
     if (!reply) return reply.error();
     OrderReply answer{text_of(*reply), from_message(reply->coverage())};

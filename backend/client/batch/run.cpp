@@ -96,6 +96,7 @@ class Run {
         if (!m_group.order->branch.empty()) request.branch = m_group.order->branch;
         request.actor = m_intent.actor;
         request.reason = m_intent.reason;
+        request.informed = m_intent.informed;
         request.ticket = m_intent.ticket;
         request.look_again_ns = m_intent.look_again_ns;
         request.idempotency_key = m_intent.key + "/" + member.xid.text();

@@ -18,7 +18,8 @@ struct Intent {
     std::string actor, reason, ticket;
     // Each payment's order has a key made of this and its xid. Who runs the same again with the same key orders nothing twice.
     std::string key;
-    std::int64_t look_again_ns = 0;  // of a note, a claim or a release
+    std::int64_t look_again_ns = 0;   // of a note, a claim or a release
+    std::vector<Text> informed = {};  // of a note: what the customers were told
 };
 
 enum class End : std::uint8_t {

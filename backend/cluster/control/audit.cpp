@@ -17,6 +17,8 @@ constexpr auto audit_most = std::chrono::milliseconds(500);
 bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId struck) const {
     auto order = std::make_shared<events::OperatorNote>(note);
     order->action = std::move(action);
+    if (!struck.empty()) order->facts.target = struck;
+    if (!order->facts.target.empty()) order->facts.kind = events::NoteKind::action;
     std::vector<Node*> candidates;
     for (const auto& node : m_members)
         if (node->id() != struck) candidates.push_back(node.get());

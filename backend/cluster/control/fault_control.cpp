@@ -48,7 +48,9 @@ base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, c
             if (auto node = m_members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
     if (!rule->xid.empty() && rule->xid.cluster != m_members.shape().tag())
         return operators::of_another_cluster(rule->xid, m_members.shape());
-    m_audit.write(msg("add fault: %1", base::fault_rule(rule->text)), note);
+    events::OperatorNote audited = note;
+    audited.facts.target = rule->at;
+    m_audit.write(msg("add fault: %1", base::fault_rule(rule->text)), audited);
     rule->id = m_faults.add(*rule);
     tell(*rule, true, note);
     return facts_of(*rule, m_faults);

@@ -133,7 +133,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
             if (life) end(gently);
             life.reset();
             if (auto up = bring_up(node, action == NodeAction::accept_loss ? &note : nullptr); !up) return up.error();
-            if (!audited) m_audit.write(what, note);  // No other node was up.
+            if (!audited) m_audit.write(what, note, id);  // No other node was up.
             m_started_by[id] = note.actor;
             break;
         }

@@ -453,13 +453,8 @@ void DatabaseNode::settle(Job job) {
     const bool delivers = job.order.kind == OrderKind::deliver_commit || job.order.kind == OrderKind::deliver_abort;
     events::OperatorNote says = by;
     if (as_data_say) {
-        const std::string suffix = events::by_word({}, m_attached.name);
-        says.reason += suffix;
-        // The facts must still render to the reason, or `log verify` reports the record as changed.
-        if (auto& informed = says.facts.informed; informed.empty())
-            says.facts.comment += suffix;
-        else
-            informed.front() += suffix;
+        says.facts.unconfirmed_at = m_id;
+        says.reason += events::unconfirmed_suffix(m_id);
     }
     const DecidedAt at{as_data_say && !held.known_end ? m_id : base::NodeId{}, m_id, delivers, as_data_say};
     const auto decision = m_parts.transactions.decide(xid, outcome, says, at);

@@ -5,6 +5,7 @@
 #include <bit>
 #include <chrono>
 
+#include "engine/runtime/faults.h"
 #include "events/legacy_notes.h"
 #include "events/notes.h"
 #include "service/history/past.h"
@@ -36,6 +37,14 @@ std::string press_of(const events::OperatorNote& note, const Xid& xid) {
     const std::string end = "/" + xid.text();
     const bool one_of_many = !xid.empty() && note.idempotency_key.ends_with(end);
     return one_of_many ? note.idempotency_key.substr(0, note.idempotency_key.size() - end.size()) : std::string();
+}
+
+NodeId target_of(const Attempt& attempt) {
+    if (attempt.operation == Operation::control_node)
+        if (const auto node = NodeId::parse(attempt.object)) return *node;
+    if (attempt.operation == Operation::add_fault)
+        if (const auto rule = runtime::parse_fault(attempt.object)) return rule->at;
+    return {};
 }
 
 }  // namespace
@@ -74,6 +83,7 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
     note = events::with_facts(std::move(note), {.kind = events::NoteKind::rejection,
                                                 .comment = as_text(why, base::limits::reason_bytes_max),
                                                 .rejection = {.action = as_text(audit_name(attempt), base::limits::text_bytes_max)}});
+    note.facts.target = target_of(attempt);
     const auto add_number = [&note](std::uint64_t number, bool bulk) {
         note.facts.rejection.number = number;
         note.facts.rejection.bulk = bulk;

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "base/text.h"
-#include "events/legacy_notes.h"
+#include "events/notes.h"
 #include "service/access/permissions.h"
 #include "service/actions/approvals.h"
 #include "service/actions/earlier_actions.h"
@@ -38,7 +38,7 @@ class ActionPipeline::Job {
         if (m_action == Action::decline_request) return approvals().decline(m_request.asked_hlc);
 
         const CompetingAction competitor(m_serializer.last_action(m_xid), *m_payment, m_note.actor, m_received_ns);
-        const auto plan = plan_order(m_action, m_branch, m_request.by.reason, *m_payment, m_host.nodes());
+        const auto plan = plan_order(m_action, m_branch, m_note.reason.english(), *m_payment, m_host.nodes());
         if (!plan) return competitor.explain(plan.error(), m_action, m_branch);
         if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
         if (forces_outcome(m_action))
@@ -60,15 +60,21 @@ class ActionPipeline::Job {
         if (m_action == Action{}) return base::invalid_argument(msg("action: name what to do"));
         Requester by = m_request.by;
         by.actor = acting_name(m_caller, m_request.by.actor);
+        const auto& informed = m_request.informed;
+        const bool may_inform = m_action == Action::note ? by.reason.empty() : forces_outcome(m_action) && informed.size() == 1;
+        if (!informed.empty() && !may_inform)
+            return base::invalid_argument(msg("informed: goes with a note without a comment, or as one sentence with a forced outcome"));
+        by.reason = events::request_reason(m_action, by.reason, informed);
         auto note = signed_note_of(by, imports_file() ? msg("pay file") : base::term(events::word(m_action)));
         if (!note) return note.error();
         m_note = std::move(note).value();
+        if (imports_file()) m_note.facts.action_kind = events::ActionKind::pay_file;
         const std::int64_t reminder_ns = m_note.look_again_ns = m_request.look_again_ns;
         if (reminder_ns != 0 && !events::is_remark(m_action))
             return base::invalid_argument(msg("look_again_ns: goes with a note, a claim or a release"));
         if (reminder_ns != 0 && (!concerns_payment() || reminder_ns < events::OperatorNote::look_no_more))
             return base::invalid_argument(msg("look_again_ns: a time at which somebody should look at a payment again"));
-        if (m_action == Action::note && m_request.by.reason.empty() && reminder_ns == 0)
+        if (m_action == Action::note && m_note.reason.empty() && reminder_ns == 0)
             return base::invalid_argument(msg("reason: a note needs words"));
         if (!concerns_payment()) return base::Ok{};
         if (!m_request.xid) return m_request.xid.error();
@@ -93,7 +99,8 @@ class ActionPipeline::Job {
             m_action = meant;
             m_note.action = base::term(events::word(meant));
         }
-        m_note.facts = events::facts_of_request(m_action, m_note.reason.english());
+        m_note.facts = {
+            .kind = events::note_kind(m_action), .comment = base::verbatim(as_typed(m_request.by.reason)), .informed = m_request.informed};
         if (!answers_request()) return base::Ok{};
         if (!m_lock->acquired()) return base::unavailable(msg("somebody else is at work on this payment; look again, and repeat it then"));
         if (!m_payment->request)

@@ -26,10 +26,11 @@ struct ActionRequest {
     Action action{};
     Result<Xid> xid = Xid();  // an error if it is malformed, which matters only if the action concerns a payment
     Requester by = {};
-    std::string branch = {};         // empty means every branch to which the action applies
-    std::int64_t asked_hlc = 0;      // the approval request that the caller answers; 0 means the open one
-    std::int64_t look_again_ns = 0;  // the reminder to set with a note, claim or release (events::OperatorNote)
-    bool pays_file = false;          // the note concerns no payment: it records the import of the file named in the reason
+    std::string branch = {};          // empty means every branch to which the action applies
+    std::int64_t asked_hlc = 0;       // the approval request that the caller answers; 0 means the open one
+    std::int64_t look_again_ns = 0;   // the reminder to set with a note, claim or release (events::OperatorNote)
+    bool pays_file = false;           // the note concerns no payment: it records the import of the file named in the reason
+    std::vector<Text> informed = {};  // what the customer was told (events::NoteFacts)
 };
 
 class ActionPipeline {

@@ -3,6 +3,7 @@
 
 #include "base/account_number.h"
 #include "base/text.h"
+#include "events/legacy_notes.h"
 #include "service/accounts/account_settings.h"
 #include "service/actions/account_actions.h"
 #include "service/actions/node_actions.h"
@@ -37,8 +38,20 @@ Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& reque
 }  // namespace
 
 Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply) {
-    const auto done = pipeline.run(caller, {from_message(request.action()), from_message(request.xid()), requester_of(request), request.branch(),
-                                            request.asked_hlc(), request.look_again_ns(), request.pays_file()});
+    ActionRequest asked{from_message(request.action()), from_message(request.xid()), requester_of(request), request.branch(),
+                        request.asked_hlc(), request.look_again_ns(), request.pays_file()};
+    if (request.has_comment()) {
+        asked.by.reason = request.comment();
+        for (int i = 0; i < request.informed_size(); ++i) {
+            const bool has_ids = i < request.informed_ids_size() && request.informed_ids(i).size() <= base::limits::text_bytes_max;
+            asked.informed.push_back(Text::decoded(request.informed(i), has_ids ? request.informed_ids(i) : std::string()));
+        }
+    } else {
+        const events::NoteFacts read = events::facts_of_request(asked.action, request.reason());
+        asked.by.reason = read.comment.english();
+        asked.informed = read.informed;
+    }
+    const auto done = pipeline.run(caller, asked);
     if (!done) return done.error();
     to_fields(done->text, reply.mutable_text(), reply.mutable_text_ids());
     for (const NodeId node : done->missed) reply.add_missed(node.name());

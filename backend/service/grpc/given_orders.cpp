@@ -76,7 +76,7 @@ class FileRows {
     }
     // From the newest order on.
     bool fit(const view::GivenOrder& order, const view::OrderFilter& filter) {
-        if (order.action != pays_file) return false;
+        if (order.facts.action_kind != events::ActionKind::pay_file) return false;
         look();
         const auto rows = take_rows_of(order);
         return std::any_of(rows.begin(), rows.end(), [&](const view::TransactionPtr& row) {
@@ -86,7 +86,6 @@ class FileRows {
     }
 
   private:
-    static constexpr std::string_view pays_file = "pay file";
     static bool quotes(const events::SearchTerms& terms) {
         return terms.op == events::SearchTerms::Op::text || std::any_of(terms.parts.begin(), terms.parts.end(), quotes);
     }
@@ -108,7 +107,8 @@ class FileRows {
             const Host::Orders found = m_host.orders(before, m_page.hlc, orders_step);
             for (const auto& event : found.events) {
                 before = {event.hlc, event.node, 0, 0};
-                if (const auto order = view::given_order(event); order && order->action == pays_file) take_rows_of(*order);
+                if (const auto order = view::given_order(event); order && order->facts.action_kind == events::ActionKind::pay_file)
+                    take_rows_of(*order);
             }
             more = found.more;
         }

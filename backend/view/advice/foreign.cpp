@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "base/text.h"
-#include "events/at_server.h"
+#include "events/notes.h"
 #include "view/advice/evidence.h"
 #include "view/fold/node_names.h"
 #include "view/fold/other_program.h"
@@ -102,14 +102,13 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
         case Ending::over: {
             const bool commits = t.state == view::PaymentState::committed;
             advice.title = commits ? msg("Committed") : msg("Rolled back");
-            const auto word = events::by_word_of(why.english());
-            advice.by_word_at = word.server;
-            if (word.server.empty())
+            advice.by_word_at = t.unconfirmed_at.name();
+            if (advice.by_word_at.empty())
                 say(commits ? msg("Every server has committed it.") : msg("Every server has rolled it back."));
             else
-                say(msg("%1 does not remember how it ended: a person has looked at the data there and said so.", word.server));
+                say(msg("%1 does not remember how it ended: a person has looked at the data there and said so.", advice.by_word_at));
             say(msg("Its locks are gone."));
-            say(why.substr(0, word.reason.size()));
+            say(why.substr(0, why.size() - events::unconfirmed_suffix(t.unconfirmed_at).size()));
         }
     }
     return advice;

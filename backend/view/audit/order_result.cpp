@@ -103,7 +103,7 @@ Became machine_result(const GivenOrder& order, const Transaction& payment) {
 bool needs_payment(const GivenOrder& order) {
     constexpr OrderKind reported_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
                                                  OrderKind::approve_request};
-    return order.action == "pay" || order.facts.kind == events::NoteKind::request ||
+    return order.facts.action_kind == events::ActionKind::pay || order.facts.kind == events::NoteKind::request ||
            std::any_of(std::begin(reported_by_payment), std::end(reported_by_payment),
                        [&](OrderKind kind) { return order.action == events::word(kind); });
 }
@@ -121,7 +121,7 @@ Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std
     // Of a payment that is long over the view may know one remark: that says nothing of how it ended.
     if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return base::term(became::not_known);
     if (!payment) return order.outcome.empty() ? base::term(became::done) : order.outcome;  // what was set, or until when it is kept
-    if (order.action == "pay") return base::term(paid_result(*payment));
+    if (order.facts.action_kind == events::ActionKind::pay) return base::term(paid_result(*payment));
     const auto requests = [&] { return requests_in(events()); };
     if (order.facts.kind == events::NoteKind::request) return base::term(asked_result(order, *payment, requests));
     if (order.facts.kind == events::NoteKind::approval) return base::term(approval_result(order, *payment, requests));

@@ -106,7 +106,8 @@ inline void after_decoding(ForceRequest& x) {  // an older daemon sends only the
     if (x.facts == events::NoteFacts{}) {
         x.facts =
             events::legacy_facts({x.asked_by, base::verbatim(x.reason), x.ticket, base::term(events::word(x.kind())), {}, 0, x.evidence});
-        if (Text restored = events::text(x.facts.evidence); restored == x.evidence) x.evidence = std::move(restored);
+        if (Text restored = events::text(x.facts.evidence); x.evidence.ids().empty() && restored == x.evidence)
+            x.evidence = std::move(restored);
     }
     if (x.changed_in == ForceRequest::Change::none && events::legacy_changed_reach(x.changed.english()))
         x.changed_in = ForceRequest::Change::reach;
@@ -156,6 +157,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.fixed(42, "order_hlc", x.order_hlc);
     v.shared(43, "manager_log", x.manager_log);
     v.ids(44, "reason_ids", x.reason);
+    v.node(46, "unconfirmed_at", x.unconfirmed_at);
 }
 
 template <class V>
@@ -305,6 +307,8 @@ inline void blank(ClusterFacts& x) { x.faults_allowed = false; }
 inline void blank(FaultFacts& x) { x.active = false; }
 inline void after_decoding(Transaction& x) {  // an older daemon sends only the sentence
     if (!x.manager_log) x.set_manager_log(events::legacy_manager_log(x.reason.english()));
+    if (x.unconfirmed_at.empty() && x.order && x.order->facts.inferred)
+        x.unconfirmed_at = events::legacy_unconfirmed_at(x.reason.english());
 }
 inline const char* missing(const ParkedPayment& x) { return x.payment ? nullptr : "payment"; }
 

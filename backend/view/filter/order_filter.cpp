@@ -13,16 +13,6 @@ namespace indoubt::view {
 
 namespace {
 
-// What the program writes of nodes is "restart node B", and more words may follow; of faults "add fault: crash after force COMMIT at B".
-NodeId named_node(std::string_view action) {
-    const std::string_view before = action.starts_with("add fault: ") ? " at " : " node ";
-    const auto at = action.rfind(before);
-    if (at == action.npos) return {};
-    const std::string_view rest = action.substr(at + before.size());
-    const auto node = NodeId::parse(rest.substr(0, rest.find(' ')));
-    return node ? *node : NodeId();
-}
-
 bool order_says(const FilterNode& term, const GivenOrder& order) {
     return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
         const std::string xid = order.xid.empty() ? std::string() : order.xid.short_text();
@@ -48,6 +38,7 @@ FilterNode without_refused(FilterNode term) {
 // One that a person made by hand: the record that holds it names them.
 GivenOrder given_payment(const events::Event& event, const events::Record& record) {
     GivenOrder order{event.node, event.lsn, event.hlc, msg("pay"), record.payment->by, {}, {}, event.xid, {}, {}, {}};
+    order.facts = {.kind = events::NoteKind::action, .action_kind = events::ActionKind::pay};
     order.payment = events::best_reference(*record.payment);
     if (record.parking) order.outcome = msg("kept until %1", record.parking->due);
     return order;
@@ -127,6 +118,7 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     order.facts.inferred = false;  // a row is sent with its facts, because it lacks some of the strings that they were inferred from
     switch (record->kind) {
         case events::RecordKind::account:
+            order.facts.action_kind = events::ActionKind::open_accounts;
             if (order.action.empty()) order.action = msg("open accounts");
             if (record->accounts.size() == 1)
                 order.account = record->accounts.front().name();
@@ -154,7 +146,7 @@ bool is_refused(const GivenOrder& order) { return order.facts.kind == events::No
 
 NodeId node_of(const GivenOrder& order) {
     const bool own = !order.xid.empty() || !order.payment.empty() || !order.account.empty() || !order.outcome.empty();
-    return own ? order.node : named_node(order.action.english());
+    return own ? order.node : order.facts.target;
 }
 
 base::Result<OrderFilter> OrderFilter::parse(std::string_view text) {

@@ -114,6 +114,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
     if (record.order && others) {
         tx.order = record.order;
         tx.reason = record.order->actor == tx.xid.coordinator.name() ? record.order->reason : msg("%1: %2", record.order->actor, record.order->reason);
+        tx.unconfirmed_at = record.order->facts.unconfirmed_at;
         tx.set_manager_log(record.order->actor == tx.xid.coordinator.name() ? record.order->facts.manager_log : events::ManagerLog{});
     }
     if (tx.decided_at.empty() || tx.decision_lsn == 0 || node == tx.xid.coordinator || anew) {  // of several managers each keeps its own

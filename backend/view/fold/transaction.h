@@ -113,6 +113,7 @@ struct Transaction {
     std::int64_t told_hlc = 0;               // when the customer was last told how it stands; 0: nobody has written that down
     std::shared_ptr<const ForceRequest> request;  // the last forced outcome that somebody asked a second person for; null: none
     std::shared_ptr<const events::ManagerLog> manager_log;  // XA: the finding that `reason` reports; null: none, or an operator has decided since
+    NodeId unconfirmed_at;                   // XA: this server does not remember the outcome, so an operator has stated it
     std::vector<Branch> branches;            // in the order of enrolment
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more
 

@@ -26,22 +26,23 @@ class LastInformedTest : public QObject {
     Q_OBJECT
   private slots:
     void what_was_told_before_an_approval_has_the_time_of_who_wrote_it() {
-        const std::string reason = events::forced_and_informed("the customer waits", "we call back");
+        const std::string reason = events::request_reason(OrderKind::force_rollback, "the customer waits", {"we call back"});
         const std::string forced(events::word(OrderKind::force_rollback));
         std::vector<view::GivenOrder> orders{given(100, "ask to force ROLLBACK at A", "ben", reason),
                                              given(200, std::string(events::word(OrderKind::approve_request)), "ana", ""),
                                              given(201, forced, "ben", "approved by ana:\u00a0" + reason)};
         auto informed = advice::last_informed({orders.front()});  // nobody has answered it
         QVERIFY(informed);
-        QCOMPARE(informed->sentences, std::vector<std::string>{"we call back"});
+        QCOMPARE(informed->sentences, std::vector<Text>{"we call back"});
         informed = advice::last_informed(orders);
         QVERIFY(informed);
         QCOMPARE(informed->hlc, std::int64_t{100});
         QCOMPARE(informed->by, std::string("ben"));
-        QCOMPARE(informed->sentences, std::vector<std::string>{"we call back"});
+        QCOMPARE(informed->sentences, std::vector<Text>{"we call back"});
 
         // What somebody told them while the request was open came later.
-        orders.push_back(given(150, std::string(events::word(OrderKind::note)), "cem", events::informed_note({"It takes until noon."})));
+        orders.push_back(given(150, std::string(events::word(OrderKind::note)), "cem",
+                               events::request_reason(events::OrderKind::note, {}, {"It takes until noon."})));
         informed = advice::last_informed(orders);
         QCOMPARE(informed->by, std::string("cem"));
         QCOMPARE(informed->hlc, std::int64_t{150});

@@ -634,10 +634,11 @@ void CasePane::writeNote() {
     // sent again as they were, with their key and their time, and are written once. What was refused is refused for good by its key.
     auto unanswered = std::make_shared<std::map<QStringList, client::OrderRequest>>();
     connect(dialog, &NoteDialog::written, this,
-            [this, dialog, unanswered, xid = m_xid](const QString& words, const QString& ticket, const QString& due, qint64 reminderNs) {
-                const QStringList typed{words, ticket, due};
+            [this, dialog, unanswered, xid = m_xid](const QString& words, bool informed, const QString& ticket, const QString& due, qint64 reminderNs) {
+                const QStringList typed{words, QString::number(int{informed}), ticket, due};
                 const auto [sent, first] = unanswered->try_emplace(typed);
-                if (first) sent->second = remarkOn(xid, client::Action::note, words, ticket, reminderNs);
+                if (first) sent->second = remarkOn(xid, client::Action::note, informed ? QString() : words, ticket, reminderNs);
+                if (informed) sent->second.informed = {base::verbatim(words.toStdString())};
                 const auto then = [dialog = QPointer<NoteDialog>(dialog), unanswered,
                                    typed](const base::Result<client::OrderReply>& reply) {
                     const auto is = [&](base::ErrorCode code) { return !reply.ok() && reply.error().code == code; };

@@ -10,7 +10,6 @@
 
 #include "base/reason_code.h"
 #include "base/written_amount.h"
-#include "events/notes.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
@@ -70,7 +69,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
         const auto lookAgain = due->read();
         if (!lookAgain) return;
         const QString text = words->text().trimmed();
-        emit written(told->isChecked() ? feed::exact(events::informed_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
+        emit written(text, told->isChecked(), ticket->text().trimmed(), due->typed(), *lookAgain);
         hide();  // it goes when the note is recorded
     });
 }
@@ -236,8 +235,8 @@ void ForceDialog::carryOut() {
     request.xid = m_xid;
     request.action = m_force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback;
     request.branch = m_force.branch;
-    m_context.session->sign(request, events::forced_and_informed(m_reason->text().trimmed().toStdString(), m_told->text().trimmed().toStdString()),
-                            m_ticket->text().trimmed().toStdString());
+    m_context.session->sign(request, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
+    if (const QString informed = m_told->text().trimmed(); !informed.isEmpty()) request.informed = {base::verbatim(informed.toStdString())};
     disconnect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
     setBusy(true, m_asks ? tr("Asking for a second person's approval...") : tr("Carrying out..."));
     // Reasons take minutes to write. What the button says is held against the limit once more before anything is sent.

@@ -26,7 +26,7 @@ class NoteDialog : public widgets::DialogFrame {
 
   signals:
     // `due`: the typed text; reminderNs is the time that DueField reads from it now. The receiver closes the dialog.
-    void written(const QString& words, const QString& ticket, const QString& due, qint64 reminderNs);
+    void written(const QString& words, bool informed, const QString& ticket, const QString& due, qint64 reminderNs);
 };
 
 // Takes a forced branch off the lists; who did so says what was compared, or how the damage was made good.

@@ -4,7 +4,6 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include "events/notes.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/wording.h"
@@ -80,7 +79,8 @@ void InformedBox::writeDown() {
     client::OrderRequest request;
     request.xid = m_xid;
     request.action = client::Action::note;
-    m_context.session->sign(request, events::informed_note(m_words));
+    m_context.session->sign(request);
+    request.informed = m_words;
     m_writing = m_xid;
     say(tr("Writing it down..."));
     if (m_button->hasFocus()) m_informed->setFocus(Qt::ShortcutFocusReason);  // further keystrokes must not record the note again

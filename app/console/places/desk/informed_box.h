@@ -22,9 +22,9 @@ class InformedBox : public QWidget {
     void say(const QString& words);  // below the button; none: nothing stands there
     feed::Context m_context;
     base::Xid m_xid;
-    std::vector<std::string> m_words;  // as they stand above the button
-    base::Xid m_writing;               // of that payment; empty: of none
-    base::Xid m_written;               // and written down last
+    std::vector<Text> m_words;  // as they stand above the button
+    base::Xid m_writing;        // of that payment; empty: of none
+    base::Xid m_written;        // and written down last
     QPushButton* m_button;
     widgets::TextLabel* m_informed;
 };

@@ -24,7 +24,8 @@ void AccountChanges::show(const view::AccountRow& row) {
         if (!found.ok() || m_line != line || m_node != node) return;  // the bookings are there all the same
         m_all = found->orders;
         std::erase_if(m_all, [&](const view::GivenOrder& order) {
-            return order.node != node || order.account != line.account || order.action == "open accounts" || view::is_refused(order);
+            return order.node != node || order.account != line.account || order.facts.action_kind == events::ActionKind::open_accounts ||
+                   view::is_refused(order);
         });
         emit changed();
     });

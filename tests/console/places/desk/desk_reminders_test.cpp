@@ -118,7 +118,7 @@ class DeskRemindersTest : public QObject {
         note.xid = paid->xid;
         note.action = client::Action::note;
         note.actor = "Ana";
-        note.reason = events::informed_note({"Please do not pay again until we confirm."});
+        note.informed = {"Please do not pay again until we confirm."};
         note.idempotency_key = "told";
         QVERIFY(client.order(note).ok());
         QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
