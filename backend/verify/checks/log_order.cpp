@@ -41,7 +41,7 @@ bool accepted_before(const Story& story, const Event& event, Index until) {
     });
 }
 
-// What this message claims, and whether the log of its sender backs it. Empty: it claims nothing.
+// The record that this message needs and its sender's log lacks; empty if none is missing.
 Text unbacked(const Trace& trace, const Story& story, const Event& event, Index at) {
     const events::Message& message = *event.message();
     const auto commits = [](const events::Record& r) { return r.outcome == Outcome::commit; };

@@ -130,7 +130,7 @@ Index ground_for_abort(const Trace& trace, const Story& story, Index decision) {
             const bool told = receives(event, MessageKind::learned) && event.message()->knowledge == events::Knowledge::aborted;
             const bool refused = receives(event, MessageKind::vote_no);
             if (here && (told || refused || own_no || terminates(event) || event.kind == EventKind::timer || event.kind == EventKind::order)) return i;
-        } else if (here && (own_no || (receives(event, MessageKind::vote_no)))) {
+        } else if (here && (own_no || receives(event, MessageKind::vote_no))) {
             return i;
         }
     }

@@ -50,8 +50,9 @@ void check_non_triviality(const Trace& trace, const CheckContext&, Finding& find
                 finding.broken(i, msg("%1 aborts although all said YES and nothing went wrong", story.xid.short_text()));
             } else if (rules_of(story.protocol).replicates && !trace.whole()) {
                 continue;  // its decision came through the group, whose messages are not here
-            } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid))
+            } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid)) {
                 finding.broken(i, msg("the last participant of %1 learns after %2 delays, not %3", story.xid.short_text(), cost.delays, rules_of(story.protocol).delays));
+            }
         }
     }
 }

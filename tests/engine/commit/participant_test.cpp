@@ -65,7 +65,7 @@ class ParticipantTest : public QObject {
                 Effects effects;
                 MachineValue copy = machine;
                 if (!permitted) copy->step(Order{kind, nullptr, lsn, node}, effects);
-                return permitted ? std::string() : !effects.empty() ? "it was carried out all the same" : permitted.error().message;
+                return permitted ? std::string() : !effects.empty() ? "it was carried out all the same" : permitted.error().message.english();
             };
             QCOMPARE(says(7, T), std::string());
             QCOMPARE(says(7, B), std::string());
@@ -120,7 +120,7 @@ class ParticipantTest : public QObject {
         Effects effects;
         const auto refusal = [&](OrderKind kind, NodeId proof) {
             const auto permitted = machine->permits(Order{kind, nullptr, 7, proof});
-            return permitted ? std::string() : permitted.error().message;
+            return permitted ? std::string() : permitted.error().message.english();
         };
         QCOMPARE(refusal(OrderKind::compensate, {}), std::string("the branch at A was not forced: there is nothing to compensate"));
         machine->step(Order{OrderKind::force_rollback, nullptr, 0, {}}, effects);

@@ -28,7 +28,7 @@ struct Outcomes {
     std::set<Deeds> deeds;
     std::uint64_t orbits = 0;
     std::size_t renamings = 0;
-    std::vector<Text> refused;
+    std::vector<indoubt::Text> refused;
 };
 
 Outcomes exactly(const ClusterSetup& setup) {
