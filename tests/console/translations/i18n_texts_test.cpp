@@ -28,7 +28,7 @@ QStringList languages(const QString& kind = QStringLiteral("indoubt_*.ts")) {
     return files;
 }
 
-const QString ofTheBackend = QStringLiteral("said_*.ts");
+const QString ofTheBackend = QStringLiteral("messages_*.ts");
 
 QList<Text> textsOf(const QString& path) {
     QFile file(path);
@@ -41,7 +41,7 @@ QList<Text> textsOf(const QString& path) {
         if (xml.name() == QLatin1String("name")) context = xml.readElementText();
         else if (xml.name() == QLatin1String("source")) texts.push_back({context, xml.readElementText(), {}, true});
         else if (xml.name() == QLatin1String("translation")) {
-            texts.last().finished = !xml.attributes().hasAttribute(QLatin1String("type"));
+            texts.last().finished = xml.attributes().value(QLatin1String("type")) != QLatin1String("unfinished");
             texts.last().translation = xml.readElementText(QXmlStreamReader::IncludeChildElements).trimmed();
         }
     }
@@ -142,18 +142,6 @@ class I18nTextsTest : public QObject {
                         lines << QStringLiteral("  \"%1\": \"%2\" has another word for %3").arg(text.source, text.translation, QLatin1String(term.english));
                 }
         QVERIFY2(lines.isEmpty(), qPrintable(u'\n' + lines.join(u'\n')));
-    }
-
-    // `said` fills the gaps in the order in which they stand.
-    void sentences_of_the_backend_number_their_gaps_in_order() {
-        for (const QString& language : languages(ofTheBackend))
-            for (const Text& text : textsOf(language)) {
-                int next = 1;
-                for (qsizetype at = text.source.indexOf(u'%'); at >= 0; at = text.source.indexOf(u'%', at + 1)) {
-                    const qsizetype digit = at + (text.source.mid(at + 1, 1) == QLatin1String("L") ? 2 : 1);
-                    QVERIFY2(digit < text.source.size() && text.source[digit].digitValue() == next++, qPrintable(text.source));
-                }
-            }
     }
 };
 

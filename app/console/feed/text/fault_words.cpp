@@ -89,11 +89,8 @@ QString faultText(const QString& rule) {
         sentence = FaultWords::crash(found);
     else if (found = cut.match(rule); found.hasMatch())
         sentence = FaultWords::cut(found);
-    else if (found = message.match(rule); found.hasMatch()) {
-        const bool both = !found.captured(QStringLiteral("from")).isEmpty() && !found.captured(QStringLiteral("to")).isEmpty();
-        if (!both && found.captured(QStringLiteral("often")).isEmpty() && !rule.startsWith(QLatin1String("delay "))) return {};
+    else if (found = message.match(rule); found.hasMatch())
         sentence = FaultWords::message(found);
-    }
     if (sentence.isEmpty()) return sentence;
     // Chinese words have spaces towards Latin letters only, and either may fill a gap.
     static const QRegularExpression between(QStringLiteral("(?<=[\\x{4e00}-\\x{9fff}]) (?=[\\x{4e00}-\\x{9fff}])"));

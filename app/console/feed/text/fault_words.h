@@ -6,7 +6,7 @@
 
 namespace indoubt::console::feed {
 
-// Empty: it is no rule, or one that events are told with as well ("drop COMMIT to B" says that one was lost).
+// Empty if it is not a rule.
 QString faultText(const QString& rule);
 
 }  // namespace indoubt::console::feed
