@@ -130,7 +130,7 @@ class I18nMessagesTest : public QObject {
     }
 
     void errors_in_a_payment_file_are_translated() {
-        const auto read = files::read_csv("%PDF-1.7\n", "A.pdf");
+        const auto read = workload::read_csv("%PDF-1.7\n", "A.pdf");
         QVERIFY(!read.ok());
         QVERIFY(localized(read.error().message).contains(QStringLiteral("PDF 文档")));
         expectChinese(read.error().message);
