@@ -339,7 +339,8 @@ class FilterTest : public QObject {
         const auto kinds = view::complete_filter("node:B kind:", 12, view);
         QCOMPARE(kinds.field, std::string("kind"));
         QCOMPARE(kinds.candidates.size(), std::size_t(events::event_kinds));
-        QCOMPARE(kinds.title, std::string("kind: one or more, separated by commas"));
+        QCOMPARE(kinds.title, std::string("kind:"));
+        QCOMPARE(kinds.hint, std::string("one or more, separated by commas"));
         const auto second = view::complete_filter("kind:append,ap", 14, view);
         QCOMPARE(second.from, std::size_t(12));
         QCOMPARE(second.candidates.size(), std::size_t(3));
@@ -351,7 +352,8 @@ class FilterTest : public QObject {
         QCOMPARE(first(view::complete_filter("B.vo", 4, view)), std::string("B.vote:"));
         // A field that does not exist: all that do, in its place; what stands behind it stays.
         const auto unknown = view::complete_filter("ref:INV bogus:1", 15, view);
-        QCOMPARE(unknown.title, std::string("no field is called bogus: these are"));
+        QCOMPARE(unknown.title, std::string("no field is called bogus:"));
+        QCOMPARE(unknown.hint, std::string("these are"));
         QCOMPARE(unknown.from, std::size_t(8));
         QCOMPARE(unknown.to, std::size_t(14));
         QVERIFY(unknown.candidates.size() > 20);

@@ -157,7 +157,7 @@ class TimelineModelTest : public QObject {
         for (const auto& mark : model.marks) {
             if (mark.kind == MarkKind::fault) {
                 ++faults;
-                QCOMPARE(mark.label, std::string("FAULT crash T"));
+                QCOMPARE(mark.label, std::string("crash T"));
             }
             if (mark.kind == MarkKind::restart) {
                 ++restarts;
@@ -285,7 +285,7 @@ class TimelineModelTest : public QObject {
         QCOMPARE(by_label.at("COMMIT x21")->duplicates, 1);
         QVERIFY(by_label.at("COMMIT x21")->repeat);
         bool told = false;
-        for (const auto& mark : model.marks) told = told || mark.label == "FAULT drop COMMIT to A";
+        for (const auto& mark : model.marks) told = told || (mark.kind == MarkKind::fault && mark.label == "drop COMMIT to A");
         QVERIFY(told);
     }
 

@@ -92,7 +92,7 @@ struct FilterCandidate { std::string text; Text description; };
 struct FilterCompletion {
     std::size_t from = 0, to = 0;          // what a candidate replaces
     std::string field;                     // whose values these are; empty: fields
-    Text title;                            // "kind: one or more, separated by commas"
+    Text title, hint;                      // "kind:", "one or more, separated by commas"
     std::vector<FilterCandidate> candidates;
 };
 // `view` gives nodes and names; null: the fixed ones only.

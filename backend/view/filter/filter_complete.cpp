@@ -163,12 +163,14 @@ FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const
             if (!field) {  // what it may have been meant to be: all there are, in its place
                 completion.from = token.from;
                 completion.to = token.value_at;
-                completion.title = msg("no field is called %1: these are", token.name);
+                completion.title = msg("no field is called %1:", token.name);
+                completion.hint = msg("these are");
                 for (const auto& one : filter_fields()) suggest(completion, {}, std::string(one.usual), base::term(one.description));
                 return completion;
             }
             completion.field = field->field == FilterField::branch_vote ? std::string(token.name) : std::string(field->name);
-            completion.title = msg("%1: %2", completion.field, field->type == FilterType::choice || field->type == FilterType::node ? msg("one or more, separated by commas") : base::term(field->description));
+            completion.title = base::verbatim(completion.field + ":");
+            completion.hint = field->type == FilterType::choice || field->type == FilterType::node ? msg("one or more, separated by commas") : base::term(field->description);
             for (const FilterPiece& piece : filter_pieces(text, token)) {
                 if (cursor < piece.from || cursor > piece.to) continue;
                 completion.from = piece.from;

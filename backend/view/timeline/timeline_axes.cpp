@@ -173,7 +173,8 @@ void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptio
             continue;
         }
         ++cost.extra_messages;
-        ++cost.extra[std::string(events::word(message.kind)) + (message.repeat || message.number > 1 ? " again" : "")];
+        const std::string_view name = events::word(message.kind);
+        ++cost.extra[message.repeat || message.number > 1 ? msg("%1 again", name) : base::verbatim(name)];
     }
     for (const Event& event : model.events) {
         const auto* record = event.record();
@@ -183,7 +184,7 @@ void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptio
             continue;
         }
         ++cost.extra_forced;
-        ++cost.extra["forced " + std::string(events::word(*record))];
+        ++cost.extra[msg("forced %1", events::word(*record))];
         if (record->kind < RecordKind::pre_committed && record->kind != RecordKind::accepted) continue;  // orders and what they led to bear signs of their own
         for (TimelineWrite& write : model.writes)
             if (write.append >= 0 && &model.events[static_cast<std::size_t>(write.append)] == &event) write.surplus = true;

@@ -149,7 +149,7 @@ class LaneBands {
                 m_known = m_known_durable = true;
                 close(at);
                 m_forced_begin = at;
-                m_forced_label = msg("forced %1", record.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK");
+                m_forced_label = record.outcome == Outcome::commit ? msg("forced COMMIT") : msg("forced ROLLBACK");
                 break;
             case RecordKind::damage: {
                 if (m_forced_begin >= 0) push(BandKind::heuristic, m_forced_begin, at, m_forced_label);

@@ -15,14 +15,15 @@ using events::EventKind;
 
 namespace {
 
+// The diagram shows it behind its FAULT tag.
 Text fault_label(const Event& event) {
     if (const auto* message = event.message()) {
         const std::string_view name = events::word(message->kind);
-        if (event.kind == EventKind::drop) return msg("FAULT drop %1 to %2", name, message->to.name());
-        if (event.kind == EventKind::hold) return msg("FAULT hold %1 from %2", name, message->from.name());
-        return msg("FAULT %1 to %2", name, message->to.name());
+        if (event.kind == EventKind::drop) return msg("drop %1 to %2", name, message->to.name());
+        if (event.kind == EventKind::hold) return msg("hold %1 from %2", name, message->from.name());
+        return msg("%1 to %2", name, message->to.name());
     }
-    if (event.kind == EventKind::crash) return msg("FAULT crash %1", event.node.name());
+    if (event.kind == EventKind::crash) return msg("crash %1", event.node.name());
     return msg("FAULT");
 }
 

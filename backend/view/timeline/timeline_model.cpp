@@ -155,7 +155,7 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
 
 Text message_label(const TimelineMessage& message, NodeId to) {
     const Text label = message.kind == MessageKind::inquiry ? msg("asks %1", to.name()) : base::verbatim(events::word(message.kind));
-    return message.number > 1 ? label + " x" + std::to_string(message.number) : label;
+    return message.number > 1 ? msg("%1 x%2", label, message.number) : label;
 }
 
 // The lane's node is down at this event, or crashes later.

@@ -81,7 +81,7 @@ struct TimelineMark {
     MarkKind kind = MarkKind::timer;
     int lane = 0;
     int event = -1;
-    Text label;                            // "decides COMMIT", "FAULT drop COMMIT to B", "restart, reads record 14", "END"
+    Text label;                            // "decides COMMIT", "drop COMMIT to B", "restart, reads record 14", "END"
     bool injected = false;
 };
 
@@ -96,7 +96,7 @@ struct TimelineCost {
     std::uint32_t messages = 0, forced_writes = 0, delays = 0;
     std::uint32_t extra_messages = 0;      // repeats, inquiries and their answers: not of the protocol's own bill
     std::uint32_t extra_forced = 0;        // forced writes of orders, elections, promises and forced outcomes: neither
-    std::map<std::string, std::uint32_t> extra;  // both by name: "INQUIRY" 3, "COMMIT again" 1, "forced ORDER" 1
+    std::map<Text, std::uint32_t> extra;         // both by name: "INQUIRY" 3, "COMMIT again" 1, "forced ORDER" 1
     bool traced = false;                   // messages were all seen
     // By formula, as TimelineOptions::bill says; zero when there is none (mixed, unfinished, no row for it).
     std::uint32_t messages_due = 0, forced_writes_due = 0, delays_due = 0;

@@ -265,7 +265,7 @@ class Sheet {
         if (cost.traced && known && cost.delays_due != 0) line += ", " + of(cost.delays, cost.delays_due, true) + " delays";
         put(line);
         std::string beyond;
-        for (const auto& [name, count] : cost.extra) beyond += (beyond.empty() ? "" : ", ") + (count == 1 ? "" : std::to_string(count) + " ") + name;
+        for (const auto& [name, count] : cost.extra) beyond += (beyond.empty() ? "" : ", ") + (count == 1 ? "" : std::to_string(count) + " ") + name.english();
         if (!beyond.empty()) put("beyond it: " + beyond);
     }
 

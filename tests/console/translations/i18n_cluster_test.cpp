@@ -47,7 +47,8 @@ class I18nClusterTest : public QObject {
         QCOMPARE(aborted->outcome, events::Outcome::abort);
         const QString abortReason = chinese(aborted->text);
         QVERIFY2(abortReason.contains(QStringLiteral("9,000,000.00 EUR")), qPrintable(abortReason));
-        QVERIFY(cluster.until(aborted->xid, [](const view::Transaction& payment) { return payment.ended; }, 30'000));
+        QVERIFY(cluster.until(
+            aborted->xid, [](const view::Transaction& payment) { return payment.ended; }, 30'000));
         const QString storedReason = chinese(cluster.show(aborted->xid)->reason);
         QVERIFY(!storedReason.isEmpty());
 
@@ -68,7 +69,8 @@ class I18nClusterTest : public QObject {
                 cluster.stop();
                 QVERIFY(cluster.start().ok());
             }
-            QVERIFY(cluster.until(aborted->xid, [](const view::Transaction& payment) { return !payment.reason.empty(); }, 30'000));
+            QVERIFY(cluster.until(
+                aborted->xid, [](const view::Transaction& payment) { return !payment.reason.empty(); }, 30'000));
             QCOMPARE(chinese(cluster.show(aborted->xid)->reason), storedReason);
             const auto rejection = audited(cluster, events::NoteKind::rejection, "Ana");
             QVERIFY(rejection);

@@ -106,7 +106,9 @@ class I18nMessagesTest : public QObject {
     void fault_rules_are_shown_as_sentences_data() {
         QTest::addColumn<QString>("rule");
         QTest::addColumn<QString>("chinese");
-        const auto row = [](const char* rule, const char* chinese) { QTest::newRow(rule) << QString::fromUtf8(rule) << QString::fromUtf8(chinese); };
+        const auto row = [](const char* rule, const char* chinese) {
+            QTest::newRow(rule) << QString::fromUtf8(rule) << QString::fromUtf8(chinese);
+        };
         row("crash after force COMMIT at T", "T 在 COMMIT 落盘后崩溃");
         row("crash before force HEURISTIC COMMIT at T", "T 在 HEURISTIC COMMIT 落盘前崩溃");
         row("crash after send COMMIT 1 of 3 at T", "T 在发出第 1 条 COMMIT 后崩溃");
@@ -144,7 +146,8 @@ class I18nMessagesTest : public QObject {
     }
 
     void a_broken_invariant_says_why_in_chinese() {
-        for (const char* protocol : {"x-premature-end", "x-majority-2pc", "x-pc-unforced-collecting", "x-unfenced-backup", "x-quorum-commit-3pc"}) {
+        for (const char* protocol :
+             {"x-premature-end", "x-majority-2pc", "x-pc-unforced-collecting", "x-unfenced-backup", "x-quorum-commit-3pc"}) {
             const auto life = tests::broken_life(protocol);
             QVERIFY(!life.trace.empty());
             int broken = 0;
@@ -171,7 +174,7 @@ class I18nMessagesTest : public QObject {
                         advice.rests_on = advice.would_settle = nodes;
                         advice.toward = lsn == 0 ? events::Outcome::none : events::Outcome::commit;
                         expectChinese(advice::reason_of(advice, true));
-expectChinese(advice::settled_by(advice));
+                        expectChinese(advice::settled_by(advice));
                     }
     }
 

@@ -54,10 +54,8 @@ class Language : public widgets::FilterLanguage {
         widgets::CompletionList list;
         const int from = characters(utf8, completion.from);
         list.replaces = {from, characters(utf8, completion.to) - from};
-        const QString title = qs(completion.title);
-        const auto colon = title.indexOf(QStringLiteral(": "));
-        list.subject = colon < 0 ? localized(title) : title.left(colon + 1);
-        list.hint = colon < 0 ? QString() : localized(title.mid(colon + 2));
+        list.subject = localized(completion.title);
+        list.hint = localized(completion.hint);
         // What was typed narrows the list: said beside how many there are in all.
         const std::string open = utf8.substr(0, completion.from) + utf8.substr(std::min(completion.to, utf8.size()));
         list.all = static_cast<int>(std::max(view::complete_filter(open, completion.from, &m_context.feed->view()).candidates.size(), completion.candidates.size()));

@@ -7,8 +7,7 @@
 
 #include "feed/stream/feed_inside.h"
 #include "feed/stream/nodes_shown.h"
-#include "feed/session/steady.h"
-#include "feed/text/wording.h"
+#include "feed/text/localized.h"
 
 namespace indoubt::console::feed {
 
@@ -105,7 +104,7 @@ void Feed::drain() {
     if (p.folded) std::erase_if(m_marks, [&](const TimeBarMark& mark) { return mark.hlc < oldest; });
     if (p.sinceHlc) m_wholeHlc = p.sinceHlc;
     if (p.arrivedAtNs) heard(p, p.reading || other);
-    if (p.connection) contact(m_stream = qs(*p.connection));
+    if (p.connection) contact(m_stream = localized(*p.connection));
     emit arrived();
     if (m_mode == TimeMode::Live) {
         const bool moved = p.any && (m_total != before || p.restarted || p.folded || !p.changed.empty());

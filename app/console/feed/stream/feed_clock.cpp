@@ -5,7 +5,7 @@
 
 #include "feed/session/steady.h"
 #include "feed/stream/feed_inside.h"
-#include "feed/text/wording.h"
+#include "feed/text/localized.h"
 
 namespace indoubt::console::feed {
 
@@ -73,7 +73,7 @@ void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::i
     } else if (clock.error().code == base::ErrorCode::unauthenticated) {
         m_inside->ask.stop();  // until the stream is back
         m_rejectedPayments = true;
-        contact(m_stream.isEmpty() ? qs(clock.error().message) : m_stream);
+        contact(m_stream.isEmpty() ? localized(clock.error().message) : m_stream);
     } else if (clock.error().code == base::ErrorCode::deadline_exceeded && m_connection.isEmpty() && m_lastHlcAtNs < askedAtNs) {
         contact(tr("The cluster does not answer."));
     }

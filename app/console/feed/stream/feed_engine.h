@@ -38,7 +38,7 @@ struct Publication {
     std::int64_t lastHlc = 0, arrivedAtNs = 0;                 // newest event; steady clock when the last batch came
     std::int64_t sinceHlc = 0;                                 // events were missed: from here on all have come; 0: none were
     std::int64_t heardHlc = 0;                                 // the stream's newest event: somebody may have asked for newer ones
-    std::optional<std::string> connection;
+    std::optional<Text> connection;
     bool reading = false;                                      // the cluster has not told yet all that is so
     struct Past {
         quint64 number = 0, events = 0;
@@ -85,7 +85,7 @@ class FeedEngine : public client::EventSink {
     std::condition_variable m_something, m_room;                // for the engine; in the inbox
     std::vector<events::Event> m_inbox;
     std::vector<std::pair<base::Xid, std::vector<events::Event>>> m_toldInbox;
-    std::optional<std::string> m_connection;
+    std::optional<Text> m_connection;
     std::optional<bool> m_whole;                                // as the service says
     struct Seek { quint64 number, events, generation; };
     std::optional<Seek> m_seekOrder;

@@ -20,7 +20,8 @@ std::optional<TimeBarMark> markOf(const events::Event& event, std::vector<base::
         case events::EventKind::suspend:
             return mark(Kind::Suspend, Feed::tr("%1 suspended").arg(id));
         case events::EventKind::fault_on:
-            if (const auto* note = event.note()) return mark(view::cut_of(note->text) ? Kind::Cut : Kind::Fault, qs(note->text));
+            if (const auto* note = event.note())
+                return mark(view::cut_of(note->text.english()) ? Kind::Cut : Kind::Fault, qs(note->text.english()));
             return std::nullopt;
         default:
             return std::nullopt;

@@ -37,15 +37,15 @@ const std::string& auditKey(const view::GivenOrder& order, AuditColumn column) {
         case AuditColumn::Person:
             return order.actor;
         case AuditColumn::Action:
-            return order.action;
+            return order.action.english();
         case AuditColumn::Payment:
             return order.payment.empty() ? order.account : order.payment;
         case AuditColumn::Reason:
-            return order.reason;
+            return order.reason.english();
         case AuditColumn::Ticket:
             return order.ticket;
         default:
-            return view::shown_result(order);
+            return view::shown_result(order).english();
     }
 }
 

@@ -180,7 +180,7 @@ feed::CsvTable AuditPage::asTable() const {
     if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
     const auto rows = [question, look = m_rows->look()](client::OperatorClient* client, const std::stop_token& stop,
                                                         const feed::CsvTable::Add& add) mutable -> base::Result<QString> {
-        if (!client) return base::unavailable("no cluster is connected");
+        if (!client) return base::unavailable(msg("no cluster is connected"));
         const AuditColumns columns = auditColumns();
         std::set<std::pair<base::NodeId, std::uint64_t>> known;  // several may be of the moment at which a page ends
         QString missing;

@@ -78,7 +78,7 @@ class Lines {
 
     QString nodeText(base::NodeId node) const {
         const view::NodeRow* known = c.view ? c.view->node(node) : nullptr;
-        return known && !known->title.empty() ? Words::tr("%1, %2").arg(id(node), qs(known->title)) : id(node);
+        return known && !known->title.empty() ? Words::tr("%1, %2").arg(id(node), localized(events::stored_name(known->title))) : id(node);
     }
     QString eventText(const events::EventRef& ref) const {
         const QString number = c.number ? c.number(ref) : QString(), title = c.title ? c.title(ref) : QString();

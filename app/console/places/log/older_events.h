@@ -49,7 +49,7 @@ class OlderEvents : public QObject {
         std::vector<std::pair<base::Xid, events::PaymentPtr>> payments;
         std::int64_t from_hlc = 0;
         bool first = false;
-        std::string missing;
+        Text missing;
     };
     static base::Result<Stretch> look(client::OperatorClient& client, const client::EventQuestion& question);
     std::int64_t memoryHlc() const;

@@ -22,7 +22,7 @@ base::Result<types::Type> readType(const client::PaymentType& type) {
     const auto book = types::read_types(type.line, before);
     if (!book) return book.error();
     const types::Type* found = book->find(type.name);
-    if (!found) return base::not_found(type.name);
+    if (!found) return base::not_found(base::verbatim(type.name));
     return *found;
 }
 

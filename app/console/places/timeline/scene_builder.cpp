@@ -48,6 +48,8 @@ theme::MessageKind strokeOf(events::MessageKind kind) {
     }
 }
 
+QString labelOf(const view::TimelineMessage& message) { return feed::localized(message.label, {{"%1 x%2", translatable("%1 ×%2")}}); }
+
 bool takesTime(EventKind kind) {
     return kind == EventKind::receive || kind == EventKind::durable || kind == EventKind::sync || kind == EventKind::timer ||
            kind == EventKind::restart || kind == EventKind::release || kind == EventKind::order || kind == EventKind::resume;
@@ -156,7 +158,7 @@ void addStretches(const view::TimelineModel& model, Scene& scene) {
                  i < scene.events.size() && scene.events[i].hlcNs <= gap.from_hlc && joins; ++i) {
                 joins = inVain(i);
                 if (again[i] >= 0 && model.messages[static_cast<std::size_t>(again[i])].kind != events::MessageKind::undecided)
-                    last = feed::localized(model.messages[static_cast<std::size_t>(again[i])].label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
+                    last = labelOf(model.messages[static_cast<std::size_t>(again[i])]);
             }
         if (!joins || last.isEmpty()) {
             scene.stretches.push_back({gap.from_hlc, gap.to_hlc, feed::ageText(gap.to_hlc - gap.from_hlc), {}});
@@ -252,7 +254,7 @@ void addMarks(const view::TimelineModel& model, Scene& scene) {
     const auto laneId = [&](int lane) { return lane >= 0 ? scene.lanes[static_cast<std::size_t>(lane)].id : QString(); };
     for (const view::TimelineMark& mark : model.marks) {
         if (mark.event < 0) continue;
-        QString text = feed::localized(mark.label);
+        const QString text = feed::localized(mark.label);
         switch (mark.kind) {
             case view::MarkKind::decide:
                 scene.marks.push_back({SceneMark::Kind::Decide, mark.event, laneId(mark.lane) + QLatin1Char(' ') + text});
@@ -268,7 +270,6 @@ void addMarks(const view::TimelineModel& model, Scene& scene) {
                 break;
             case view::MarkKind::fault:
                 if (std::find(faults.begin(), faults.end(), &mark) == faults.end()) break;
-                if (text.startsWith(QLatin1String("FAULT "))) text.remove(0, 6);
                 scene.marks.push_back({SceneMark::Kind::Fault, mark.event, text});
                 break;
             case view::MarkKind::order:
@@ -363,7 +364,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         out.from = m.from;
         out.to = m.to;
         out.kind = strokeOf(m.kind);
-        out.text = feed::localized(m.label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
+        out.text = labelOf(m);
         out.repeat = m.repeat;
         out.lost = m.fate == view::MessageFate::lost && m.held < 0;  // what was held back got as far as its recipient
         out.arrive = out.lost ? m.dropped : m.received;

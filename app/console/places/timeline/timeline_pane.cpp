@@ -59,7 +59,7 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
         text.currency = qs(payment->amount.currency.code());
         text.legs = legsText(*payment);
         // What it is for, in the payer's words, where they are few.
-        if (const QString remark = qs(payment->remark); !remark.isEmpty() && remark.size() <= 40) text.legs = text.legs.isEmpty() ? remark : QStringLiteral("%1: %2").arg(remark, text.legs);
+        if (const QString remark = feed::localized(payment->remark); !remark.isEmpty() && remark.size() <= 40) text.legs = text.legs.isEmpty() ? remark : QStringLiteral("%1: %2").arg(remark, text.legs);
         if (const QString why = reasonCodeText(payment->reason_code); !why.isEmpty()) text.legs = text.legs.isEmpty() ? why : QStringLiteral("%1: %2").arg(why, text.legs);
     }
     text.parties = feed::partiesText(tx);

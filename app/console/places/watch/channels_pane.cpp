@@ -197,7 +197,7 @@ void ChannelsPane::test(qsizetype place) {
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
         this, tr("send a test"), [channel = m_lines[place].channel, by](client::OperatorClient& c) { return c.rules().test(channel, by); },
-        [this, place](const base::Result<std::string>& answer) {
+        [this, place](const base::Result<Text>& answer) {
             m_lines[place].busy = false;
             const QString at = feed::timeText(m_context.feed->liveHlc(), m_context.session->zone(), feed::Precision::Seconds);
             say(place, answer.ok() ? tr("%1: %2", "when a test was sent, and what came of it").arg(at, feed::localized(*answer))

@@ -51,7 +51,8 @@ PaymentsModel::Columns referenceColumns() {
             return cell.payment.payment ? qs(cell.payment.payment->refs.*member) : QString();
         };
         columns << widgets::TextColumn<Cell>{
-            {kind.id.data(), feed::localized(base::term(kind.title)), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
+            {kind.id.data(), feed::localized(base::term(kind.title)), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true},
+            text};
     }
     return columns;
 }
@@ -90,7 +91,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
     const auto debtor = ordered([](const P& p, const Cell& cell) { return feed::accountText(p.debtor.account, *cell.context.session); });
     const auto creditor =
         ordered([](const P& p, const Cell& cell) { return feed::accountText(p.creditor.account, *cell.context.session); });
-    const auto remark = ordered([](const P& p, const Cell&) { return qs(p.remark); });
+    const auto remark = ordered([](const P& p, const Cell&) { return feed::localized(p.remark); });
     const auto xid = [](const Cell& cell) { return qs(cell.payment.xid.short_text()); };
     const auto protocol = [](const Cell& cell) { return qs(cell.payment.protocol.name); };
     const auto claimed = [](const Cell& cell) { return qs(cell.payment.claimed_by); };

@@ -28,7 +28,7 @@ std::string votesKey(const view::Transaction& payment) {
 // Those that wait for the same stand together; the others, which wait for nothing, behind them.
 std::string holdersOf(const view::Transaction& payment) {
     const auto waits = std::find_if(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.waiting; });
-    return waits == payment.branches.end() ? std::string() : waits->waits_at + ' ' + events::text(waits->waits_for);
+    return waits == payment.branches.end() ? std::string() : waits->waits_at + ' ' + events::text(waits->waits_for).english();
 }
 
 SortKey orderedKey(const events::Payment& ordered, const view::Transaction& payment, int column) {
@@ -55,7 +55,7 @@ SortKey orderedKey(const events::Payment& ordered, const view::Transaction& paym
         case M::CreditorAccount:
             return textKey(ordered.creditor.account);
         default:
-            return textKey(ordered.remark);
+            return textKey(ordered.remark.english());
     }
 }
 
@@ -79,7 +79,7 @@ SortKey keyOf(const view::View& view, const view::Transaction& payment, int colu
         case M::Behind:
             return textKey(holdersOf(payment));
         case M::LastEvent:
-            return textKey(payment.last_event);
+            return textKey(payment.last_event.english());
         case M::Protocol:
             return textKey(payment.protocol.name);
         case M::Claimed:
