@@ -309,7 +309,7 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     m_progress->setText(tr("%1 s: %2 states, %3 generated, %4 a second, depth %5, %6")
                             .arg(report.seconds, 0, 'f', 2).arg(feed::countText(report.states), feed::countText(report.generated), perSecond(report.generated, report.seconds)).arg(report.depth).arg(mebibytes(report.memory_bytes)));
     const QString counts = tr("%1 states, %2 generated.").arg(feed::countText(report.states), feed::countText(report.generated));
-    if (!m_found.violations.empty()) m_verdict->setText(tr("Broken: %1, after %2. %3").arg(feed::invariantName(m_found.violations.front().invariant.english()), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
+    if (!m_found.violations.empty()) m_verdict->setText(tr("Broken: %1, after %2. %3").arg(violationName(m_found.violations.front().invariant), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
     else if (report.complete) m_verdict->setText(tr("No violation. Complete within this budget: %1").arg(counts));
     else if (cancelled) m_verdict->setText(tr("Cancelled: NOT complete. No violation so far. %1").arg(counts));
     else m_verdict->setText(tr("No violation so far. NOT complete: %1. %2").arg(feed::localized(report.stopped), counts));
@@ -328,7 +328,7 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     const auto add = [&](theme::Glyph glyph, const QString& kind, const QString& what, std::uint64_t count) {
         rows << CellRow{{{kind, widgets::Tone::Text, glyph}, {what}, {feed::countText(count)}}};
     };
-    for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), feed::invariantName(one.invariant.english()), one.steps.size());
+    for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), violationName(one.invariant), one.steps.size());
     for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, freed by: %2").arg(qs(one.who), feed::localized(one.freed_by)), one.states);
     m_findings->setRows(rows);
     if (!rows.isEmpty()) m_findingsTable->setCurrentIndex(m_findings->index(0, 0));
@@ -341,7 +341,7 @@ ExplorePage::Finding ExplorePage::chosen() const {
     const auto& broken = m_found.violations;
     const auto& blocked = m_found.blocking;
     const auto at = static_cast<std::size_t>(row);
-    if (at < broken.size()) return {true, tr("%1 breaks %2").arg(m_explored, feed::invariantName(broken[at].invariant.english())), broken[at].steps, QString::fromStdString(broken[at].scenario), broken[at].shortest};
+    if (at < broken.size()) return {true, tr("%1 breaks %2").arg(m_explored, violationName(broken[at].invariant)), broken[at].steps, QString::fromStdString(broken[at].scenario), broken[at].shortest};
     if (at - broken.size() >= blocked.size()) return {};
     const auto& one = blocked[at - broken.size()];
     return {true, tr("%1: %2 is blocked").arg(m_explored, qs(one.who)), one.steps, QString::fromStdString(one.scenario)};

@@ -98,6 +98,10 @@ QComboBox* protocolBox(QWidget* parent) {
     return box;
 }
 
+QString violationName(const Text& invariant) {
+    return feed::invariantRule(invariant.english()).isEmpty() ? feed::localized(invariant) : feed::invariantName(invariant.english());
+}
+
 ProtocolPage::ProtocolPage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("protocolPage"));
     auto* outer = theme::tight<QHBoxLayout>(this);
@@ -386,7 +390,7 @@ void ProtocolPage::lookForBlocking() {
 void ProtocolPage::showBlocking(const simulation::explore::Exploration& found, std::uint32_t faults) {
     const QString what = faults > 0 ? tr("Explored: two branches, %1 managers, one crash, %2 states%3.").arg(2 * faults + 1) : tr("Explored: two branches, one crash, one restart, %1 states%2.");
     const QString seen = what.arg(feed::countText(found.report.states), found.report.complete ? tr(", all there are") : tr(", not all there are"));
-    if (!found.violations.empty()) return m_found->setText(seen + u' ' + tr("It breaks %1 there: see Explore.").arg(feed::invariantName(found.violations.front().invariant.english())));
+    if (!found.violations.empty()) return m_found->setText(seen + u' ' + tr("It breaks %1 there: see Explore.").arg(violationName(found.violations.front().invariant)));
     if (!found.classified) return m_found->setText(seen + u' ' + tr("They are too many here to say who is blocked: see Explore."));
     if (found.blocking.empty() && found.beyond_states > 0) return m_found->setText(seen + u' ' + tr("Nobody is blocked there within the ballots that were searched."));
     if (found.blocking.empty()) return m_found->setText(seen + u' ' + tr("Nobody is ever blocked there."));

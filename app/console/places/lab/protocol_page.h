@@ -20,6 +20,8 @@ namespace indoubt::console::lab {
 
 // All protocols by name, safe ones first; the item data is the name.
 QComboBox* protocolBox(QWidget* parent);
+// The name of an invariant that the explorer found broken. Some of them, such as log matching, have no live check.
+QString violationName(const Text& invariant);
 
 class ProtocolPage : public widgets::Surface {
     Q_OBJECT
