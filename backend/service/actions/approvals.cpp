@@ -17,8 +17,9 @@ using End = view::ForceRequest::End;
 using base::ReasonCode;
 
 Text wanted(const view::ForceRequest& request) {
-    const Text action = base::term(events::word(request.kind()));
-    return request.branch.empty() ? action : msg("%1 at %2", action, request.branch.name());
+    if (request.branch.empty()) return base::term(events::word(request.kind()));
+    const std::string branch = request.branch.name();
+    return request.kind() == Action::force_commit ? msg("force COMMIT at %1", branch) : msg("force ROLLBACK at %1", branch);
 }
 
 // Whether a branch that the request concerns was forced to that outcome, or has since learned the decision.

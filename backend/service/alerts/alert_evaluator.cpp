@@ -34,11 +34,6 @@ std::vector<rules::ChannelKind> configured_channels(const rules::ChannelSettings
     return channels;
 }
 
-std::string path_beside_logs(const Host& host, std::string_view file) {
-    const std::string& directory = host.facts().data_directory;
-    return directory.empty() ? directory : directory + "/" + std::string(file);
-}
-
 // For the audit: all that a rule says. It reads the same whatever the limit.
 Text written_rule(const rules::Rule& rule) {
     std::vector<Text> channels{base::term(rules::word(rules::ChannelKind::window))};
@@ -67,8 +62,8 @@ Text written_change(const rules::ChannelsChange& change) {
 
 AlertEvaluator::AlertEvaluator(Host& host)
     : m_host(host),
-      m_path(path_beside_logs(host, rules::book_file)),
-      m_notified_path(path_beside_logs(host, rules::notified_file)),
+      m_path(host.data_file(rules::book_file)),
+      m_notified_path(host.data_file(rules::notified_file)),
       m_started_ns(host.now_ns()),
       m_alert_notifier(host.clock(), [this](const events::Alert& alert, rules::ChannelKind channel) { arrived(alert, channel); }),
       m_task(host.clock(), "rules", judged_every, [this] { run(); }) {

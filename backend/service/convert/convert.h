@@ -20,7 +20,15 @@ using transport::to_error;
 using transport::to_status;
 
 // Fills a string field and its sibling NAME_ids.
-inline void to_fields(const Text& text, std::string* english, std::string* ids) { *english = text.english(); *ids = text.ids(); }
+inline void to_fields(const Text& text, std::string* english, std::string* ids) {
+    *english = text.english();
+    *ids = text.ids();
+}
+// `encoded` is an EventBatch.
+inline void put_batch(std::string&& encoded, bool packed, v1::EventBatch& out) {
+    if (packed) out.set_packed(std::move(encoded));
+    else out.ParseFromString(encoded);
+}
 void to_message(const events::Amount& amount, v1::Amount& out);
 void to_message(const Xid& xid, v1::Xid& out);
 Result<Xid> from_message(const v1::Xid& xid);              // INVALID_ARGUMENT names the field xid

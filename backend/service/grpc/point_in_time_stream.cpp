@@ -38,10 +38,7 @@ class PointInTimeStream : public AnswerStream<v1::ReadMomentReply> {
             for (const auto& event : list) pointers.push_back(&event);
             for (const auto& batch : make_batches(0, pointers)) {
                 v1::EventBatch& out = *(m_replies.emplace_back().*where)();
-                if (m_packed)
-                    out.set_packed(batch->encoded);
-                else
-                    out.ParseFromString(batch->encoded);
+                put_batch(std::string(batch->encoded), m_packed, out);
             }
         };
         put(moment->state, &v1::ReadMomentReply::mutable_state);
@@ -87,12 +84,8 @@ grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::
     }
     std::string marks;
     for (const auto& mark : span.marks) wire::add_event_to_batch(marks, mark);
-    if (request.packed())
-        reply.mutable_marks()->set_packed(std::move(marks));
-    else
-        reply.mutable_marks()->ParseFromString(marks);
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    put_batch(std::move(marks), request.packed(), *reply.mutable_marks());
+    return covered(host, reply);
 }
 
 }  // namespace indoubt::operators

@@ -35,8 +35,7 @@ std::size_t put_events(const std::vector<events::Event>& events, std::size_t fir
     std::string encoded;
     std::size_t next = first;
     for (; next < events.size() && encoded.size() < page_bytes_max; ++next) wire::add_event_to_batch(encoded, events[next]);
-    if (packed) batch.set_packed(std::move(encoded));
-    else batch.ParseFromString(encoded);
+    put_batch(std::move(encoded), packed, batch);
     return next;
 }
 

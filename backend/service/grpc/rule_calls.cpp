@@ -121,8 +121,7 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
     if (!has(caller.person, Right::act)) channels.webhook = rules::server_of(channels.webhook);
     rules::to_message(channels, *reply.mutable_ways());
     to_fields(list->trouble, reply.mutable_trouble(), reply.mutable_trouble_ids());
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
@@ -143,16 +142,14 @@ grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRe
         if (!channels) return to_status(channels.error());
         rules::to_message(*channels, *reply.mutable_ways());
     }
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply) {
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     if (const auto gone = evaluator.remove(request.name(), *by); !gone) return to_status(gone.error());
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply) {
@@ -163,8 +160,7 @@ grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestW
     const auto done = evaluator.test(*channel, by->actor);
     if (!done) return to_status(done.error());
     to_fields(*done, reply.mutable_text(), reply.mutable_text_ids());
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, const Keyframes& keyframes, Worker& worker,

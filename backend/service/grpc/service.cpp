@@ -37,12 +37,6 @@ constexpr int search_threads = 2;   // what somebody types does not wait for ano
 constexpr int payment_threads = 2;  // one payment or account, perhaps out of the logs, whose indexes may be behind
 constexpr int order_threads = 4;  // an emergency does not wait for an order whose node is slow
 
-// A host without a directory has its history in a file that SQLite removes again.
-std::string history_path(const Host& host) {
-    const std::string& directory = host.facts().data_directory;
-    return directory.empty() ? directory : directory + "/" + storage::history_file;
-}
-
 Result<> as_result(Result<> result) { return result; }
 Result<> as_result(const Status& status) { return status.ok() ? Result<>(base::Ok{}) : to_error(status); }
 
@@ -124,8 +118,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             reply->set_keeps_dated(true);
             reply->set_reminds(true);
             for (const auto& node : m_host.nodes()) to_message(node, *reply->add_nodes());
-            cover(m_host, *reply->mutable_coverage());
-            return Status::OK;
+            return covered(m_host, *reply);
         });
     }
     ServerUnaryReactor* ListTransactions(CallbackServerContext* context, const v1::ListTransactionsRequest* request, v1::ListTransactionsReply* reply) override {
@@ -168,8 +161,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             const auto moment = m_host.cut_logs();
             if (!moment) return to_status(moment.error());
             reply->set_hlc(*moment);
-            cover(m_host, *reply->mutable_coverage());
-            return Status::OK;
+            return covered(m_host, *reply);
         });
     }
     grpc::ServerWriteReactor<v1::ReadMomentReply>* ReadMoment(CallbackServerContext* context, const v1::ReadMomentRequest* request) override {
@@ -182,25 +174,18 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     ServerUnaryReactor* ListFaults(CallbackServerContext* context, const v1::ListFaultsRequest* request, v1::ListFaultsReply* reply) override {
         return on(m_queries, context, request, [this, reply] {
             for (const auto& fault : m_host.faults()) to_message(fault, *reply->add_faults());
-            cover(m_host, *reply->mutable_coverage());
-            return Status::OK;
+            return covered(m_host, *reply);
         });
     }
     ServerUnaryReactor* ListOrders(CallbackServerContext* context, const v1::ListOrdersRequest* request, v1::ListOrdersReply* reply) override {
-        return on(m_audit, context, request, [this, request, reply] {
-            m_host.hub().catch_up();
-            Status status = list_orders(m_host, *request, *reply);
-            cover(m_host, *reply->mutable_coverage());
-            return status;
-        });
+        return query(m_audit, context, request, [this, request, reply] { return list_orders(m_host, *request, *reply); }, *reply->mutable_coverage());
     }
     ServerUnaryReactor* KeepTrace(CallbackServerContext* context, const v1::KeepTraceRequest* request, v1::KeepTraceReply* reply) override {
         return on(m_queries, context, request, [this, request, reply] {
             auto xid = own_xid(m_host, request->xid());
             if (!xid) return to_status(xid.error());
             m_host.keep_trace(*xid);
-            cover(m_host, *reply->mutable_coverage());
-            return Status::OK;
+            return covered(m_host, *reply);
         });
     }
 
@@ -334,7 +319,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     LastingCalls m_lasting{m_users};
     ActionPipeline m_actions{m_host, m_users};
     OnceTable m_once;
-    Keyframes m_keyframes{m_host, history_path(m_host)};
+    Keyframes m_keyframes{m_host, m_host.data_file(storage::history_file)};  // without a directory, SQLite uses a temporary file
     LastFold m_last_fold;  // of m_past's thread
     PaymentAdmission m_admission{m_host};
     SettlementScheduler m_settlement{m_host, m_admission};

@@ -60,8 +60,7 @@ grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v
             listed.set_minor(flow.minor);
         }
     }
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply) {
@@ -93,8 +92,7 @@ grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const 
         for (const auto& bank : payment.lacking)
             fill_position(position_of(host.hub().snapshot(), bank, payment.amount.currency), *out.add_lacking());
     }
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 }  // namespace indoubt::operators

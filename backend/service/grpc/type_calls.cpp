@@ -34,8 +34,7 @@ grpc::Status tell_types(Host& host, TypeRegistry& type_registry, Reply& reply, c
         out.set_asks_amount(type.asks_amount());
         out.set_loaded(type_registry.is_loaded(type.name));
     }
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 }  // namespace
@@ -79,8 +78,7 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
         for (const types::Type& type : book->types)
             if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0) out.add_types(type.name);
     }
-    cover(host, *reply.mutable_coverage());
-    return grpc::Status::OK;
+    return covered(host, reply);
 }
 
 }  // namespace indoubt::operators

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "net/transport/status.h"
+#include "service/convert/convert.h"
 #include "service/grpc/reactors.h"
 #include "wire/codec.h"
 
@@ -70,8 +71,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
             m_whole = m_whole || (m_whole_at && m_cursor >= *m_whole_at);
         }
         m_reply.Clear();
-        if (m_packed) m_reply.mutable_batch()->set_packed(std::move(encoded));
-        else m_reply.mutable_batch()->ParseFromString(encoded);
+        put_batch(std::move(encoded), m_packed, *m_reply.mutable_batch());
         m_reply.set_epoch(m_hub.epoch());
         m_reply.set_index(m_cursor);
         m_reply.set_live_hlc(m_live_hlc);

@@ -62,6 +62,9 @@ class Host {
     virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; of the computer's clock and zone, as people set them
     virtual base::Clock& clock() const { return base::real_clock(); }     // quick; for deadlines, pauses and periodic tasks
 
+    // The path of a file in the data directory; empty if the host has none.
+    std::string data_file(std::string_view name) const { return facts().data_directory.empty() ? "" : facts().data_directory + "/" + std::string(name); }
+
     // Quick. An error: turned away, no callback will come. UNAVAILABLE names the node, RESOURCE_EXHAUSTED says when to try again.
     virtual Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) = 0;
     virtual Result<> order(NodeId node, runtime::OperatorOrder order, AnswerCallback answer) = 0;

@@ -77,12 +77,13 @@ class Pairing {
         return maybe_withdrawn ? Made::withdrawn : Made::in_vain;
     }
 
+    static constexpr auto all = [](const auto&) { return true; };
+    static bool dated(const Likeness& row) { return row.date.has_value(); }
+    static bool undated(const Likeness& row) { return !row.date; }
+    static bool with_date(const EarlierPayment& paid) { return paid.like.date || stands_in(paid); }
+    static bool without_date(const EarlierPayment& paid) { return !with_date(paid); }
+
     void find_the_same() {
-        const auto dated = [](const Likeness& row) { return row.date.has_value(); };
-        const auto undated = [](const Likeness& row) { return !row.date; };
-        const auto all = [](const auto&) { return true; };
-        const auto with_date = [](const EarlierPayment& paid) { return paid.like.date || stands_in(paid); };
-        const auto without_date = [](const EarlierPayment& paid) { return !paid.like.date && !stands_in(paid); };
         const auto recent = [this](const EarlierPayment& paid) {
             return paid.paid >= m_today - events::repeat_days &&
                    paid.paid <= m_today + events::repeat_days;  // or soon: it waits for its day
@@ -108,11 +109,6 @@ class Pairing {
 
     void suspect(RepeatedFiles& files) {
         constexpr Window close{-events::repeat_days, events::repeat_days}, whenever{-any, any};
-        const auto all = [](const auto&) { return true; };
-        const auto dated = [](const Likeness& row) { return row.date.has_value(); };
-        const auto undated = [](const Likeness& row) { return !row.date; };
-        const auto with_date = [](const EarlierPayment& paid) { return paid.like.date || stands_in(paid); };
-        const auto without_date = [](const EarlierPayment& paid) { return !paid.like.date && !stands_in(paid); };
 
         constexpr const char *other_date = translatable("the same ids, accounts and amount, and an execution date at most 5 days away"),
                              *late = translatable("the same ids, accounts and amount, and it was due before that payment was made"),

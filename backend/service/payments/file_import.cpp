@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/file_import.h"
 
+#include "service/payments/admission_step.h"
+
 namespace indoubt::operators {
 
 using events::EarlierPayment;
@@ -8,46 +10,36 @@ using events::Likeness;
 
 namespace {
 
-// It repeats a payment that waits for its day.
+Progress applied_answer(const Judged& judged) {
+    return {.stage = Progress::Stage::applied, .xid = {}, .text = {}, .earlier = judged.earlier};
+}
+
+Progress suspected_answer(const Judged& judged, Text why) {
+    Progress progress = aborted_with(events::Refusal::suspected_duplicate, std::move(why));
+    progress.earlier = judged.earlier;
+    return progress;
+}
+
+// The row repeats a scheduled payment, which is still waiting or was never paid.
 Progress answer_of_scheduled(const Judged& judged) {
     const EarlierPayment& earlier = *judged.earlier;
-    Progress progress;
-    progress.stage = Progress::Stage::applied;
-    progress.earlier = judged.earlier;
     const std::string day = events::date_text(earlier.paid);
+    const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
+    if (earlier.over && judged.repeat == DuplicateKind::tried_before)
+        return {.stage = Progress::Stage::applied, .xid = {}, .text = msg("a new try: on %1 it was not paid: %2", day, earlier.over->text)};
+    if (earlier.over)
+        return suspected_answer(judged, msg("suspected duplicate of \"%1\" for %2, %3", name, day, withdrawn_words(*earlier.over)));
     if (judged.repeat == DuplicateKind::paid_before) {
+        Progress progress = applied_answer(judged);
         progress.parked_until = day;
         progress.duplicate = true;
         progress.text = msg("it was taken before: kept until %1, and paid on that day", day);
         return progress;
     }
-    const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
-    progress.outcome = events::Outcome::abort;
-    progress.refusal = events::Refusal::suspected_duplicate;
     const Text why = base::term(judged.why);
-    progress.text = earlier.file.empty()
-                        ? msg("suspected duplicate of \"%1\", which waits until %2: %3", name, day, why)
-                        : msg("suspected duplicate of \"%1\", which waits until %2, from %3: %4", name, day, earlier.file, why);
-    return progress;
-}
-
-// It repeats one that was to be paid on its day, and never was.
-Progress answer_of_over(const Judged& judged) {
-    const EarlierPayment& earlier = *judged.earlier;
-    const events::Record& over = *earlier.over;
-    const std::string day = events::date_text(earlier.paid);
-    Progress progress;
-    progress.stage = Progress::Stage::applied;
-    if (judged.repeat == DuplicateKind::tried_before) {
-        progress.text = msg("a new try: on %1 it was not paid: %2", day, over.text);
-        return progress;
-    }
-    progress.earlier = judged.earlier;
-    progress.outcome = events::Outcome::abort;
-    progress.refusal = events::Refusal::suspected_duplicate;
-    const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
-    progress.text = msg("suspected duplicate of \"%1\" for %2, %3", name, day, withdrawn_words(over));
-    return progress;
+    if (earlier.file.empty())
+        return suspected_answer(judged, msg("suspected duplicate of \"%1\", which waits until %2: %3", name, day, why));
+    return suspected_answer(judged, msg("suspected duplicate of \"%1\", which waits until %2, from %3: %4", name, day, earlier.file, why));
 }
 
 }  // namespace
@@ -58,13 +50,10 @@ Text withdrawn_words(const events::Record& over) {
 }
 
 Progress answer_of(const Judged& judged) {
-    Progress progress;
-    progress.stage = Progress::Stage::applied;
-    progress.earlier = judged.earlier;
+    Progress progress = applied_answer(judged);
     if (judged.repeat == DuplicateKind::none) return progress;
     const EarlierPayment& earlier = *judged.earlier;
-    if (earlier.over) return answer_of_over(judged);
-    if (earlier.scheduled) return answer_of_scheduled(judged);
+    if (earlier.over || earlier.scheduled) return answer_of_scheduled(judged);
     const std::string name = earlier.xid.short_text() + (earlier.like.reference.empty() ? "" : " \"" + earlier.like.reference + "\"");
     if (!earlier.decided) {
         progress.stage = Progress::Stage::failed;
@@ -76,12 +65,10 @@ Progress answer_of(const Judged& judged) {
         progress.duplicate = true;
         progress.text = msg("this payment was made before");
     } else {
-        progress.outcome = events::Outcome::abort;
-        progress.refusal = events::Refusal::suspected_duplicate;
         const std::string day = events::date_text(earlier.paid);
         const Text why = base::term(judged.why);
-        progress.text = earlier.file.empty() ? msg("suspected duplicate of %1, paid on %2: %3", name, day, why)
-                                             : msg("suspected duplicate of %1, paid on %2 from %3: %4", name, day, earlier.file, why);
+        if (earlier.file.empty()) return suspected_answer(judged, msg("suspected duplicate of %1, paid on %2: %3", name, day, why));
+        return suspected_answer(judged, msg("suspected duplicate of %1, paid on %2 from %3: %4", name, day, earlier.file, why));
     }
     return progress;
 }

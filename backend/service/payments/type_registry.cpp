@@ -151,10 +151,7 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
 }  // namespace
 
 TypeRegistry::TypeRegistry(Host& host, NextStep next)
-    : m_host(host),
-      m_next(std::move(next)),
-      m_path(host.facts().data_directory.empty() ? std::string() : host.facts().data_directory + "/" + storage::types_file),
-      m_started_ns(host.now_ns()) {}
+    : m_host(host), m_next(std::move(next)), m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {}
 
 void TypeRegistry::stop() {
     m_expiry.stop();
