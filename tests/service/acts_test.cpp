@@ -371,7 +371,7 @@ class ActsTest : public QObject {
             bool again = false;
             const auto second = table.run("key", "request", [&] { return again = true, answer(ErrorCode::ok, "second"); });
             QCOMPARE(again, !kept);
-            QCOMPARE(second.reply ? *second.reply : second.reply.error().message, std::string(kept ? "first" : "second"));
+            QCOMPARE(second.reply ? *second.reply : second.reply.error().message.english(), std::string(kept ? "first" : "second"));
         }
     }
 

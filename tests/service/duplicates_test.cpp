@@ -56,7 +56,7 @@ events::EarlierPayment in_vain(const Said& said, events::ParkedEnd end, std::str
     events::EarlierPayment waited = paid(said, said.date.c_str());
     auto over = std::make_shared<events::Record>();
     over->kind = events::RecordKind::scheduled_over;
-    over->text = text;
+    over->text = base::verbatim(text);
     over->parking = std::make_shared<const events::Parking>(events::Parking{"dated", said.date, end, {}});
     waited.over = std::move(over);
     return waited;

@@ -9,7 +9,11 @@
 #include "base/reason_code.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/transport/status.h"
+#include "service/actions/account_actions.h"
+#include "service/fake_service.h"
+#include "service/payments/admission_step.h"
 #include "support/test_main.h"
+#include "wire/codec.h"
 
 using namespace indoubt;
 
@@ -41,6 +45,30 @@ class ErrorIdsTest : public QObject {
         QVERIFY(got == error);
         QVERIFY(!got.message.ids().empty());
         QCOMPARE(got.message.ids(), error.message.ids());
+    }
+
+    void a_failed_payment_keeps_the_ids_and_the_reason_of_its_error() {
+        const auto error = base::unavailable(msg("node %1 is down", "A"), base::ReasonCode::data_too_new);
+        tests::FakeService service;
+        service.host.on_payment = [&](const operators::ProgressCallback& progress) { progress(operators::failed_with(error)); };
+        const auto stub = v1::OperatorService::NewStub(grpc::CreateChannel(service.address, grpc::InsecureChannelCredentials()));
+        grpc::ClientContext context;
+        context.AddMetadata("authorization", "Bearer " + std::string(64, 'a'));
+        v1::SubmitRequest request;
+        request.mutable_payment()->ParseFromString(wire::encode_payment(*tests::transfer("key", "A", "A-1", "B", "B-1", 40)));
+        v1::SubmitReply reply;
+        const base::Error got = transport::to_error(stub->Submit(&context, request, &reply));
+        QVERIFY2(got == error, got.message.english().c_str());
+        QCOMPARE(got.message.ids(), error.message.ids());
+    }
+
+    void an_invalid_account_line_is_named_without_losing_the_ids() {
+        tests::FakeHost host;
+        const operators::RequestedAccount good{{"A-1", "Ana", {}, 0}, "EUR"}, overdrawn{{"A-2", "Ben", {}, -1}, "EUR"};
+        const Text got = operators::open_accounts(host, {}, base::NodeId::of("A"), {good, overdrawn}).error().message;
+        const Text expected = "lines[1]." + msg("posted_minor: an opening balance is not negative");
+        QCOMPARE(got.english(), expected.english());
+        QCOMPARE(got.ids(), expected.ids());
     }
 
     void ids_that_would_exceed_the_trailer_limit_are_left_out() {

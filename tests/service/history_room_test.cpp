@@ -19,7 +19,7 @@ class Notes {
         std::vector<const events::Event*> pointers;
         for (auto& event : list) {
             auto note = std::make_shared<events::Note>();
-            note->text.assign(60 + m_random() % 200, 'x');
+            note->text = std::string(60 + m_random() % 200, 'x');
             event.node = base::NodeId::of("A");
             event.incarnation = 1;
             event.seq = ++m_seq;

@@ -2,6 +2,7 @@
 // Settlement orders on plain values: the accounts that they open and the payments that they make.
 #include "events/clearing_leg.h"
 #include "service/fake_host.h"
+#include "service/settlement/positions.h"
 #include "service/settlement/settlement_scheduler.h"
 #include "support/test_main.h"
 #include "view/queries/own_accounts.h"
@@ -102,6 +103,23 @@ class SettlementOrdersTest : public QObject {
         QVERIFY(service.scheduler.execute(order).ok());
         QCOMPARE(service.host.last->idempotency_key, std::string("funding/monday"));
         QCOMPARE(service.host.last->amount.minor, std::int64_t{500});
+    }
+
+    void positions_list_only_the_banks_that_match_the_filter() {
+        SettlingService service;
+        QVERIFY(service.scheduler.execute({.action = SettlementAction::set_agent, .bank = service.host.b}).ok());
+        const auto owed = [&](const char* filter) {
+            const operators::Positions positions = operators::current_positions(service.host, filter).value();
+            std::string text = positions.agent.name() + ":";
+            for (const auto& one : positions.currencies) {
+                text += " " + one.currency.code() + " " + one.state;
+                for (const auto& bank : one.banks) text += " " + bank.standing.bank.name() + "=" + std::to_string(bank.standing.owes_minor);
+            }
+            return text;
+        };
+        QCOMPARE(owed(""), std::string("B: EUR open A=40 B=-40"));
+        QCOMPARE(owed("node:A"), std::string("B: EUR open A=40"));
+        QCOMPARE(owed("currency:USD"), std::string("B:"));
     }
 
     // This waits for the scheduler's time limit of one minute.
