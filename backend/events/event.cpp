@@ -2,7 +2,6 @@
 #include "events/event.h"
 
 #include "base/account_number.h"
-#include "base/overloaded.h"
 #include "events/clearing_leg.h"
 #include "events/pointees.h"
 
@@ -29,14 +28,10 @@ std::uint64_t hash_value(const Note& note) {
     return hasher.value();
 }
 
-std::uint64_t payload_hash(const Payload& payload) {
-    return std::visit(base::Overloaded{
-                          [](std::monostate) { return std::uint64_t{0}; },
-                          [](const std::shared_ptr<const Message>& message) { return message ? hash_value(*message) : 0; },
-                          [](const RecordPtr& record) { return record ? hash_value(*record) : 0; },
-                          [](const std::shared_ptr<const Note>& note) { return note ? hash_value(*note) : 0; },
-                      },
-                      payload);
+std::uint64_t payload_hash(const Event& event) {
+    if (const Message* message = event.message()) return hash_value(*message);
+    if (const Record* record = event.record()) return hash_value(*record);
+    return event.note() ? hash_value(*event.note()) : 0;
 }
 
 }  // namespace
@@ -47,7 +42,7 @@ std::uint64_t hash_value(const Event& event) {
     hasher.add(event.seq).add(event.lsn).add(static_cast<std::uint64_t>(event.at_ns)).add(static_cast<std::uint64_t>(event.hlc));
     hasher.add(base::hash_value(event.xid)).add(event.peer.packed()).add(event.fault);
     for (const EventRef& cause : event.causes) hasher.add(cause.node.packed()).add(std::uint64_t{cause.incarnation} << 40 ^ cause.seq);
-    return hasher.add(event.causes.size()).add(event.payload.index()).add(payload_hash(event.payload)).value();
+    return hasher.add(event.causes.size()).add(event.payload.index()).add(payload_hash(event)).value();
 }
 
 Text Note::detail() const {

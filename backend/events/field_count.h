@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Does a list of fields name every member of its struct? Asked while compiling: static_assert(events::whole<Payment>).
+// Does a list of fields name every member of its struct, and the ids of every Text? Asked while compiling:
+// static_assert(events::whole<Payment>).
 #pragma once
 #include <memory>
 #include <utility>
@@ -12,7 +13,11 @@ namespace indoubt::events {
 struct Members : ByType<Members> {
     const void* seen[64] = {};
     std::size_t count = 0;
-    constexpr void field(int, const char*, const auto& x) {
+    int texts_without_ids = 0;
+    constexpr void ids(int, const char*, const auto&...) { --texts_without_ids; }
+    template <class T>
+    constexpr void field(int, const char*, const T& x) {
+        if (std::is_same_v<T, Text> || std::is_same_v<T, std::vector<Text>>) ++texts_without_ids;
         const void* const member = std::addressof(x);
         for (std::size_t i = 0; i < count; ++i)
             if (seen[i] == member) return;
@@ -37,7 +42,7 @@ template <class T>
 constexpr std::size_t listed() {
     Members members;
     visit_fields(members, Somewhere<T>::value);
-    return members.count;
+    return members.texts_without_ids == 0 ? members.count : 0;
 }
 // `Unlisted`: the number of members that exist only in memory.
 template <class T, std::size_t Unlisted = 0>

@@ -162,7 +162,6 @@ struct Record {
 
     friend bool operator==(const Record& a, const Record& b);  // without at_ns
 };
-using RecordPtr = std::shared_ptr<const Record>;
 std::string word(const Record& record);  // "PREPARED", "COMMIT", "ABORT", "END", "HEURISTIC COMMIT", ...
 std::uint64_t hash_value(const Record& record);
 std::size_t rough_bytes(const Record& record);  // in a message; rather too many

@@ -7,15 +7,7 @@ namespace {
 
 bool votes(MessageKind kind) { return kind == MessageKind::raft_request_vote || kind == MessageKind::raft_vote; }
 
-bool replicates(MessageKind kind) {
-    switch (kind) {
-        case MessageKind::raft_append:
-        case MessageKind::raft_append_reply:
-        case MessageKind::raft_snapshot:
-        case MessageKind::raft_snapshot_reply: return true;
-        default: return false;
-    }
-}
+bool replicates(MessageKind kind) { return kind >= MessageKind::raft_append && kind <= MessageKind::raft_snapshot_reply; }
 
 }  // namespace
 

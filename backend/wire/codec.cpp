@@ -74,6 +74,13 @@ Result<T> decode(std::string_view bytes, const char* what, Origin origin) {
 }
 
 template <class T>
+Result<std::vector<T>> decode_batch(std::string_view bytes, Origin origin) {
+    auto decoded = decode<Batch<T>>(bytes, "batch", origin);
+    if (!decoded.ok()) return decoded.error();
+    return std::move(decoded->items);
+}
+
+template <class T>
 Result<T> decode_bounded(std::string_view bytes, const char* what) {
     if (bytes.size() > base::limits::message_bytes_max)
         return base::invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", what, bytes.size(), base::limits::message_bytes_max));
@@ -112,11 +119,7 @@ void add_encoded_event_to_batch(std::string& batch, std::string_view event) {
     batch += event;
 }
 
-Result<std::vector<events::Event>> decode_events(std::string_view batch, Origin origin) {
-    auto decoded = decode<Batch<events::Event>>(batch, "batch", origin);
-    if (!decoded.ok()) return decoded.error();
-    return std::move(decoded->items);
-}
+Result<std::vector<events::Event>> decode_events(std::string_view batch, Origin origin) { return decode_batch<events::Event>(batch, origin); }
 
 namespace {
 
@@ -180,11 +183,7 @@ Result<std::vector<events::Event>> decode_events_with_gaps(std::string_view batc
 
 void add_envelope_to_batch(std::string& batch, const events::Envelope& envelope) { add(batch, envelope); }
 
-Result<std::vector<events::Envelope>> decode_envelopes(std::string_view batch) {
-    auto decoded = decode<Batch<events::Envelope>>(batch, "batch", Origin::stranger);
-    if (!decoded.ok()) return decoded.error();
-    return std::move(decoded->items);
-}
+Result<std::vector<events::Envelope>> decode_envelopes(std::string_view batch) { return decode_batch<events::Envelope>(batch, Origin::stranger); }
 
 void add_record_to_batch(std::string& batch, const events::Record& record) { add(batch, record); }
 
@@ -195,11 +194,11 @@ std::string encode_records(std::span<const events::RecordPtr> records) {
 }
 
 Result<std::vector<events::RecordPtr>> decode_records(std::string_view batch, Origin origin) {
-    auto decoded = decode<Batch<events::Record>>(batch, "batch", origin);
+    auto decoded = decode_batch<events::Record>(batch, origin);
     if (!decoded.ok()) return decoded.error();
     std::vector<events::RecordPtr> records;
-    records.reserve(decoded->items.size());
-    for (events::Record& record : decoded->items) records.push_back(std::make_shared<const events::Record>(std::move(record)));
+    records.reserve(decoded->size());
+    for (events::Record& record : *decoded) records.push_back(std::make_shared<const events::Record>(std::move(record)));
     return records;
 }
 

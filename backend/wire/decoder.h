@@ -69,24 +69,14 @@ class Decoder {
         while (m_field == number) take_varint(name, value);
     }
     void number(std::uint32_t number, const char* name, std::uint32_t& value) {
-        while (m_field == number) {
-            std::uint64_t wide = 0;
-            if (!take_varint(name, wide)) return;
-            if (wide > 0xffffffffu) return fail(name, msg("does not fit in 32 bits"));
-            value = static_cast<std::uint32_t>(wide);
-        }
+        for (std::uint64_t raw = 0; m_field == number && take_varint(name, raw); value = static_cast<std::uint32_t>(raw))
+            if (raw > 0xffffffffu) return fail(name, msg("does not fit in 32 bits"));
     }
     void plain(std::uint32_t number, const char* name, std::int64_t& value) {
-        while (m_field == number) {
-            std::uint64_t raw = 0;
-            if (take_varint(name, raw)) value = static_cast<std::int64_t>(raw);
-        }
+        for (std::uint64_t raw = 0; m_field == number && take_varint(name, raw);) value = static_cast<std::int64_t>(raw);
     }
     void zigzag(std::uint32_t number, const char* name, std::int64_t& value) {
-        while (m_field == number) {
-            std::uint64_t raw = 0;
-            if (take_varint(name, raw)) value = static_cast<std::int64_t>(raw >> 1 ^ (~(raw & 1) + 1));
-        }
+        for (std::uint64_t raw = 0; m_field == number && take_varint(name, raw);) value = static_cast<std::int64_t>(raw >> 1 ^ (~(raw & 1) + 1));
     }
     template <class T>
     void fixed(std::uint32_t number, const char* name, T& value) {
@@ -100,10 +90,7 @@ class Decoder {
         }
     }
     void flag(std::uint32_t number, const char* name, bool& value) {
-        while (m_field == number) {
-            std::uint64_t raw = 0;
-            if (take_varint(name, raw)) value = raw != 0;
-        }
+        for (std::uint64_t raw = 0; m_field == number && take_varint(name, raw);) value = raw != 0;
     }
     void node(std::uint32_t number, const char* name, base::NodeId& value) {
         while (m_field == number) take_node(name, value);
@@ -141,18 +128,10 @@ class Decoder {
     }
     template <class T>
     void optional(std::uint32_t number, const char* name, std::optional<T>& value) {
-        while (m_field == number) {
-            std::uint64_t raw = 0;
-            if (take_varint(name, raw)) value = static_cast<T>(raw);
-        }
+        for (std::uint64_t raw = 0; m_field == number && take_varint(name, raw);) value = static_cast<T>(raw);
     }
     void bytes(std::uint32_t number, const char* name, std::string& value) {
-        while (m_field == number) {
-            std::string_view view;
-            if (!take_length(name, view)) return;
-            value.assign(view);
-            next();
-        }
+        for (std::string_view view; m_field == number && take_length(name, view); next()) value.assign(view);
     }
 
     template <class T>

@@ -91,6 +91,7 @@ class EventStoreTest : public QObject {
         for (std::size_t i = 0; i < log.size(); ++i) {
             const Event back = store.rows().event(store.rows().at(i));
             QVERIFY2(events::same_content(back, log[i]), events::title(log[i]).c_str());
+            QCOMPARE(events::title(back).ids(), events::title(log[i]).ids());
             if (log[i].record()) QCOMPARE(back.record()->at_ns, log[i].record()->at_ns);
         }
     }
