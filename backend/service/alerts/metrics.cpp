@@ -5,7 +5,7 @@
 
 #include "events/notes.h"
 
-namespace indoubt::operators {  // untranslated: Prometheus reads this
+namespace indoubt::operators {
 namespace {
 
 // "0.005" of 5: a decimal that no locale turns into another.

@@ -10,7 +10,7 @@
 #include "payments/types/bank_books.h"
 #include "service/accounts/client_legs.h"
 
-namespace indoubt::operators {  // untranslated: only the command line loads types
+namespace indoubt::operators {
 
 namespace {
 
