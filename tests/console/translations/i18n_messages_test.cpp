@@ -82,7 +82,8 @@ class I18nMessagesTest : public QObject {
 
     void names_and_reasons_that_equal_a_pattern_stay_as_typed() {
         QVERIFY(localized(base::term("claim")) != QLatin1String("claim"));
-        const auto claim = events::with_facts({.actor = "claim"}, {.kind = events::NoteKind::claim, .comment = base::verbatim("timeout")});
+        const auto claim =
+            events::with_facts({"claim", {}, {}, {}, {}}, {.kind = events::NoteKind::claim, .comment = base::verbatim("timeout")});
         QCOMPARE(console::log::titleText(eventOf(claim)), QStringLiteral("指令 认领，由 claim 下达：timeout"));
         QCOMPARE(console::log::kindText(eventOf(claim)), QStringLiteral("指令 认领"));
         QCOMPARE(console::feed::reasonText("timeout"), QStringLiteral("timeout"));
@@ -91,7 +92,7 @@ class I18nMessagesTest : public QObject {
     void a_fixed_reason_of_the_console_is_translated_unless_it_is_a_remark() {
         const Text reason = base::verbatim(console::feed::reason::asked_at_desk);
         const auto retry =
-            events::with_facts({.actor = "Ana", .action = base::term("retry")}, {.kind = events::NoteKind::action, .comment = reason});
+            events::with_facts({"Ana", {}, {}, base::term("retry"), {}}, {.kind = events::NoteKind::action, .comment = reason});
         QCOMPARE(console::log::titleText(eventOf(retry)), QStringLiteral("指令 再次询问，由 Ana 下达：从处置台再次询问"));
         const auto remark = events::as_given(events::with_facts({}, {.kind = events::NoteKind::remark, .comment = reason}));
         QCOMPARE(console::feed::reasonText(remark.facts, remark.reason), QStringLiteral("asked again from the Desk"));

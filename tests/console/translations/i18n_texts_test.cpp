@@ -14,7 +14,7 @@
 
 namespace {
 
-struct Text {
+struct TsEntry {
     QString context, source, translation;
     bool finished = true;
 };
@@ -30,11 +30,11 @@ QStringList languages(const QString& kind = QStringLiteral("indoubt_*.ts")) {
 
 const QString ofTheBackend = QStringLiteral("messages_*.ts");
 
-QList<Text> textsOf(const QString& path) {
+QList<TsEntry> textsOf(const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return {};
     QXmlStreamReader xml(&file);
-    QList<Text> texts;
+    QList<TsEntry> texts;
     QString context;
     while (!xml.atEnd()) {
         if (xml.readNext() != QXmlStreamReader::StartElement) continue;
@@ -45,7 +45,7 @@ QList<Text> textsOf(const QString& path) {
             texts.last().translation = xml.readElementText(QXmlStreamReader::IncludeChildElements).trimmed();
         }
     }
-    return xml.hasError() ? QList<Text>{} : texts;
+    return xml.hasError() ? QList<TsEntry>{} : texts;
 }
 
 QStringList gapsOf(const QString& text) {
@@ -58,16 +58,16 @@ QStringList gapsOf(const QString& text) {
 }
 
 // What is wrong with one text; empty: nothing.
-QString wrong(const Text& text) {
+QString wrong(const TsEntry& text) {
     if (!text.finished || text.translation.isEmpty()) return text.source.trimmed().isEmpty() ? QString() : QStringLiteral("has no translation");
     if (gapsOf(text.source) != gapsOf(text.translation)) return QStringLiteral("has %1, its translation has %2: \"%3\"").arg(gapsOf(text.source).join(u' '), gapsOf(text.translation).join(u' '), text.translation);
     if (text.source.count(u'<') != text.translation.count(u'<') && text.source.contains(QLatin1String("</"))) return QStringLiteral("has other tags than its translation: \"%1\"").arg(text.translation);
     return {};
 }
 
-QStringList allWrong(const QList<Text>& texts) {
+QStringList allWrong(const QList<TsEntry>& texts) {
     QStringList lines;
-    for (const Text& text : texts)
+    for (const TsEntry& text : texts)
         if (const QString what = wrong(text); !what.isEmpty()) lines << QStringLiteral("  \"%1\" (%2) %3").arg(text.source, text.context, what);
     return lines;
 }
@@ -135,7 +135,7 @@ class I18nTextsTest : public QObject {
                                          {"messages", "消息"},        {"no answer", "无应答"}};
         QStringList lines;
         for (const QString& file : languages() + languages(ofTheBackend))
-            for (const Text& text : textsOf(file))
+            for (const TsEntry& text : textsOf(file))
                 for (const Term& term : terms) {
                     const QRegularExpression english(QStringLiteral("\\b(%1)\\b").arg(QLatin1String(term.english)), QRegularExpression::CaseInsensitiveOption);
                     if (english.match(text.source).hasMatch() && text.translation.contains(QRegularExpression(QString::fromUtf8(term.instead))))
