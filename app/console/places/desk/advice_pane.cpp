@@ -26,6 +26,7 @@
 #include "feed/text/localized.h"
 #include "places/desk/settle_dialog.h"
 #include "places/desk/together.h"
+#include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
@@ -77,22 +78,6 @@ QList<AdviceAction> inPlace(const QList<AdviceAction>& before, QList<AdviceActio
 bool leadsOn(Act act) {
     return act == Act::AskCoordinator || act == Act::Restart || act == Act::Deliver || act == Act::AbortAtCoordinator || act == Act::AskToRefuse;
 }
-
-// What came of an order, apart from the verdict: a framed note with its sign.
-class ResultBox : public QWidget {
-  public:
-    using QWidget::QWidget;
-
-  protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        const auto& tokens = theme::tokensOf(this);
-        painter.setPen(tokens.border);
-        painter.setBrush(tokens.panel);
-        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), theme::grid::radius, theme::grid::radius);
-    }
-};
 
 // A block on panel fill: what to tell the customer.
 class PanelBox : public QWidget {
@@ -218,7 +203,7 @@ QWidget* AdvicePane::makeVerdict() {
     lines->addWidget(m_reason);
     m_settles = wrapped({}, TextRole::Body, Ink::Text, top);
     lines->addWidget(m_settles);
-    m_resultBox = new ResultBox(top);
+    m_resultBox = new FramedBox(top);
     auto* note = new QHBoxLayout(m_resultBox);
     note->setContentsMargins(8, 8, 8, 8);
     note->setSpacing(8);
@@ -560,9 +545,7 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
         this, what, [request](client::OperatorClient& c) { return c.order(request); },
         [this, what, request](const base::Result<client::OrderReply>& reply) {
             if (reply.ok() && !reply->missed.empty() && m_context.session->databases()) {
-                QStringList left;
-                for (const base::NodeId server : reply->missed) left << qs(server.name());
-                const QString text = tr("Not resolved at %1 (%2).").arg(left.join(QStringLiteral(", ")), feed::localized(reply->text));
+                const QString text = tr("Not resolved at %1 (%2).").arg(namesOf(reply->missed).join(QStringLiteral(", ")), feed::localized(reply->text));
                 if (request.xid != m_xid) return sayOf(request.xid, text, true);
                 m_order.reset();
                 showResult(theme::Glyph::Crash, text);
@@ -582,7 +565,7 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
 // An answer about a payment that is no longer shown.
 void AdvicePane::sayOf(const base::Xid& xid, const QString& text, bool problem) {
     const auto t = m_context.feed->newest().find(xid);
-    m_context.navigator->say(tr("%1: %2").arg(t ? feed::referenceText(*t) : qs(xid.short_text()), text), problem);
+    m_context.navigator->say(tr("%1: %2").arg(referenceOf(t, xid), text), problem);
 }
 
 // "Done" is what the service says; what came of it is read from the events that follow.

@@ -17,6 +17,7 @@
 #include "feed/queries/vote_time.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
+#include "view/fold/node_names.h"
 #include "view/fold/other_program.h"
 #include "view/queries/same_payer.h"
 #include "view/fold/why.h"
@@ -30,17 +31,6 @@ using feed::qs;
 using widgets::Markup;
 
 namespace {
-
-// "T wrote COMMIT to disk (record 13)": also of a node that is down now, for a durable fact stays true.
-QString recordOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool commits) {
-    const QString word = commits ? tr("COMMIT") : tr("ABORT");
-    const bool coordinator = advice.node == t.xid.coordinator;
-    const QString who = coordinator ? qs(advice.node.name()) : nodeTitle(view, advice.node);
-    if (!advice.lsn) return tr("%1 knows the decision: %2.").arg(who, word);
-    const QString record = feed::countText(advice.lsn);
-    if (!feed::reached(view, advice.node)) return tr("%1 wrote %2 to disk before it went down (record %3).").arg(who, word, record);
-    return coordinator ? tr("%1 holds its %2 on disk (record %3).").arg(who, word, record) : tr("%1 holds the coordinator's %2 on disk (record %3).").arg(who, word, record);
-}
 
 AdviceAction deliver(const commit::Advice& advice, bool commits) {
     const int count = static_cast<int>(advice.to_tell.size());
@@ -59,42 +49,23 @@ void offerAsking(AdviceWords& words, const view::View& view, const view::Transac
         words.actions << AdviceAction{Act::AskCoordinator, tr("Ask %1 now").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
 }
 
-QString namesOf(const std::vector<base::NodeId>& nodes, const QString& between) {
-    QStringList names;
-    for (const auto& node : nodes) names << qs(node.name());
-    return names.join(between);
-}
+Markup atStake(const events::Sums& stake) { return stake.empty() ? Markup() : Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake)); }
 
-// What a majority can do or has done, as the command line and reports say it.
-QString proofOf(const commit::Advice& advice) {
-    const QString text = feed::localized(advice::reason_of(advice));
-    return tr("%1.").arg(text.left(1).toUpper() + text.mid(1));
-}
+AdviceAction askAgain(const view::Transaction& t) { return {Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator}; }
+AdviceAction tellWhenSettled(const view::Transaction& t) { return {Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator}; }
 
 // Others keep the decision too, and too few of them can be reached: one more of them would do, whichever it is.
 void fillOutOfReach(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
-    const QString T = qs(t.xid.coordinator.name());
-    words.glyph = theme::Glyph::Undetermined;
-    words.title = tr("Undetermined");
-    words.reason = proofOf(advice);
-    words.reason.add(Markup::of(tr("Both endings are possible. <b>How long it has waited is not evidence.</b>")));
-    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
-    words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator};
-    words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
-    words.rule = tr("With this protocol %1 does not decide alone: a majority does. Those out of reach may be one, and may have ended it either way.").arg(T);
+    words.actions << askAgain(t) << tellWhenSettled(t);
+    words.rule = tr("With this protocol %1 does not decide alone: a majority does. Those out of reach may be one, and may have ended it either way.").arg(qs(t.xid.coordinator.name()));
 }
 
 // Waiting helps only where a branch is away that may know.
 void fillLost(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
-    const QString T = qs(t.xid.coordinator.name());
-    words.glyph = theme::Glyph::Undetermined;
-    words.title = tr("Undetermined");
-    words.reason = tr("%1 has lost its records of that time, and no branch that answers knows the decision. Both endings are possible.").arg(T);
     if (advice.would_settle.empty()) words.settles = feed::ended(tr("a person's decision, the same at every branch"));
-    else words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
-    words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+    words.actions << tellWhenSettled(t);
     words.rule = tr("A coordinator without a record proves an abort only if its log is whole. What its customer was told may say how it was decided.");
 }
 
@@ -102,7 +73,6 @@ void fillLost(AdviceWords& words, const view::View& view, const view::Transactio
 void fillApart(AdviceWords& words, const view::View& view, const view::Transaction& t) {
     words.glyph = theme::Glyph::Damage;
     words.title = tr("Forced both ways");
-    words.reason = tr("%1 has lost its records of that time, and the branches were forced both ways. Money is wrong until all say the same.").arg(qs(t.xid.coordinator.name()));
     for (const auto& branch : t.branches) {
         if (!t.payment || branch.heuristic == events::Heuristic::none) continue;
         const bool commits = branch.heuristic == events::Heuristic::commit;
@@ -124,10 +94,9 @@ QString wrongAccounts(const view::View& view, const std::vector<events::Leg>& le
 }
 
 // Some committed, others did not, and nobody was forced. No order can change what they did.
-void fillBroken(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+void fillBroken(AdviceWords& words, const view::View& view, const view::Transaction& t) {
     words.glyph = theme::Glyph::Damage;
     words.title = tr("Ended both ways");
-    words.reason = tr("%1 committed and others rolled back, though nobody was forced: the protocol did not keep its promise.").arg(namesOf(advice.rests_on, tr(" and ")));
     for (const auto& [stands, heading] : {std::pair{events::Outcome::commit, tr("If COMMIT is to stand:")}, {events::Outcome::abort, tr("If ROLLBACK is to stand:")}})
         if (const QString wrong = wrongAccounts(view, view::wrong_if(t, stands)); !wrong.isEmpty()) words.reason.add(heading + u' ' + wrong);
     words.settles = feed::ended(tr("a person's decision, the same at every branch"));
@@ -137,14 +106,10 @@ void fillBroken(AdviceWords& words, const view::View& view, const view::Transact
 // There is a step that ends it, and it can make wrong what was forced: it is said, and no button takes it.
 void fillAgainst(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     const auto T = t.xid.coordinator;
-    words.glyph = theme::Glyph::Undetermined;
-    words.title = tr("Undetermined");
-    words.reason = proofOf(advice);
-    if (const auto stake = advice::at_stake(t, advice); !stake.empty()) words.reason += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake));
-    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
-    words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), T};
+    words.reason += atStake(advice::at_stake(t, advice));
+    words.actions << tellWhenSettled(t);
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
-        words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), T};
+        words.actions << askAgain(t);
     } else if (!feed::reached(view, T)) {
         words.reason.add(tr("If %1 comes back without a decision, it rolls back as well.").arg(qs(T.name())));
         offerStart(words, view, {T}, faultsAllowed);
@@ -157,24 +122,23 @@ void warnOfForced(AdviceWords& words, const view::Transaction& t, const commit::
     const auto forced = advice::forced_at_risk(t, advice);
     if (forced.empty()) return;
     if (advice.against.empty()) {  // else its reason says so
-        words.reason.add(tr("What was forced at %1 is damage if it was decided the other way.").arg(namesOf(forced, tr(" and "))));
-        if (const auto stake = advice::at_stake(t, advice); !stake.empty()) words.reason += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake));
+        words.reason.add(tr("What was forced at %1 is damage if it was decided the other way.").arg(namesOf(forced).join(tr(" and "))));
+        words.reason += atStake(advice::at_stake(t, advice));
     }
     for (auto& action : words.actions) action.mayHarm = action.act == Act::Restart || action.act == Act::AskCoordinator;
     std::stable_partition(words.actions.begin(), words.actions.end(), [](const AdviceAction& action) { return !action.mayHarm; });
 }
 
 void fillOpen(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     if (!advice.against.empty()) return fillAgainst(words, view, t, advice, faultsAllowed);
-    if (advice.ground == Ground::quorum_out_of_reach) return fillOutOfReach(words, view, t, advice, faultsAllowed);
     if (advice.ground == Ground::records_lost) return fillLost(words, view, t, advice, faultsAllowed);
     if (advice.ground == Ground::forced_apart) return fillApart(words, view, t);
-    if (advice.ground == Ground::ended_apart) return fillBroken(words, view, t, advice);
+    if (advice.ground == Ground::ended_apart) return fillBroken(words, view, t);
+    words.reason.add(Markup::of(tr("Both endings are possible. <b>How long it has waited is not evidence.</b>")));
+    if (advice.ground == Ground::quorum_out_of_reach) return fillOutOfReach(words, view, t, advice, faultsAllowed);
     const QString T = qs(t.xid.coordinator.name());
-    words.glyph = theme::Glyph::Undetermined;
-    words.title = tr("Undetermined");
     words.reason = Markup::of(tr("Nobody we can reach knows, and both endings are possible. Every branch that answers said YES; only %1 may have decided. <b>How long it has waited is not evidence.</b>"), T);
-    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     auto start = advice::all_to_start(view, advice);
     if (start.empty() && !feed::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
     offerStart(words, view, start, faultsAllowed);
@@ -188,11 +152,9 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
 
 // Forced against what is proved: the amount is said now, not only once the branch has heard the decision.
 Markup damageAhead(const view::View& view, const feed::ForcedAgainst& against) {
-    QStringList where;
-    for (const auto& node : against.branches) where << feed::nodeTitle(view, node);
     const QString forced = against.proved == events::Outcome::commit ? tr("ROLLBACK") : tr("COMMIT");
-    Markup text = tr("%1 was forced at %2 against it: damage, recorded as soon as the decision reaches it.").arg(forced, where.join(tr(" and ")));
-    if (!against.stake.empty()) text += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(against.stake));
+    Markup text = tr("%1 was forced at %2 against it: damage, recorded as soon as the decision reaches it.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
+    text += atStake(against.stake);
     return text.add(tr("It cannot be undone, only compensated, once the decision is there."));
 }
 
@@ -202,7 +164,7 @@ QString orderedText(const view::Transaction& t, events::OrderKind order) {
     for (const auto& branch : t.branches) {
         const auto& by = branch.closed_by;
         if (!by || by->action != events::word(order)) continue;
-        const QString one = tr("By %1: %2.").arg(qs(by->actor), qs(by->reason + (by->ticket.empty() ? "" : ", " + by->ticket)));
+        const QString one = tr("By %1: %2.").arg(qs(by->actor), qs(by->reason.english() + (by->ticket.empty() ? "" : ", " + by->ticket)));
         if (!all.contains(one)) all << one;
     }
     return all.isEmpty() ? QString() : u' ' + all.join(u' ');
@@ -238,23 +200,15 @@ Markup damageText(AdviceWords& words, const view::View& view, const view::Transa
 void fillSafe(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     const bool commits = advice.verdict == Verdict::safe_to_commit;
     words.glyph = theme::Glyph::Check;
-    words.title = commits ? tr("Safe to commit") : tr("Safe to roll back");
-    switch (advice.ground) {
-        case Ground::presumed_abort: words.reason = tr("%1 has read its decision log again and holds no decision: presumed abort.").arg(qs(advice.node.name())); break;
-        case Ground::forced_refusal: words.reason = tr("%1 refused, and its refusal is on disk: no commit is possible.").arg(nodeTitle(view, advice.node)); break;
-        case Ground::quorum_chose: words.reason = proofOf(advice); break;
-        default: words.reason = recordOf(view, t, advice, commits);
-    }
     const auto against = feed::forcedAgainst(view, t);
     if (!against.branches.empty()) {
-        words.title = commits ? tr("Commits with damage") : tr("Rolls back with damage");
         words.reason.add(damageText(words, view, t, against)).add(tr("The other branches cannot end any other way: passing it on to them is not forcing."));
     } else {
         words.reason.add(Markup::of(tr("This payment cannot end any other way. <b>Passing it on is not forcing.</b>")));
     }
     words.rule = commits ? tr("A decision on disk is never taken back. Whoever asks the coordinator will be told the same.") : tr("Without a decision on disk, or with a refusal there, the coordinator can only answer ABORT: presumed abort.");
     // A delivery names one record that proves it; what only several prove together they tell themselves.
-    AdviceAction tell = advice.ground == Ground::quorum_chose ? AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator} : deliver(advice, commits);
+    AdviceAction tell = advice.ground == Ground::quorum_chose ? askAgain(t) : deliver(advice, commits);
     const auto start = advice::start_first(view, advice);
     if (!start.empty()) tell.whyNot = (isSuspended(view, start) ? tr("Resume %1 first: no branch that waits for this can hear it.") : tr("Start %1 first: no branch that waits for this is up.")).arg(qs(start.name()));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
@@ -267,16 +221,13 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
     words.glyph = theme::Glyph::Clock;
     words.title = tr("Safe after one step");
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
-        words.reason = proofOf(advice);
-        words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator};
-        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+        words.actions << askAgain(t) << tellWhenSettled(t);
         words.rule = tr("With this protocol a majority decides, also without %1. Two majorities always share a member, so they never end it differently.").arg(qs(t.xid.coordinator.name()));
         return;
     }
     if (advice.ground == Ground::abort_at_coordinator) {
-        words.reason = tr("%1 still collects votes. An abort there is the coordinator's own decision: every branch will follow it, and nothing is forced.").arg(qs(advice.node.name()));
         words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Abort at %1").arg(qs(advice.node.name())), advice.node};
-        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), advice.node};
+        words.actions << tellWhenSettled(t);
     } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
         const auto* away = view.node(advice.node);
         const QString reason = away && away->state == view::NodeState::suspended
@@ -285,9 +236,9 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
                                    : tr("%1 was down before this payment began. So it has not voted, and without its YES nobody commits. It can be ended as soon as %2 is back.");
         words.reason = reason.arg(nodeTitle(view, advice.node), qs(start.name()));
         offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
-        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+        words.actions << tellWhenSettled(t);
     } else {
-        words.reason = tr("%1 has not voted. Once its refusal is on disk, no commit is possible. If it has voted meanwhile, nothing changes and we look again.").arg(nodeTitle(view, advice.node));
+        words.reason.add(tr("If it has voted in the meantime, nothing changes."));
         words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to refuse").arg(qs(advice.node.name())), advice.node};
         offerAsking(words, view, t);
     }
@@ -312,7 +263,6 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         words.title = commits ? tr("Committed") : tr("Rolled back");
         const auto forced = std::count_if(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
         if (advice.ground == Ground::forced_for_good) {
-            words.reason = tr("Every branch was forced, and %1 has lost its records of that time: nobody will ever know how it was decided.").arg(qs(advice.node.name()));
             words.rule = tr("What was forced is all that there is. Forgetting it takes it off the lists; the log keeps it.");
         } else if (forced) words.reason = tr("What was forced agrees with the decision: no damage. %1").arg(t.forced_open() ? tr("Forget it when it has been compared.") : QString());
         else words.reason = commits ? tr("Every branch says committed. Nothing is left to do.") : tr("No branch has booked anything. Nothing is on hold for this payment.");
@@ -330,12 +280,8 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
 void fillPutRight(AdviceWords& words, const view::Transaction& t) {
     words.glyph = theme::Glyph::Check;
     words.title = tr("Ended both ways, put right");
-    words.reason = (t.decision == events::Outcome::commit ? tr("The decision is COMMIT, and %1 had rolled back.") : tr("The decision is ROLLBACK, and %1 had committed.")).arg([&] {
-        std::vector<base::NodeId> against;
-        for (const auto& branch : t.branches)
-            if (branch.damage) against.push_back(branch.node);
-        return namesOf(against, tr(" and "));
-    }());
+    const QString against = namesOf(view::branches_where(t, [](const view::Branch& branch) { return branch.damage; })).join(tr(" and "));
+    words.reason = (t.decision == events::Outcome::commit ? tr("The decision is COMMIT, and %1 had rolled back.") : tr("The decision is ROLLBACK, and %1 had committed.")).arg(against);
     words.reason.add(tr("Its data is right again.") + orderedText(t, events::OrderKind::forget));
 }
 
@@ -396,6 +342,9 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
         return words;
     }
     words.customer = feed::customerWords(view, t);
+    // The verdict and its reason are those of the command line and the reports. The functions below add to them, or replace them.
+    words.title = capitalized(advice::verdict_text(advice, feed::forcedAgainst(view, t)));
+    words.reason = sentenceOf(advice::reason_of(advice));
     switch (advice.verdict) {
         case Verdict::undetermined:
             fillOpen(words, view, t, advice, faultsAllowed);

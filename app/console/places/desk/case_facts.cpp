@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/text.h"
 #include "view/advice/foreign.h"
 #include "places/desk/case_cells.h"
 #include "places/desk/request_box.h"
@@ -94,7 +95,7 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
             says = within ? Cell{tr("cannot tell"), Tone::Text, Glyph::Undetermined} : Cell{tr("no answer"), Tone::Text, Glyph::Crash};
             record = within ? tr("no decision") : tr("not readable now");
             if (reading.lost) says.text = tr("records lost");
-            else if (within && reading.leans != Outcome::none) says.text = feed::localized(commit::word(reading));
+            else if (within && reading.leans != Outcome::none) says.text = feed::localized(base::term(commit::word(reading)));
             means = reading.lost ? tr("will never know") : within || !t.decided_at.empty() ? tr("does not decide alone") : tr("may have decided");
     }
     const bool muted = !within;
@@ -113,13 +114,13 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             const bool commits = branch.heuristic == Heuristic::commit;
             says = {branch.damage ? tr("damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
             record = recordText(tr("HEURISTIC"), branch.decided_lsn);
-            means = branch.damage || against ? feed::localized(view::meaning::contradicts) : branch.phase == BranchPhase::forgotten ? feed::localized(view::meaning::forgotten) : feed::localized(view::meaning::no_evidence);
+            means = branch.damage || against ? feed::localized(base::term(view::meaning::contradicts)) : branch.phase == BranchPhase::forgotten ? feed::localized(base::term(view::meaning::forgotten)) : feed::localized(base::term(view::meaning::no_evidence));
             break;
         }
         case commit::Fact::prepared:
-            says = {feed::localized(branch.state()), Tone::Text, Glyph::InDoubt};
+            says = {feed::localized(base::term(branch.state())), Tone::Text, Glyph::InDoubt};
             record = branch.stand == view::Branch::Stand::none ? recordText(tr("PREPARED"), branch.prepared_lsn) : qs(branch.state()).toUpper();
-            means = feed::localized(view::meaning::prepared);
+            means = feed::localized(base::term(view::meaning::prepared));
             break;
         case commit::Fact::committed:
             says = {tr("committed"), Tone::Text, Glyph::Committed};
@@ -149,12 +150,12 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
         case commit::Fact::nothing:
             says = {branch.waiting ? tr("waits for a lock") : tr("has not voted"), Tone::Text, branch.waiting ? Glyph::Lock : Glyph::VotePending};
             record = tr("none");
-            if (t.open()) means = feed::localized(view::meaning::not_voted);
+            if (t.open()) means = feed::localized(base::term(view::meaning::not_voted));
             break;
         default:
             says = {tr("no answer"), Tone::Text, Glyph::Crash};
             record = tr("not readable now");
-            means = feed::localized(view::meaning::out_of_reach);
+            means = feed::localized(base::term(view::meaning::out_of_reach));
     }
     row.cells = {plate(branch.node), text(feed::nodeTitle(view, branch.node)), says, text(record, within ? Tone::Text : Tone::Muted), text(means, Tone::Muted),
                  text(readText(view, branch.node, session), Tone::Muted)};
@@ -181,7 +182,7 @@ QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& t, 
         rows << branchRow(view, t, branch, std::find(against.begin(), against.end(), branch.node) != against.end(), session);
         // Forgotten damage was not put right: somebody answers for it with their name.
         const bool signed_off = branch.damage && branch.phase == BranchPhase::forgotten && branch.closed_by;
-        if (signed_off) rows.last().cells[4].text = tr("signed off by %1: %2").arg(qs(branch.closed_by->actor), qs(branch.closed_by->reason));
+        if (signed_off) rows.last().cells[4].text = tr("signed off by %1: %2").arg(qs(branch.closed_by->actor), feed::localized(branch.closed_by->reason));
     }
     if (past)
         for (std::size_t i = 0; i < readings.size(); ++i)
@@ -201,7 +202,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
         CellRow row;
         Cell name = text(account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, session));
         name.tail = feed::nodeTitle(view, leg.node);
-        row.cells = {name, text(feed::localized(events::word(leg.kind)), Tone::Muted), passed ? text(tr("not booked"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
+        row.cells = {name, text(feed::localized(base::term(events::word(leg.kind))), Tone::Muted), passed ? text(tr("not booked"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
                      account ? money(account->posted_minor, account->currency) : text(tr("not known"), Tone::Muted),
                      account ? money(account->held_minor, account->currency, account->held_minor ? Tone::Text : Tone::Muted) : text({})};
         sum += passed ? 0 : leg.signed_minor();
@@ -232,12 +233,12 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     const auto& p = *t.payment;
     add(tr("pain.002 status"), qs(view::iso_text(t)));
     for (const events::ReferenceKind& kind : events::reference_kinds)
-        add(feed::localized(kind.title), qs(p.refs.*kind.text),
+        add(feed::localized(base::term(kind.title)), qs(p.refs.*kind.text),
             kind.text == &events::References::reference ? Tone::Reference : kind.text == &events::References::uetr ? Tone::Mono : Tone::Text);
     add(tr("debtor"), qs(p.debtor.name) + QStringLiteral("  ") + feed::accountText(p.debtor.account, session) + (p.debtor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.debtor.bic)));
     add(tr("creditor"), qs(p.creditor.name) + QStringLiteral("  ") + feed::accountText(p.creditor.account, session) + (p.creditor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.creditor.bic)));
     add(tr("reason code"), timeline::reasonCodeText(p.reason_code));
-    add(tr("remark"), qs(p.remark));
+    add(tr("remark"), feed::localized(p.remark));
     add(tr("idempotency key"), qs(p.idempotency_key), Tone::Mono);
     add(tr("made by"), qs(p.by));
     return rows;
@@ -247,9 +248,7 @@ QList<CellRow> eventRows(const std::vector<events::Event>& events, const feed::S
     QList<CellRow> rows;
     int number = 0;
     for (const auto& event : events) {
-        CellRow row;
-        row.cells = {text(QString::number(++number), Tone::Muted), plate(event.node), text(feed::timeText(event.hlc, session.zone()), Tone::MonoMuted), text(feed::localized(events::title(event))), text(event.lsn ? tr("record %1").arg(event.lsn) : QString(), Tone::Muted)};
-        rows << row;
+        rows << CellRow{{text(QString::number(++number), Tone::Muted), plate(event.node), text(feed::timeText(event.hlc, session.zone()), Tone::MonoMuted), text(feed::localized(events::title(event))), text(event.lsn ? tr("record %1").arg(event.lsn) : QString(), Tone::Muted)}};
     }
     return rows;
 }

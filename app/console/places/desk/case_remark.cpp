@@ -26,7 +26,7 @@ struct Remark {
 Remark remarkOf(const std::string& actor, const events::NoteFacts& facts, std::int64_t hlc) {
     const bool note = facts.kind == events::NoteKind::remark;
     if (facts.comment.empty() || (!note && facts.kind != events::NoteKind::claim && facts.kind != events::NoteKind::release)) return {};
-    return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::qs(facts.comment)), note, hlc};
+    return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::localized(facts.comment)), note, hlc};
 }
 
 // The last one, and the last note where that is another: who hands over says "my shift ends", and the note before it what matters. The

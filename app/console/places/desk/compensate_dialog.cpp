@@ -6,6 +6,7 @@
 #include <QVBoxLayout>
 
 #include "feed/text/wording.h"
+#include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "view/fold/damage.h"
 #include "ui/widgets/cells_model.h"
@@ -25,7 +26,7 @@ CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid
     setMinimumWidth(720);
     const auto transaction = context.feed->view().find(xid);
     m_owed = owed();
-    const QString reference = transaction ? feed::referenceText(*transaction) : qs(xid.short_text());
+    const QString reference = referenceOf(transaction, xid);
     const bool commit = transaction && transaction->decision == events::Outcome::commit;
     addWords(widgets::Markup::of(commit ? tr("<b>%1</b> was decided COMMIT, and rolled back here by force. What was missed is booked now; it belongs to the same payment.")
                                         : tr("<b>%1</b> was decided ROLLBACK, and committed here by force. That is booked back now; it belongs to the same payment."),

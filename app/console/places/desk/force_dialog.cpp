@@ -17,6 +17,7 @@
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/wording.h"
+#include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
@@ -33,7 +34,7 @@ AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWi
     setAttribute(Qt::WA_DeleteOnClose);
     const auto transaction = context.feed->view().find(xid);
     addWords(tr("The coordinator still collects votes for %1. It decides ABORT itself; every branch follows, nothing is forced and no money moves.")
-                 .arg(transaction ? feed::referenceText(*transaction) : qs(xid.short_text())) +
+                 .arg(referenceOf(transaction, xid)) +
              u' ' + feed::givesUpText(*context.session));
     auto* reason = addField(tr("Reason"));
     reason->setObjectName(QStringLiteral("abortReason"));
@@ -52,7 +53,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
     setAttribute(Qt::WA_DeleteOnClose);
     const auto transaction = context.feed->view().find(xid);
     addWords(Markup::of(tr("On <b>%1</b>, under the name of %2. It stays in the log and cannot be taken back."),
-                        transaction ? feed::referenceText(*transaction) : qs(xid.short_text()), context.session->person()));
+                        referenceOf(transaction, xid), context.session->person()));
     auto* words = addField(tr("Note"));
     words->setObjectName(QStringLiteral("noteWords"));
     words->setMaxLength(120);  // 500 bytes in any script
@@ -81,8 +82,8 @@ ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, b
     const auto transaction = context.feed->view().find(xid);
     const auto* forced = transaction ? transaction->branch(branch) : nullptr;
     const bool databases = context.session->databases(), damage = forced && forced->damage && !databases;
-    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
-    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
+    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), referenceOf(transaction, xid)));
+    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), referenceOf(transaction, xid)));
     if (damage) {
         addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at stake: say how it was made good").arg(feed::amountsText(transaction->damages())));
         addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it cannot be compensated here any more; this books nothing"));
@@ -106,7 +107,7 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     setAttribute(Qt::WA_DeleteOnClose);
     const auto& view = context.feed->view();
     const auto transaction = view.find(xid);
-    const QString reference = transaction ? feed::referenceText(*transaction) : qs(xid.short_text());
+    const QString reference = referenceOf(transaction, xid);
     setMinimumWidth(720);  // the books beside each other, and all of it on a screen of 720 lines
     QString target;
     if (transaction && transaction->payment)
@@ -227,7 +228,7 @@ void ForceDialog::sayAsked() {
     const view::Users& people = m_context.session->people();
     const QString facts = transaction ? feed::factsText(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
     m_context.navigator->say(tr("The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.")
-                                 .arg(transaction ? feed::referenceText(*transaction) : qs(m_xid.short_text()), approversText(people, m_context.session->actor(), people.owner), facts));
+                                 .arg(referenceOf(transaction, m_xid), approversText(people, m_context.session->actor(), people.owner), facts));
 }
 
 void ForceDialog::carryOut() {

@@ -12,12 +12,9 @@ namespace indoubt::console::desk {
 
 QString forcedOutcomes(const view::Transaction& transaction) {
     QStringList outcomes;
-    for (const view::ForcedOutcome& forced_outcome : view::forced_outcomes(transaction)) {
-        QStringList nodes;
-        for (const auto node : forced_outcome.at) nodes << feed::qs(node.name());
-        outcomes
-            << (forced_outcome.outcome == events::Outcome::commit ? tr("COMMIT at %1") : tr("ROLLBACK at %1")).arg(feed::listed(nodes));
-    }
+    for (const view::ForcedOutcome& forced_outcome : view::forced_outcomes(transaction))
+        outcomes << (forced_outcome.outcome == events::Outcome::commit ? tr("COMMIT at %1") : tr("ROLLBACK at %1"))
+                        .arg(feed::listed(namesOf(forced_outcome.at)));
     return outcomes.join(QStringLiteral(", "));
 }
 

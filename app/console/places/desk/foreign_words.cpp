@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "feed/text/evidence.h"
 #include "feed/text/localized.h"
 #include "places/desk/words.h"
@@ -15,12 +16,9 @@ using Ending = advice::ForeignAdvice::Ending;
 
 namespace {
 
-QString saidTogether(const std::vector<std::string>& sentences) {
+QString saidTogether(const std::vector<Text>& sentences) {
     QString all;
-    for (const std::string& one : sentences) {
-        const QString text = feed::localized(one);
-        all += (all.isEmpty() || all.endsWith(u'。') ? QString() : QStringLiteral(" ")) + feed::ended(text.left(1).toUpper() + text.mid(1));
-    }
+    for (const Text& one : sentences) all += (all.isEmpty() || all.endsWith(u'。') ? QString() : QStringLiteral(" ")) + sentenceOf(one);
     return all;
 }
 
@@ -52,7 +50,6 @@ void fillForeign(AdviceWords& words, const view::View& view, const view::Transac
            "evidence.");
     switch (known.ending) {
         case Ending::not_known: {
-            words.glyph = theme::Glyph::Undetermined;
             const bool readable = manager == base::NodeId::of("narayana") || manager == base::NodeId::of("atomikos");
             words.actions << (readable && t.reason.empty() ? AdviceAction{Act::ReadDecisions, tr("Read its decisions..."), manager}
                                                            : tellMe);
@@ -66,7 +63,6 @@ void fillForeign(AdviceWords& words, const view::View& view, const view::Transac
             words.rule = tr("A manager writes COMMIT down before it tells any server. One that still runs may be about to.");
             break;
         case Ending::leave_alone:
-            words.glyph = theme::Glyph::Undetermined;
             words.actions << tellMe;
             words.rule = stays;
             break;

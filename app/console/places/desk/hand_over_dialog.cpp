@@ -6,6 +6,7 @@
 
 #include "feed/text/wording.h"
 #include "places/desk/due_field.h"
+#include "places/desk/words.h"
 
 namespace indoubt::console::desk {
 
@@ -19,7 +20,7 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
     setAttribute(Qt::WA_DeleteOnClose);
     const bool mine = from == context.session->actor();
     const auto payment = context.feed->view().find(xid);
-    const QString name = payment ? feed::referenceText(*payment) : qs(xid.short_text());
+    const QString name = referenceOf(payment, xid);
     if (mine)
         addWords(Markup::of(tr("You have claimed <b>%1</b>. Once it is released nobody works on it, and whoever opens it next reads your "
                                "remark. A colleague whom that names is told at once."),

@@ -4,6 +4,7 @@
 #pragma once
 #include <QWidget>
 
+#include "base/text.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 

@@ -42,6 +42,8 @@ constexpr std::int64_t delivered_late_ns = 2'000'000'000;  // what an order has 
 
 int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>(rows) * theme::grid::row + 1; }
 
+QString wordsOn(const QPushButton* button) { return button->property("words").toString(); }
+
 QString someText(std::size_t ordered, std::size_t left) {
     return ManyPane::tr("%1 can safely be ended, and nothing is forced.").arg(feed::countText(ordered)) + u' ' +
            feed::counted(left, ManyPane::tr("1 is left out, with the reason beside it."),
@@ -366,19 +368,18 @@ void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& 
         return;
     }
     goOnInPlace(actions);
-    const auto words = [](const QPushButton* button) { return button->property("words").toString(); };
     for (const ManyAction& action : actions) {
-        if (std::any_of(m_buttons.begin(), m_buttons.end(), [&](const auto* button) { return words(button) == action.words; })) continue;
+        if (std::any_of(m_buttons.begin(), m_buttons.end(), [&](const auto* button) { return wordsOn(button) == action.words; })) continue;
         auto* button = m_buttons.isEmpty() ? widgets::primaryButton({}, this) : widgets::secondaryButton({}, this);
         button->setObjectName(QStringLiteral("manyAct.%1").arg(m_buttons.size()));
         button->setProperty("words", action.words);
-        connect(button, &QPushButton::clicked, this, [this, button] { act(button->property("words").toString()); });
+        connect(button, &QPushButton::clicked, this, [this, button] { act(wordsOn(button)); });
         m_actions->addWidget(button);
         m_buttons << button;
     }
     const bool aimed = widgets::isAimedAt(m_buttons.first()->parentWidget());
     for (auto* button : std::as_const(m_buttons)) {
-        const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& one) { return one.words == words(button); });
+        const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& one) { return one.words == wordsOn(button); });
         const bool offered = action != actions.end();
         if (offered) button->setText(action->button());
         if (!offered) widgets::restFocus(button);
@@ -406,13 +407,12 @@ const ManyAction* ManyPane::secondStep(const QList<ManyAction>& actions) const {
 void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
     const ManyAction* second = secondStep(actions);
     if (!second || m_secondInPlace || m_buttons.isEmpty()) return;
-    const auto words = [](const QPushButton* button) { return button->property("words").toString(); };
     auto* main = m_buttons.first();
-    const auto offersIt = [&](const ManyAction& one) { return one.words == words(main); };
+    const auto offersIt = [&](const ManyAction& one) { return one.words == wordsOn(main); };
     if (std::any_of(actions.begin(), actions.end(), offersIt)) return;
     const QString next = second->words;
     for (auto* other : m_buttons.mid(1)) {
-        if (words(other) != next) continue;
+        if (wordsOn(other) != next) continue;
         widgets::restFocus(other);
         other->hide();
         other->deleteLater();
@@ -448,8 +448,7 @@ void ManyPane::showRun() {
     m_off->setText(off);
     m_off->setVisible(!off.isEmpty());
     for (auto* button : std::as_const(m_buttons)) {
-        const bool offered = std::any_of(m_offered.begin(), m_offered.end(),
-                                         [&](const auto& one) { return one.words == button->property("words").toString(); });
+        const bool offered = std::any_of(m_offered.begin(), m_offered.end(), [&](const auto& one) { return one.words == wordsOn(button); });
         if (!offered || busy || !off.isEmpty()) widgets::restFocus(button);
         button->setEnabled(offered && !busy && off.isEmpty());
     }

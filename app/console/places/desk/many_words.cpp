@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -36,8 +37,9 @@ QString titleOf(const batch::Group& group) {
         case batch::Left::no:
             break;
     }
-    if (group.verdict == Verdict::safe_to_commit) return tr("Safe to commit");
-    return group.verdict == Verdict::safe_to_roll_back ? tr("Safe to roll back") : tr("Safe after one step");
+    if (group.verdict == Verdict::safe_to_commit || group.verdict == Verdict::safe_to_roll_back)
+        return capitalized(base::term(commit::word(group.verdict)));
+    return tr("Safe after one step");
 }
 
 QString reasonsOf(const batch::Group& group) {
@@ -46,8 +48,6 @@ QString reasonsOf(const batch::Group& group) {
     for (const auto& [reason, count] : group.reasons) reasons << feed::ended(tr("%1: %2").arg(countText(count), feed::localized(reason)));
     return reasons.join(u' ');
 }
-
-QString andAsks(const QString& words) { return tr("%1...").arg(words); }
 
 QString actionWords(const batch::Group& group) {
     if (group.verdict == Verdict::safe_to_commit) return tr("Commit %1");
@@ -96,7 +96,7 @@ std::size_t ManyAction::payments() const {
 
 QString ManyAction::label() const { return words.arg(countText(payments())); }
 
-QString ManyAction::button() const { return asks() ? andAsks(label()) : label(); }
+QString ManyAction::button() const { return asks() ? tr("%1...").arg(label()) : label(); }
 
 QStringList toStartFirst(const batch::Summary& summary) {
     QStringList nodes;
@@ -175,11 +175,10 @@ QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width
 QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrders::LeftOut& leftOut) {
     const std::size_t left = leftOut.payments;
     if (results.empty() && left == 0) return tr("There was nothing to do.");
-    const auto done = static_cast<std::size_t>(
-        std::count_if(results.begin(), results.end(), [](const auto& one) { return one.outcome.end == batch::End::done; }));
     const auto count = [&results](const auto& which) {
         return static_cast<std::size_t>(std::count_if(results.begin(), results.end(), [&](const auto& one) { return which(one.outcome); }));
     };
+    const auto done = count([](const auto& one) { return one.end == batch::End::done; });
     const auto aborted = count([](const auto& one) { return one.by_itself == events::Outcome::abort; });
     const auto committed = count([](const auto& one) { return one.by_itself == events::Outcome::commit; });
     const auto ended = count([](const auto& one) { return one.ended && !byItself(one); });
@@ -259,19 +258,16 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
             const bool done = outcome.end == batch::End::done;
-            stands = {byItself(outcome) ? tr("ended by itself") : feed::localized(batch::word(outcome.end)),
+            stands = {byItself(outcome) ? tr("ended by itself") : feed::localized(base::term(batch::word(outcome.end))),
                       isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
-            why.text = once((done ? "done " : "not ") + outcome.text, [&] { return textOf(outcome); });
+            why.text = once((done ? "done " : "not ") + outcome.text.english(), [&] { return textOf(outcome); });
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);
-            const std::string& reason = group.reasons[place->second.member->reason].first;
-            why.text = once(reason, [&] { return beginOf(feed::localized(reason)); });
+            const Text& reason = group.reasons[place->second.member->reason].first;
+            why.text = once(reason.english(), [&] { return beginOf(feed::localized(reason)); });
         }
-        rows.append({{{reference, widgets::Tone::Reference},
-                      {amount ? widgets::amountText(*amount) : QString(), widgets::Tone::Text, theme::Glyph::None, {}, {}, amount},
-                      stands,
-                      why},
+        rows.append({{{reference, widgets::Tone::Reference}, amount ? amountCell(*amount) : widgets::Cell{}, stands, why},
                      widgets::RowTint::None,
                      feed::qs(xid.text())});
     }

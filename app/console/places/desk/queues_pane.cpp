@@ -37,13 +37,6 @@
 
 namespace indoubt::console::desk {
 
-// Keeps the language's type out of the header.
-class QueuesPane::Language {
-  public:
-    explicit Language(const feed::Context& context) : language(feed::paymentFilterLanguage(context)) {}
-    std::unique_ptr<widgets::FilterLanguage> language;
-};
-
 QueuesPane::~QueuesPane() = default;
 
 static constexpr Queue seldom[] = {Queue::ToApprove, Queue::Reminders};  // on top while there is something in them: else they only take room
@@ -52,7 +45,7 @@ static QString whoseKey() { return QStringLiteral("desk/whose"); }
 
 static QStringList whoseWords() { return {QueuesPane::tr("All", "payments of a queue"), QueuesPane::tr("Mine"), QueuesPane::tr("Unclaimed")}; }
 
-QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_language(std::make_unique<Language>(context)) {
+QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_language(feed::paymentFilterLanguage(context)) {
     setObjectName(QStringLiteral("queuesPane"));
     m_model = new QueueModel(context, this);
     m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
@@ -66,7 +59,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_filter = new widgets::FilterField(line);
     m_filter->setObjectName(QStringLiteral("deskFilter"));
     m_filter->setAccessibleName(tr("Filter the queue"));
-    m_filter->setLanguage(m_language->language.get());
+    m_filter->setLanguage(m_language.get());
     m_filter->setFieldHint(tr("reference, party, amount, is:stuck"));
     lineLayout->addWidget(m_filter, 1);
     m_all = widgets::quietButton(tr("All", "payments of the queue, or that match"), line);
@@ -552,70 +545,41 @@ QString QueuesPane::whyNoCause() const {
     return notKnown.isEmpty() ? tr("nothing is stuck") : feed::insideSentence(notKnown);
 }
 
+QString QueuesPane::whyEmpty() const {
+    const QString filter = m_filter->text().trimmed();
+    if (!filter.isEmpty() && !m_model->settled()) return tr("None found yet. %1").arg(m_model->older().words());
+    if (!filter.isEmpty()) return tr("0 match. %1").arg(QStringList{m_hint->of(filter), m_model->older().words()}.join(u' ').trimmed());
+    if (QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases()) return notKnown;
+    if (m_context.feed->partly()) return m_context.feed->notKnown();
+    if (!m_context.feed->actable()) return tr("Nothing stood in this queue.");
+    if (m_model->ofCause() && m_model->count(Whose::All) == 0) return tr("Nothing waits for this cause any more.");
+    if (m_model->whose() == Whose::Mine && m_toTell->isVisibleTo(this)) return tr("None of yours is open. Those that have ended stand below.");
+    if (m_model->whose() == Whose::Mine) return tr("You have claimed no payment that is still open.");
+    if (m_model->count(Whose::All) > 0) return tr("Somebody works on each of these payments.");
+    switch (m_model->queue()) {
+        case Queue::Undelivered: return tr("Every decision has been delivered.");
+        case Queue::Waiting: return tr("No payment waits behind a lock.");
+        case Queue::Heuristic: return tr("No forced outcome is left to compare.");
+        case Queue::Damage: return tr("No forced outcome contradicts a decision.");
+        case Queue::PastDue: return tr("No open payment is past its due time.");
+        case Queue::Reminders: return tr("No payment is to be looked at again by now.");
+        case Queue::ToApprove: return tr("Nobody asks for a second person.");
+        case Queue::Watched: return tr("You watch no payment. \"Tell me\" in the advice of a payment puts it here.");
+        case Queue::Stuck: break;
+    }
+    // Other queues may still have open cases.
+    const auto damage = static_cast<std::uint64_t>(m_model->count(Queue::Damage)), forced = static_cast<std::uint64_t>(m_model->count(Queue::Heuristic));
+    QString words = tr("No payment is in doubt for longer than 2 s.");
+    if (damage) words += u' ' + feed::counted(damage, tr("1 stands under damage."), tr("%1 stand under damage."));
+    if (forced) words += u' ' + feed::counted(forced, tr("1 stands under heuristic."), tr("%1 stand under heuristic."));
+    return words;
+}
+
 // An empty list says why, and what would fill it.
 void QueuesPane::showEmpty() {
     const bool empty = m_model->rowCount() == 0;
     m_empty->setVisible(empty);
-    if (!empty) return;
-    const QString filter = m_filter->text().trimmed();
-    if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases() && filter.isEmpty())
-        m_empty->setText(notKnown);
-    else if (m_context.feed->partly() && filter.isEmpty())
-        m_empty->setText(m_context.feed->notKnown());
-    else if (!m_context.feed->actable() && filter.isEmpty())
-        m_empty->setText(tr("Nothing stood in this queue."));
-    else if (!filter.isEmpty() && !m_model->settled())
-        m_empty->setText(tr("None found yet. %1").arg(m_model->older().words()));
-    else if (!filter.isEmpty())
-        m_empty->setText(tr("0 match. %1").arg(QStringList{m_hint->of(filter), m_model->older().words()}.join(u' ').trimmed()));
-    else if (m_model->ofCause() && m_model->count(Whose::All) == 0)
-        m_empty->setText(tr("Nothing waits for this cause any more."));
-    else if (m_model->whose() == Whose::Mine && m_toTell->isVisibleTo(this))
-        m_empty->setText(tr("None of yours is open. Those that have ended stand below."));
-    else if (m_model->whose() == Whose::Mine)
-        m_empty->setText(tr("You have claimed no payment that is still open."));
-    else if (m_model->count(Whose::All) > 0)
-        m_empty->setText(tr("Somebody works on each of these payments."));
-    else
-        switch (m_model->queue()) {
-            case Queue::Stuck: {
-                // An open case of another queue is no empty desk.
-                const int damage = m_model->count(Queue::Damage), forced = m_model->count(Queue::Heuristic);
-                QString words = tr("No payment is in doubt for longer than 2 s.");
-                if (damage)
-                    words += u' ' +
-                             feed::counted(static_cast<std::uint64_t>(damage), tr("1 stands under damage."), tr("%1 stand under damage."));
-                if (forced)
-                    words += u' ' + feed::counted(static_cast<std::uint64_t>(forced), tr("1 stands under heuristic."),
-                                                  tr("%1 stand under heuristic."));
-                m_empty->setText(words);
-                break;
-            }
-            case Queue::Undelivered:
-                m_empty->setText(tr("Every decision has been delivered."));
-                break;
-            case Queue::Waiting:
-                m_empty->setText(tr("No payment waits behind a lock."));
-                break;
-            case Queue::Heuristic:
-                m_empty->setText(tr("No forced outcome is left to compare."));
-                break;
-            case Queue::Damage:
-                m_empty->setText(tr("No forced outcome contradicts a decision."));
-                break;
-            case Queue::PastDue:
-                m_empty->setText(tr("No open payment is past its due time."));
-                break;
-            case Queue::Reminders:
-                m_empty->setText(tr("No payment is to be looked at again by now."));
-                break;
-            case Queue::ToApprove:
-                m_empty->setText(tr("Nobody asks for a second person."));
-                break;
-            case Queue::Watched:
-                m_empty->setText(tr("You watch no payment. \"Tell me\" in the advice of a payment puts it here."));
-                break;
-        }
+    if (empty) m_empty->setText(whyEmpty());
 }
 
 // A low window shows only the current queue, and one line that opens a list of the others.

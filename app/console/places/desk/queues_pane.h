@@ -74,6 +74,7 @@ class QueuesPane : public QWidget {
     void markQueue();
     void addWhose();
     void showWhose();
+    QString whyEmpty() const;
     void showEmpty();
     void showFound();
     void applyFilter(const QString& text);
@@ -96,8 +97,7 @@ class QueuesPane : public QWidget {
     QHash<int, widgets::CountRow*> m_rows;
     QHash<int, theme::Glyph> m_glyphs;
     widgets::CountRow* m_otherQueues;
-    class Language;
-    std::unique_ptr<Language> m_language;
+    std::unique_ptr<widgets::FilterLanguage> m_language;
     widgets::FilterField* m_filter;
     widgets::SegmentedControl* m_whose;
     widgets::DataTable* m_table;

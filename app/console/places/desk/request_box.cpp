@@ -14,6 +14,7 @@
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/together.h"
+#include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/labels.h"
@@ -87,7 +88,7 @@ QString approversText(const view::Users& people, const std::string& asker, bool 
     return names.isEmpty() ? RequestBox::tr("nobody yet has the right to") : anyOneOf(names);
 }
 
-RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBox(parent), m_context(context) {
     setObjectName(QStringLiteral("requestBox"));
     auto* lines = new QVBoxLayout(this);
     lines->setContentsMargins(10, 10, 10, 10);
@@ -114,7 +115,7 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : QWidget(
     hide();
 }
 
-void RequestBox::paintEvent(QPaintEvent*) {
+void FramedBox::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const auto& tokens = theme::tokensOf(this);
@@ -150,7 +151,7 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
     m_title->setText(open ? (m_own ? tr("You have asked to %1. The request is made.").arg(wanted) : tr("%1 asks to %2.").arg(who, wanted))
                      : view::is_withdrawn(*request) ? tr("%1 has withdrawn the request to %2.").arg(qs(request->ended_by), wanted)
                      : request->end == RequestEnd::declined
-                         ? tr("%1 has declined to %2: %3").arg(qs(request->ended_by), wanted, qs(request->ended_reason))
+                         ? tr("%1 has declined to %2: %3").arg(qs(request->ended_by), wanted, feed::localized(request->ended_reason))
                          : tr("Not carried out. %1 asked to %2, and that has lapsed. Since %3: %4")
                                .arg(who, wanted, time(request->changed_hlc), feed::factsText(request->changed)));
     m_words->setText(words(payment));
@@ -206,7 +207,7 @@ AnswerDialog::AnswerDialog(const feed::Context& context, const Request& request,
     setAttribute(Qt::WA_DeleteOnClose);
     const bool own = request.own;
     const auto payment = context.feed->view().find(request.xid);
-    addWords(Markup::of(QStringLiteral("<b>%1</b>"), payment ? feed::referenceText(*payment) : qs(request.xid.short_text())));
+    addWords(Markup::of(QStringLiteral("<b>%1</b>"), referenceOf(payment, request.xid)));
     if (payment && payment->payment)
         addWords(feed::amountText(payment->payment->amount.minor, payment->payment->amount.currency) + QStringLiteral("  ·  ") +
                  feed::partiesText(*payment));

@@ -12,7 +12,16 @@ class QPushButton;
 
 namespace indoubt::console::desk {
 
-class RequestBox : public QWidget {
+// A rounded frame on the panel colour.
+class FramedBox : public QWidget {
+  public:
+    using QWidget::QWidget;
+
+  protected:
+    void paintEvent(QPaintEvent*) override;
+};
+
+class RequestBox : public FramedBox {
     Q_OBJECT
   public:
     RequestBox(const feed::Context& context, QWidget* parent);
@@ -27,9 +36,6 @@ class RequestBox : public QWidget {
   signals:
     // `askedHlc`: the request that was read, as ForceRequest has it.
     void answered(const indoubt::base::Xid& xid, std::int64_t askedHlc, indoubt::events::OrderKind action, const QString& reason);
-
-  protected:
-    void paintEvent(QPaintEvent*) override;
 
   private:
     void ask(events::OrderKind action);

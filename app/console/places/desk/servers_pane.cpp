@@ -7,9 +7,11 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "base/text.h"
 #include "feed/text/evidence.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
@@ -45,8 +47,8 @@ ServersPane::ServersPane(const feed::Context& context, QWidget* parent) : QWidge
 // Why a server tells nothing, as it was said when it went silent.
 static QString silence(const view::View& view, base::NodeId server) {
     const auto* row = view.node(server);
-    const QString why = row && !row->why_down.empty() ? feed::localized(row->why_down) : ServersPane::tr("the server does not answer");
-    return ServersPane::tr("%1 What it has prepared stays prepared.").arg(feed::ended(why.left(1).toUpper() + why.mid(1)));
+    return ServersPane::tr("%1 What it has prepared stays prepared.")
+        .arg(sentenceOf(row && !row->why_down.empty() ? row->why_down : msg("the server does not answer")));
 }
 
 // Ages go on between two answers of a server.
@@ -63,7 +65,7 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
                                   : tr("asked at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));
         lines << Line{Line::Kind::Server, feed::nodeTitle(view, branch.node), prepared ? asked : QString(), qs(branch.node.name())};
         if (!prepared)
-            lines << Line{Line::Kind::Words, tr("state"), feed::localized(branch.state()), {}};
+            lines << Line{Line::Kind::Words, tr("state"), feed::localized(base::term(branch.state())), {}};
         else if (!reached)
             lines << Line{Line::Kind::Words, tr("state"), silence(view, branch.node), {}};
         else if (there == evidence.end())
@@ -74,7 +76,7 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
                 using Kind = advice::ServerFact::Kind;
                 lines << Line{fact.kind == Kind::command ? Line::Kind::Command : Line::Kind::Words,
                               feed::localized(fact.name),
-                              fact.kind == Kind::words ? feed::localized(fact.text) : qs(fact.text),
+                              feed::localized(fact.text),
                               {}};
             }
         }

@@ -6,6 +6,7 @@
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/desk/words.h"
 
 namespace indoubt::console::desk {
 
@@ -19,7 +20,7 @@ SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, e
     setAttribute(Qt::WA_DeleteOnClose);
     const bool commits = outcome == events::Outcome::commit;
     const auto transaction = context.feed->view().find(xid);
-    addWords(Markup::of(QStringLiteral("<b>%1</b><br>%2"), transaction ? feed::referenceText(*transaction) : qs(xid.short_text()),
+    addWords(Markup::of(QStringLiteral("<b>%1</b><br>%2"), referenceOf(transaction, xid),
                         tr("The servers carry it out at once, and it cannot be undone. If its manager decided otherwise, the data of its "
                            "other databases will "
                            "contradict these.")));

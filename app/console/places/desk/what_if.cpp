@@ -11,6 +11,7 @@
 #include "places/desk/case_facts.h"
 #include "places/desk/words.h"
 #include "view/fold/damage.h"
+#include "view/fold/node_names.h"
 
 namespace indoubt::console::desk {
 
@@ -20,15 +21,12 @@ using events::Heuristic;
 using events::Outcome;
 using feed::qs;
 using theme::Glyph;
-using view::BranchPhase;
 using widgets::Tone;
 
 std::vector<base::NodeId> forceable(const view::View& view, const view::Transaction& t) {
-    std::vector<base::NodeId> nodes;
-    for (const auto& branch : t.branches)
-        if (branch.phase == BranchPhase::prepared && branch.heuristic == Heuristic::none && feed::reached(view, branch.node))
-            nodes.push_back(branch.node);
-    return nodes;
+    return view::branches_where(t, [&](const view::Branch& branch) {
+        return branch.in_doubt() && branch.heuristic == Heuristic::none && feed::reached(view, branch.node);
+    });
 }
 
 WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::optional<Force>& force) {
@@ -63,27 +61,19 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
             if (-moves > account->posted_minor) add(what.unable);
         }
         const bool posted = view::posted(*branch);
-        const std::int64_t before = account->posted_minor - (posted ? moves : 0);
-        auto after = [&](Outcome decision) {
-            return (fixed == Outcome::none ? decision : fixed) == Outcome::commit ? leg.signed_minor() : 0;
-        };
-        const auto same_account = [&](const WhatIf::Line& line) { return line.leg.node == leg.node && line.leg.name() == leg.name(); };
-        auto known = std::find_if(what.lines.begin(), what.lines.end(), same_account);
-        if (known != what.lines.end()) {
-            known->commit += (after(Outcome::commit) ? moves : 0) - (posted ? moves : 0);
-            known->rollback += (after(Outcome::abort) ? moves : 0) - (posted ? moves : 0);
-        }
         if (posted) events::add(what.nowSum, leg.amount.currency, leg.signed_minor());
-        if (known != what.lines.end()) continue;
-        WhatIf::Line line;
-        line.leg = leg;
-        line.currency = account->currency;
-        line.holder = account->holder.empty() ? qs(leg.account) : qs(account->holder);
-        line.bank = feed::nodeTitle(view, leg.node);
-        line.now = account->posted_minor;
-        line.commit = before + (after(Outcome::commit) ? moves : 0);
-        line.rollback = before + (after(Outcome::abort) ? moves : 0);
-        what.lines.push_back(line);
+        const auto change = [&](Outcome decision) {
+            return ((fixed == Outcome::none ? decision : fixed) == Outcome::commit ? moves : 0) - (posted ? moves : 0);
+        };
+        const auto same_account = [&](const WhatIf::Line& one) { return one.leg.node == leg.node && one.leg.name() == leg.name(); };
+        auto line = std::find_if(what.lines.begin(), what.lines.end(), same_account);
+        if (line == what.lines.end()) {
+            const QString holder = qs(account->holder.empty() ? leg.account : account->holder);
+            const std::int64_t now = account->posted_minor;
+            line = what.lines.insert(line, {leg, holder, feed::nodeTitle(view, leg.node), account->currency, now, now, now});
+        }
+        line->commit += change(Outcome::commit);
+        line->rollback += change(Outcome::abort);
     }
     return what;
 }
@@ -110,11 +100,7 @@ QString wrongText(const advice::Wrong& wrong, base::Currency currency) {
 }
 
 QString toVoteText(const view::View& view, const WhatIf& what) {
-    const auto banks = [&](const std::vector<base::NodeId>& nodes) {
-        QStringList names;
-        for (const auto& node : nodes) names << feed::nodeTitle(view, node);
-        return feed::listed(names);
-    };
+    const auto banks = [&](const std::vector<base::NodeId>& nodes) { return feed::listed(titlesOf(view, nodes)); };
     if (!what.unable.empty())
         return tr("No COMMIT as the accounts stand: it needs the YES of %1, where the account has too little money.")
             .arg(banks(what.unable));
@@ -150,8 +136,7 @@ QList<CellRow> whatIfRows(const WhatIf& what) {
     total.cells = {text(what.lines.size() == 3 ? tr("Sum of the three legs") : tr("Sum of the legs"), Tone::Strong), now,
                    verdict(what.ifCommit), verdict(what.ifRollback)};
     if (what.ifCommit.none() && !what.toVote.empty()) {
-        QStringList names;
-        for (const auto& node : what.unable.empty() ? what.toVote : what.unable) names << qs(node.name());
+        const QStringList names = namesOf(what.unable.empty() ? what.toVote : what.unable);
         total.cells[2].text = (what.unable.empty() ? tr("needs the YES of %1") : tr("%1 cannot say YES")).arg(feed::listed(names));
         total.cells[2].glyph = what.unable.empty() ? Glyph::VotePending : Glyph::VoteNo;
     }
@@ -164,12 +149,10 @@ QString consequenceText(const view::View& view, const view::Transaction& t, cons
     const auto& against = what.wrong(decision).branches;
     if (what.agrees(decision)) return tr("all agree, difference %1").arg(feed::amountText(0, what.currency));
     if (what.wrong(decision).differs.empty()) {
-        QStringList where;
-        for (const auto& node : against) where << feed::nodeTitle(view, node);
         return (decision == Outcome::commit
                     ? tr("%1 rolled back against it: the sums agree and the payment is wrong at %2; damage cases open in your name")
                     : tr("%1 committed against it: the sums agree and the payment is wrong at %2; damage cases open in your name"))
-            .arg(where.join(tr(" and ")), againstBranches(against.size()));
+            .arg(titlesOf(view, against).join(tr(" and ")), againstBranches(against.size()));
     }
     // Who is credited or debited, and who is not: each with the one verb it takes.
     enum { Credited, NotCredited, Debited, NotDebited };

@@ -1,10 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Translation for what the desk says outside of its widgets.
+// Text that several parts of the Desk share.
 #pragma once
 #include <QCoreApplication>
+#include <vector>
+
+#include "base/text.h"
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
 
 namespace indoubt::console::desk {
 
 inline QString tr(const char* text, int count = -1) { return QCoreApplication::translate("indoubt::console::desk", text, nullptr, count); }
+
+inline QString capitalized(const Text& message) {
+    const QString text = feed::localized(message);
+    return text.left(1).toUpper() + text.mid(1);
+}
+inline QString sentenceOf(const Text& message) { return feed::ended(capitalized(message)); }
+
+inline QStringList namesOf(const std::vector<base::NodeId>& nodes) {
+    QStringList names;
+    for (const auto node : nodes) names << feed::qs(node.name());
+    return names;
+}
+inline QStringList titlesOf(const view::View& view, const std::vector<base::NodeId>& nodes) {
+    QStringList titles;
+    for (const auto node : nodes) titles << feed::nodeTitle(view, node);
+    return titles;
+}
+
+// Falls back to the XID if the view does not have the payment.
+inline QString referenceOf(const view::TransactionPtr& payment, const base::Xid& xid) { return payment ? feed::referenceText(*payment) : feed::qs(xid.short_text()); }
 
 }  // namespace indoubt::console::desk

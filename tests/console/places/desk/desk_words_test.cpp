@@ -50,9 +50,8 @@ class DeskReader {
         if (titled("Safe to roll back") || titled("Rolls back with damage") || titled("Rolled back") || says("The decision is ABORT."))
             check(end != Outcome::commit, "it rolls back, and it commits");
         if (says("still collects votes")) check(!decided(story), "votes are collected, and it is decided");
-        if (says("has not voted.")) check(!m_truth.any(story.prepared, advice.node, m_hlc), "who has not voted has its YES on disk");
-        if (says(" on disk (record ") || says(" to disk before it went down (record "))
-            check(holds(story, advice.node, advice.lsn, text.contains(QStringLiteral("COMMIT"))), "a record that is not there");
+        if (says("has not voted:")) check(!m_truth.any(story.prepared, advice.node, m_hlc), "who has not voted has its YES on disk");
+        if (says(" (record ")) check(holds(story, advice.node, advice.lsn, says("COMMIT (record ")), "a record that is not there");
         bool forced = false;
         for (const view::Branch& branch : tx.branches) {
             const bool doubt = m_truth.in_doubt(story, branch.node, m_hlc), was_forced = m_truth.any(story.heuristics, branch.node, m_hlc);
