@@ -94,7 +94,7 @@ class WidgetsPaperTest : public QObject {
     // On paper Qt would scale the two in different ways.
     void no_margin_stands_beside_those_of_the_page() {
         Paper paper;
-        lay(paper, {"Incident", "", {"Nothing was wrong."}, {{"at its end", "nothing was wrong"}}, {}});
+        lay(paper, {"Incident", "", {"Nothing was wrong."}, {{"at its end", Text("nothing was wrong")}}, {}});
         for (const char* text : {"Incident", "Nothing was wrong.", "At its end"})
             QCOMPARE(placeOf(paper, blockOf(paper, QLatin1String(text))).left(), paper.document()->documentMargin());
     }
@@ -103,9 +103,8 @@ class WidgetsPaperTest : public QObject {
         int broken = 0;  // between the two tables
         for (int rows = 20; rows < 50; ++rows) {
             report::Report report{"Incident", "", {}, {}, {}};
-            report.tables = {
-                {"What happened", {{"What"}}, std::vector<std::vector<std::string>>(static_cast<std::size_t>(rows), {"it went on"})},
-                {"Evidence", {{"Node"}}, {{"Hafenbank"}, {"Kestrel"}}}};
+            report.tables = {{"What happened", {{"What"}}, std::vector<std::vector<Text>>(static_cast<std::size_t>(rows), {"it went on"})},
+                             {"Evidence", {{"Node"}}, {{"Hafenbank"}, {"Kestrel"}}}};
             Paper paper;
             lay(paper, report);
             ReadPages read;
@@ -124,7 +123,7 @@ class WidgetsPaperTest : public QObject {
 
     void a_row_stands_whole_on_one_page_below_the_head_of_its_table() {
         report::Report report{"Incident", "", {}, {}, {}};
-        std::vector<std::vector<std::string>> rows;
+        std::vector<std::vector<Text>> rows;
         for (int row = 0; row < 120; ++row) {
             const std::string name = "r" + std::to_string(row) + "x";
             std::string long_text;
