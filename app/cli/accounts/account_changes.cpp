@@ -39,11 +39,7 @@ void carry_out(Context& context, client::OperatorClient& client, const client::A
     client::Coverages coverage;
     auto row = client.set_account(order, &coverage);
     if (!context.take(row)) return;
-    if (context.json) {
-        Json json = to_json(*row);
-        json["coverage"] = to_json(coverage);
-        return context.print(json);
-    }
+    if (context.json) return context.print(with_coverage(to_json(*row), coverage));
     const std::string words = settings_text(*row);
     say("{}  {}  at {}: {}\n", view::full_name(*row), row->holder, row->node.name(),
         !words.empty()         ? words
@@ -54,22 +50,14 @@ void carry_out(Context& context, client::OperatorClient& client, const client::A
 // Amounts are typed in the account's currency, so it has to be known first.
 bool take_bounds(Context& context, client::OperatorClient& client, const ChangeOptions& options, client::AccountOrder& order) {
     if (options.floor.empty() && options.ceiling.empty() && options.day_limit.empty()) return true;
-    const auto [number, bank] = base::parts_of(order.account);
-    auto found = client.accounts_of({number});
-    if (!context.take(found)) return false;
-    std::erase_if(found->accounts, [&](const view::AccountRow& row) { return order.node && row.node != *order.node; });
-    const auto chosen = view::choose_account(found->accounts, bank);
-    if (!chosen.row) {
-        context.fail(chosen.unclear.empty() ? base::not_found("no account '" + options.account + "' is known here")
-                                            : base::invalid_argument(chosen.unclear));
-        return false;
-    }
+    const auto row = client::one_account(client, options.account, order.node);
+    if (!context.take(row)) return false;
     using Bound = std::optional<std::int64_t> events::AccountSettings::*;
     for (const auto& [text, bound] : {std::pair<const std::string*, Bound>{&options.floor, &events::AccountSettings::floor_minor},
                                       {&options.ceiling, &events::AccountSettings::ceiling_minor},
                                       {&options.day_limit, &events::AccountSettings::day_limit_minor}}) {
         if (text->empty()) continue;
-        auto minor = typed_bound(*text, chosen.row->currency);
+        auto minor = typed_bound(*text, row->currency);
         if (!context.take(minor)) return false;
         order.settings.*bound = *minor;
     }
@@ -124,7 +112,7 @@ void close(Context& context, const ChangeOptions& options) {
         Json json = to_json(closed->account);
         json["plan"] = plan_json(*plan);
         json["moved_minor"] = closed->moved_minor;
-        json["xid"] = closed->xid.empty() ? Json() : Json(closed->xid.text());
+        json["xid"] = nullable(closed->xid);
         return context.print(json);
     }
     say("{}  {}  at {}: closed{}\n", view::full_name(closed->account), closed->account.holder, closed->account.node.name(),

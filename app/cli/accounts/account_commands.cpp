@@ -52,9 +52,7 @@ Json at_json(const view::AccountRow& row, std::int64_t at, const std::optional<s
 std::string unclear_bank(const view::AccountRow& row) {
     const auto banks = view::banks_of(row);
     if (banks.size() < 2) return "";
-    std::string all;
-    for (const auto& bank : banks) all += (all.empty() ? "" : " and ") + bank;
-    return "payments have named " + all + " as its bank; say whose it is: indoubtctl account set " + row.account + " --bank " + banks.front();
+    return "payments have named " + join(banks, " and ") + " as its bank; say whose it is: indoubtctl account set " + row.account + " --bank " + banks.front();
 }
 
 // All accounts together, per currency. Legs of a payment sum to zero: what is posted is what was opened, unless a payment is applied

@@ -63,12 +63,10 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
     say("{} {} for {}\n", counted(waiting, "payment"), waiting == 1 ? "waits" : "wait", counted(queues.size(), "lock"));
 }
 
-void show_locks(Context& context) {
+void show_locks(Context& context, client::OperatorClient& client) {
     constexpr std::size_t most = 100'000;
-    auto* client = context.client();
-    if (!client) return;
     // Those that wait, and those that keep them waiting, as of one moment.
-    auto found = client->list("is:open (is:waiting or waiting>0)", most);
+    auto found = client.list("is:open (is:waiting or waiting>0)", most);
     if (!context.take(found)) return;
     const auto queues = view::lock_queues(found->transactions, found->now_hlc);
     References references;
@@ -89,7 +87,7 @@ void show_locks(Context& context) {
 void add_account_locks(CLI::App& account, Context& context) {
     auto* command = account.add_subcommand("locks", "who waits behind whose lock now, and why the first does not let go");
     command->footer("No log keeps who waited: of an earlier time it is not known.");
-    command->callback([&context] { show_locks(context); });
+    command->callback([&context] { context.connected(show_locks); });
 }
 
 }  // namespace indoubt::cli

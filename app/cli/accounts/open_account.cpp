@@ -37,7 +37,7 @@ bool take_life(Context& context, const OpenOptions& options, events::AccountLine
         if (!context.take(typed)) return false;
         *minor = *typed;
     }
-    for (const auto& alias : options.aliases) line.aliases += (line.aliases.empty() ? "" : " ") + alias;
+    line.aliases = join(options.aliases, " ");
     return true;
 }
 
@@ -50,10 +50,8 @@ std::optional<view::AccountRow> known_row(client::OperatorClient& client, const 
     return std::nullopt;
 }
 
-void open_account(Context& context, OpenOptions options) {
-    auto* client = context.client();
-    if (!client) return;
-    const auto lost = known_row(*client, options);
+void open_account(Context& context, client::OperatorClient& client, OpenOptions options) {
+    const auto lost = known_row(client, options);
     if (lost) {
         options.node = lost->node.name();
         if (options.currency.empty()) options.currency = lost->currency.code();
@@ -71,7 +69,7 @@ void open_account(Context& context, OpenOptions options) {
     line.bank = options.bank.empty() ? name.bank : base::bank_code(options.bank);
     if (!take_life(context, options, line)) return;
     const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
-    const auto others = client->accounts_of({line.account});
+    const auto others = client.accounts_of({line.account});
     if (!fault.empty() && !lost && others && others->accounts.empty())
         return context.fail(base::invalid_argument("the account " + line.account + " cannot be opened: " + fault));
     if (others)
@@ -80,7 +78,7 @@ void open_account(Context& context, OpenOptions options) {
                 return context.fail(base::failed_precondition(
                     "the account " + line.name() + " is at " + row.node.name() + " already" +
                     (base::is_iban(line.account) ? "" : "; if this one is another bank's, name that with --bank")));
-    auto opened = client->open_accounts(*node, {line}, context.actor);
+    auto opened = client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
     if (*opened == 0) context.fail_expectation();
     if (context.json)
@@ -119,7 +117,7 @@ void add_open_account(CLI::App& account, Context& context) {
         ->check(CLI::IsMember(account_kind_words()));
     add_account_limits(*command, options->floor, options->ceiling, options->day_limit);
     command->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471")->type_name("TEXT");
-    command->callback([&context, options] { open_account(context, *options); });
+    command->callback([&context, options] { context.connected(open_account, *options); });
 }
 
 }  // namespace indoubt::cli

@@ -23,13 +23,6 @@ namespace indoubt::cli {
 
 namespace {
 
-// As one word of a shell, whatever it holds.
-std::string filter_word(const std::string& text) {
-    std::string word = "'";
-    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return word + "'";
-}
-
 // " (106 also wait for C)"
 std::string besides(const view::View& view, const view::Cause& cause) {
     const auto others = view::waits_besides(view, cause);
@@ -73,7 +66,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::rule:
             if (cause.rule == events::schedule_alert_rule)
                 return "indoubtctl scheduled list --filter state:refused,expired, then indoubtctl alerts --acknowledge";
-            return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + filter_word(cause.filter));
+            return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + shell_quoted(cause.filter));
         default:
             break;
     }
@@ -102,7 +95,7 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {"peer", cause.peer.empty() ? Json() : Json(cause.peer.name())},
             {"both_ways", cause.both_ways},
             {"text", view::text_at_the_door(view, cause)},
-            {"rule", cause.rule.empty() ? Json() : Json(cause.rule)},
+            {"rule", nullable(cause.rule)},
             {"filter", cause.kind == view::Cause::Kind::rule ? Json(cause.filter) : Json("cause:" + cause.id())},
             {"since", cause.since_hlc},
             {"begin", std::string(view::word(view.begin_of(cause)))},
@@ -125,20 +118,15 @@ base::Result<client::WhatIsWrong> what_is_wrong(Context& context, client::Operat
     return wrong;
 }
 
-void show_alerts(Context& context) {
-    auto* client = context.client();
-    if (!client) return;
-    const auto info = client->info();  // an unreachable cluster is an error now, not a silence
+void show_alerts(Context& context, client::OperatorClient& client) {
+    const auto info = client.info();  // an unreachable cluster is an error now, not a silence
     if (!info) return context.fail(info.error());
-    const auto wrong = what_is_wrong(context, *client);
+    const auto wrong = what_is_wrong(context, client);
     if (!wrong) return context.fail(wrong.error());
     const auto& [causes, view] = *wrong;
     if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
-    if (context.json) {
-        Json list = Json::array();
-        for (const auto& cause : causes) list.push_back(alert_json(view, cause, context.actor));
-        return context.print(with_coverage({{"alerts", list}}, info->coverage));
-    }
+    const auto json_of = [&](const view::Cause& cause) { return alert_json(wrong->known, cause, context.actor); };
+    if (context.json) return context.print(with_coverage({{"alerts", list_of(causes, json_of)}}, info->coverage));
     if (causes.empty()) return say("Nothing is wrong.\n");
     Table table({{"SINCE"},
                  {"WHAT", Align::left, 0},
@@ -158,10 +146,8 @@ struct AlertsOptions {
     std::string reason;
 };
 
-void acknowledge_failed_payments(Context& context, const std::string& reason) {
-    auto* client = context.client();
-    if (!client) return;
-    if (const auto done = client->rules().remove(events::schedule_alert_rule, {context.actor, reason}); !done)
+void acknowledge_failed_payments(Context& context, client::OperatorClient& client, const std::string& reason) {
+    if (const auto done = client.rules().remove(events::schedule_alert_rule, {context.actor, reason}); !done)
         return context.fail(done.error());
     if (context.json) return context.print({{"acknowledged", events::schedule_alert_rule}});
     say("The alert \"{}\" is acknowledged. It fires again when another scheduled payment fails.\n", events::schedule_alert_rule);
@@ -178,8 +164,9 @@ void add_alerts_command(CLI::App& app, Context& context) {
     auto options = std::make_shared<AlertsOptions>();
     auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "clear the alert about scheduled payments that failed");
     command->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT")->needs(acknowledge);
-    command->callback(
-        [&context, options] { options->acknowledge ? acknowledge_failed_payments(context, options->reason) : show_alerts(context); });
+    command->callback([&context, options] {
+        options->acknowledge ? context.connected(acknowledge_failed_payments, options->reason) : context.connected(show_alerts);
+    });
 }
 
 }  // namespace indoubt::cli

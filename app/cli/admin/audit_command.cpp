@@ -30,7 +30,7 @@ struct AuditOptions {
 
 Json order_json(const view::GivenOrder& order) {
     Json json{{"at", order.hlc},           {"actor", order.actor},
-              {"action", order.action},    {"xid", order.xid.empty() ? Json() : Json(order.xid.text())},
+              {"action", order.action},    {"xid", nullable(order.xid)},
               {"payment", order.payment},  {"account", order.account},
               {"reason", order.reason},    {"ticket", order.ticket},
               {"node", order.node.name()}, {"lsn", order.lsn},
@@ -59,13 +59,11 @@ std::string order_subject(const view::GivenOrder& order) {
     return order.payment.empty() ? order.xid.short_text() : order.payment + " " + order.xid.short_text();
 }
 
-void list_audit(Context& context, const AuditOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
+void list_audit(Context& context, client::OperatorClient& client, const AuditOptions& options) {
     client::OrderQuestion question;
     question.filter = view::filter_naming(options.filter, context.actor);
     question.limit = options.limit > 0 ? options.limit : options.csv ? audit_most : audit_default;
-    auto found = client->orders(question);
+    auto found = client.orders(question);
     if (!context.take(found)) return;
     context.message(missing_coverage(found->coverage));
     context.message(found->missing);
@@ -76,12 +74,9 @@ void list_audit(Context& context, const AuditOptions& options) {
                               {"coverage", to_json(found->coverage)}});
     if (options.csv && found->more) context.message("The export stopped at --limit; more operator actions may match.");
     if (options.csv) return print_csv(found->orders);
-    if (found->orders.empty()) {
-        say("{}\n", options.filter.empty() ? "Nobody has ordered anything yet." : "No such order was given.");
-        return;
-    }
+    if (found->orders.empty()) return say("{}\n", options.filter.empty() ? "Nobody has ordered anything yet." : "No such order was given.");
     auto bulk_actions = options.each ? base::Result<std::vector<view::BulkAction>>(std::vector<view::BulkAction>(found->orders.size()))
-                                     : enough_rows([&](const auto& older) { return client->orders(older); }, question, *found);
+                                     : enough_rows([&](const auto& older) { return client.orders(older); }, question, *found);
     if (!context.take(bulk_actions)) return;
     if (options.each)
         for (std::size_t i = 0; i < bulk_actions->size(); ++i) (*bulk_actions)[i].orders = {static_cast<std::uint32_t>(i)};
@@ -102,7 +97,7 @@ void list_audit(Context& context, const AuditOptions& options) {
         const bool alone = press.payments == 0;
         table.row({local_time(order.hlc), order.actor, order.action, alone ? order_subject(order) : view::subject_of(press),
                    reason_text(order), order.ticket, alone ? view::node_of(order).name() : std::string(),
-                   alone ? view::shown_result(order) : view::result_of(press)});
+                   alone ? view::shown_result(order).english() : std::string(view::result_of(press))});
     }
     table.print();
     if (many) say("{}\n", "What was ordered for many payments at once is one line; --each has one for each payment");
@@ -121,7 +116,7 @@ void add_audit_command(CLI::App& app, Context& context) {
         ->check(CLI::Range(std::size_t{1}, audit_most));
     command->add_flag("--each", options->each, "a line for each payment, also where one order was for many");
     command->add_flag("--csv", options->csv, "for spreadsheets, with whole ids and times in UTC");
-    command->callback([&context, options] { list_audit(context, *options); });
+    command->callback([&context, options] { context.connected(list_audit, *options); });
 }
 
 }  // namespace indoubt::cli

@@ -113,22 +113,18 @@ void follow(Context& context, client::OperatorClient& client, const EventOptions
     }
 }
 
-void watch(Context& context, const EventOptions& options, EventFilter& filter) {
-    auto* client = context.client();
-    if (!client) return;
-    auto info = client->info();  // an unreachable cluster is an error now, not a silence
+void watch(Context& context, client::OperatorClient& client, const EventOptions& options, EventFilter& filter) {
+    auto info = client.info();  // an unreachable cluster is an error now, not a silence
     if (!context.take(info)) return;
     if (options.follow)
-        follow(context, *client, options, filter);
+        follow(context, client, options, filter);
     else
-        newest(context, *client, options, filter, info->coverage);
+        newest(context, client, options, filter, info->coverage);
 }
 
 // All logs in the one order, from a time on.
-void from_time(Context& context, const EventOptions& options, EventFilter& filter, std::int64_t from) {
+void from_time(Context& context, client::OperatorClient& client, const EventOptions& options, EventFilter& filter, std::int64_t from) {
     constexpr std::size_t most_at_once = 20'000;
-    auto* client = context.client();
-    if (!client) return;
     std::vector<events::Event> kept;
     client::Coverages coverage;
     events::Position last{from - 1, {}, 0, 0};
@@ -136,7 +132,7 @@ void from_time(Context& context, const EventOptions& options, EventFilter& filte
     // Where few match, the pages grow.
     for (std::size_t at_once = 2 * options.limit + 2; more && kept.size() < options.limit; at_once *= 2) {
         at_once = std::min(at_once, most_at_once);
-        auto moment = client->moment(last.hlc, at_once);
+        auto moment = client.moment(last.hlc, at_once);
         if (!context.take(moment)) return;
         std::erase_if(moment->events, [&](const auto& event) {
             return events::position(event) <= last || (!options.node.empty() && event.node.name() != options.node);
@@ -160,10 +156,8 @@ void from_time(Context& context, const EventOptions& options, EventFilter& filte
 }
 
 // The durable log of each node, or of one, from a record number on.
-void from_log(Context& context, const EventOptions& options, EventFilter& filter, std::uint64_t from) {
-    auto* client = context.client();
-    if (!client) return;
-    auto info = client->info();
+void from_log(Context& context, client::OperatorClient& client, const EventOptions& options, EventFilter& filter, std::uint64_t from) {
+    auto info = client.info();
     if (!context.take(info)) return;
     std::vector<events::Event> kept;
     client::Coverages coverage;
@@ -179,7 +173,7 @@ void from_log(Context& context, const EventOptions& options, EventFilter& filter
         std::size_t taken = 0;
         while (taken < options.limit) {
             constexpr std::size_t at_once = 1000;
-            auto page = client->records(node.node, next, options.filter.empty() ? std::min(at_once, options.limit - taken) : at_once, &told);
+            auto page = client.records(node.node, next, options.filter.empty() ? std::min(at_once, options.limit - taken) : at_once, &told);
             if (!page) {
                 if (!options.node.empty()) return context.fail(page.error());
                 context.message(node.node.name() + ": " + page.error().message);
@@ -192,7 +186,7 @@ void from_log(Context& context, const EventOptions& options, EventFilter& filter
                 if (++taken <= options.limit) kept.push_back(std::move(event));
         }
         if (taken > options.limit) left = Left::more;
-        else if (const auto later = taken == options.limit ? client->records(node.node, next, 1) : std::vector<events::Event>(); later && !later->empty())
+        else if (const auto later = taken == options.limit ? client.records(node.node, next, 1) : std::vector<events::Event>(); later && !later->empty())
             left = std::max(left, options.filter.empty() ? Left::more : Left::perhaps);
         coverage.insert(coverage.end(), told.begin(), told.end());
     }
@@ -227,15 +221,15 @@ void add_event_commands(CLI::App& app, Context& context) {
             if (auto* client = context.client()) print_all_events_csv(context, *client, options->filter);
             return;
         }
-        if (from->count() == 0) return watch(context, *options, *filter);
+        if (from->count() == 0) return context.connected(watch, *options, *filter);
         std::uint64_t lsn = 0;
         const char* end = options->from.data() + options->from.size();
         constexpr std::size_t time_digits = 16;  // as JSON has them, in nanoseconds
         if (const auto read = std::from_chars(options->from.data(), end, lsn);
             read.ec == std::errc() && read.ptr == end && options->from.size() < time_digits)
-            return from_log(context, *options, *filter, lsn);
+            return context.connected(from_log, *options, *filter, lsn);
         auto at = time_given("--from", options->from, Meant::begin);
-        if (context.take(at)) from_time(context, *options, *filter, *at);
+        if (context.take(at)) context.connected(from_time, *options, *filter, *at);
     });
 }
 

@@ -16,10 +16,8 @@ std::string role_of(const client::NodeStatus& node) {
     return node.leads_term > 0 ? fmt::format("{}, leads term {}", role, node.leads_term) : role;
 }
 
-void list_nodes(Context& context) {
-    auto* client = context.client();
-    if (!client) return;
-    auto info = client->info();
+void list_nodes(Context& context, client::OperatorClient& client) {
+    auto info = client.info();
     if (!context.take(info)) return;
     if (context.json)
         return context.print({{"cluster", info->shape.name},
@@ -53,16 +51,14 @@ void list_nodes(Context& context) {
         if (!node.problem.empty()) say("{}: {}\n", node.node.name(), node.problem);
 }
 
-void act_on_node(Context& context, const std::string& name, client::NodeAction action, const std::string* accepted = nullptr) {
-    auto* client = context.client();
-    if (!client) return;
+void act_on_node(Context& context, client::OperatorClient& client, const std::string& name, client::NodeAction action, const std::string* accepted) {
     auto id = base::NodeId::parse(name);
     if (!context.take(id)) return;
     bool ran = false;
-    if (const auto info = action == client::NodeAction::restart ? client->info() : base::Result<client::ClusterInfo>(client::ClusterInfo{}))
+    if (const auto info = action == client::NodeAction::restart ? client.info() : base::Result<client::ClusterInfo>(client::ClusterInfo{}))
         for (const auto& node : info->nodes) ran = ran || (node.node == *id && node.state != "down");
     client::Coverages coverage;
-    auto status = accepted ? client->accept_loss(*id, *accepted, context.actor, &coverage) : client->node(*id, action, context.actor, &coverage);
+    auto status = accepted ? client.accept_loss(*id, *accepted, context.actor, &coverage) : client.node(*id, action, context.actor, &coverage);
     if (!context.take(status)) return;
     if (context.json) return context.print(with_coverage(to_json(*status), coverage));
     if (ran) say("{} was running: it was crashed first, and what was only in its memory is lost\n", status->node.name());
@@ -71,27 +67,20 @@ void act_on_node(Context& context, const std::string& name, client::NodeAction a
                status->problem.empty() ? "" : ": " + status->problem);
 }
 
-void add_fault(Context& context, const std::vector<std::string>& words) {
-    auto* client = context.client();
-    if (!client) return;
+void add_fault(Context& context, client::OperatorClient& client, const std::vector<std::string>& words) {
     client::Coverages coverage;
-    auto fault = client->add_fault(join(words, " "), context.actor, &coverage);
+    auto fault = client.add_fault(join(words, " "), context.actor, &coverage);
     if (!context.take(fault)) return;
     if (context.json) return context.print(with_coverage(to_json(*fault), coverage));
     say("fault {}: {}\n", fault->id, fault->rule);
 }
 
-void list_faults(Context& context) {
-    auto* client = context.client();
-    if (!client) return;
+void list_faults(Context& context, client::OperatorClient& client) {
     client::Coverages coverage;
-    auto faults = client->faults(&coverage);
+    auto faults = client.faults(&coverage);
     if (!context.take(faults)) return;
     if (context.json) return context.print(with_coverage({{"faults", list_of(*faults)}}, coverage));
-    if (faults->empty()) {
-        say("No faults: the cluster is left alone.\n");
-        return;
-    }
+    if (faults->empty()) return say("No faults: the cluster is left alone.\n");
     Table table({{"ID", Align::right}, {"RULE"}, {"STATE"}, {"HITS", Align::right}, {"HELD BACK", Align::right}});
     for (const auto& fault : *faults)
         table.row({std::to_string(fault.id), fault.rule, fault.active ? "active" : "spent", std::to_string(fault.hits),
@@ -99,11 +88,9 @@ void list_faults(Context& context) {
     table.print();
 }
 
-void clear_faults(Context& context, std::uint64_t id, bool all) {
-    auto* client = context.client();
-    if (!client) return;
+void clear_faults(Context& context, client::OperatorClient& client, std::uint64_t id, bool all) {
     client::Coverages coverage;
-    auto cleared = client->clear_faults(all ? std::nullopt : std::optional<std::uint64_t>(id), context.actor, &coverage);
+    auto cleared = client.clear_faults(all ? std::nullopt : std::optional<std::uint64_t>(id), context.actor, &coverage);
     if (!context.take(cleared)) return;
     if (context.json) return context.print(with_coverage({{"cleared", *cleared}}, coverage));
     say("{} cleared; what they held back goes on\n", *cleared == 1 ? "1 fault" : fmt::format("{} faults", *cleared));
@@ -122,14 +109,14 @@ void add_faults_group(CLI::App& app, Context& context) {
         "  delay 200ms COMMIT from T to B          hold YES from C to T\n"
         "  cut T to B                              cut A and T\n"
         "  ... for XID, ... times 3, ... always    crash, drop and hold strike once unless told otherwise");
-    add->callback([&context, words] { add_fault(context, *words); });
+    add->callback([&context, words] { context.connected(add_fault, *words); });
     fault->add_subcommand("list", "the rules in force, how often they struck, what they hold back")->callback([&context] {
-        list_faults(context);
+        context.connected(list_faults);
     });
     auto* clear = fault->add_subcommand("clear", "remove one rule, or all; held messages go on");
     auto id = std::make_shared<std::uint64_t>(0);
     auto* option = clear->add_option("id", *id, "which one (default: all)");
-    clear->callback([&context, id, option] { clear_faults(context, *id, option->count() == 0); });
+    clear->callback([&context, id, option] { context.connected(clear_faults, *id, option->count() == 0); });
 }
 
 }  // namespace
@@ -137,7 +124,7 @@ void add_faults_group(CLI::App& app, Context& context) {
 void add_node_commands(CLI::App& app, Context& context) {
     auto* node = app.add_subcommand("node", "the nodes of the cluster: list, crash, restart, pause, resume");
     node->require_subcommand(1);
-    node->add_subcommand("list", "every node, its state and its counts")->callback([&context] { list_nodes(context); });
+    node->add_subcommand("list", "every node, its state and its counts")->callback([&context] { context.connected(list_nodes); });
     const struct {
         const char* word;
         client::NodeAction action;
@@ -153,14 +140,14 @@ void add_node_commands(CLI::App& app, Context& context) {
         auto name = std::make_shared<std::string>();
         command->add_option("node", *name, "its id: T, A, B ...")->required()->type_name("NODE");
         if (one.action != client::NodeAction::restart) {
-            command->callback([&context, name, action = one.action] { act_on_node(context, *name, action); });
+            command->callback([&context, name, action = one.action] { context.connected(act_on_node, *name, action, nullptr); });
             continue;
         }
         auto reason = std::make_shared<std::string>();
         auto accepted = std::make_shared<bool>(false);
         auto* accept = command->add_flag("--accept-loss", *accepted, "although records of its log are gone: it goes on with what there is, or begins anew");
         accept->needs(command->add_option("--reason", *reason, "why it goes on without them; its log keeps that")->needs(accept));
-        command->callback([&context, name, reason, accepted] { act_on_node(context, *name, client::NodeAction::restart, *accepted ? reason.get() : nullptr); });
+        command->callback([&context, name, reason, accepted] { context.connected(act_on_node, *name, client::NodeAction::restart, *accepted ? reason.get() : nullptr); });
     }
     add_faults_group(app, context);
 }

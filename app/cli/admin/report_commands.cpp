@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // report: what a colleague, a ticket or a file gets of one payment, of an incident or of a shift.
+#include "cli/common/render.h"
 #include "client/report/incident.h"
 #include "client/report/payment.h"
 
@@ -28,20 +29,17 @@ Json report_json(const report::Report& report) {
             facts.back()["text"] = facts.back()["text"].get<std::string>() + " " + fact.text;
     }
     for (const auto& table : report.tables) {
-        Json columns = Json::array();
-        for (const auto& column : table.columns) columns.push_back(column.title);
-        tables.push_back(
-            {{"title", table.title}, {"columns", columns}, {"rows", table.rows}, {"remark", report::joined(table.remarks, " ")}});
+        const Json columns = list_of(table.columns, [](const report::Column& column) { return column.title; });
+        tables.push_back({{"title", table.title}, {"columns", columns}, {"rows", table.rows}, {"remark", join(table.remarks, " ")}});
     }
     for (const auto& plot : report.plots) {
         Json series = Json::array();
         for (const auto& one : plot.series) {
-            Json values = Json::array();  // null: there is none
-            for (const double value : one.values) values.push_back(value < 0 ? Json() : Json(value));
+            const Json values = list_of(one.values, [](double value) { return value < 0 ? Json() : Json(value); });  // null: there is none
             series.push_back({{"name", one.name}, {"values", values}});
         }
         plots.push_back({{"title", plot.title},
-                         {"caption", report::joined(plot.caption, " ")},
+                         {"caption", join(plot.caption, " ")},
                          {"from_s", plot.from_s},
                          {"bucket_s", plot.bucket_s},
                          {"unit", plot.durations ? "ms" : "payments"},

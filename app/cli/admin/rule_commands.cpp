@@ -62,10 +62,8 @@ base::Result<rules::Rule> rule_given(const RuleOptions& options) {
     return rules::valid(std::move(rule));
 }
 
-void list_rules(Context& context) {
-    auto* client = context.client();
-    if (!client) return;
-    auto list = client->rules().list();
+void list_rules(Context& context, client::OperatorClient& client) {
+    auto list = client.rules().list();
     if (!context.take(list)) return;
     context.message(list->trouble);
     if (list->channels.off) context.message(channels_off);
@@ -123,10 +121,8 @@ void add_rule(Context& context, const RuleOptions& options) {
         kept->when, within_literal(*kept));
 }
 
-void remove_rule(Context& context, const RuleOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
-    if (const auto gone = client->rules().remove(options.rule.name, {context.actor, options.reason}); !gone)
+void remove_rule(Context& context, client::OperatorClient& client, const RuleOptions& options) {
+    if (const auto gone = client.rules().remove(options.rule.name, {context.actor, options.reason}); !gone)
         return context.fail(gone.error());
     if (context.json) return context.print({{"removed", options.rule.name}});
     say("Rule \"{}\" is gone.\n", options.rule.name);
@@ -175,15 +171,14 @@ void try_rule(Context& context, const RuleOptions& options) {
     if (!context.take(trial)) return;
     context.message(trial->missing);
     if (context.json)
-        return context.print(
-            with_coverage({{"rule", rule_json(*rule)},
-                           {"count", trial->count},
-                           {"alerts", list_of(trial->alerts, [](const client::PastAlert& alert) { return past_json(alert); })},
-                           {"from", trial->from_hlc},
-                           {"until", trial->until_hlc},
-                           {"payments", trial->payments},
-                           {"missing", trial->missing}},
-                          trial->coverage));
+        return context.print(with_coverage({{"rule", rule_json(*rule)},
+                                            {"count", trial->count},
+                                            {"alerts", list_of(trial->alerts, past_json)},
+                                            {"from", trial->from_hlc},
+                                            {"until", trial->until_hlc},
+                                            {"payments", trial->payments},
+                                            {"missing", trial->missing}},
+                                           trial->coverage));
     say("{} since {}, with {} that it counts.\n",
         trial->count == 0 ? "It would not have rung"
                           : "It would have rung " + (trial->count == 1 ? "once" : count_text(trial->count) + " times"),
@@ -202,10 +197,8 @@ std::string command_for(const rules::Rule& rule) {
 }
 
 // Each on the past first, as `alert-rule try` does. None is kept by that.
-void suggest_rules(Context& context) {
-    auto* client = context.client();
-    if (!client) return;
-    auto list = client->rules().list();
+void suggest_rules(Context& context, client::OperatorClient& client) {
+    auto list = client.rules().list();
     if (!context.take(list)) return;
     std::vector<rules::Rule> kept;
     for (const auto& state : list->rules) kept.push_back(state.rule);
@@ -214,7 +207,7 @@ void suggest_rules(Context& context) {
     std::vector<std::string> commands;
     Table table({{"RULE", Align::left, 40}, {"RINGS WHEN"}, {"WITHIN", Align::right}, {"ON THE PAST", Align::left, 0}});
     for (const rules::Rule& rule : rules::suggested_beside(kept)) {
-        auto trial = on_the_past(context, *client, rule, 0);
+        auto trial = on_the_past(context, client, rule, 0);
         if (!context.take(trial)) return;
         if (!trial->missing.empty()) missing = trial->missing;
         table.row({rule.name, rule.when, within_literal(rule),
@@ -347,7 +340,7 @@ void add_rule_commands(CLI::App& app, Context& context) {
     auto options = std::make_shared<RuleOptions>();
     const std::string limits = "the condition: 'refused>20%', 'took>2s', 'age>10m', 'amount>100000 EUR' or 'count>1000'";
 
-    rule->add_subcommand("list", "list the alert rules and show which are firing")->callback([&context] { list_rules(context); });
+    rule->add_subcommand("list", "list the alert rules and show which are firing")->callback([&context] { context.connected(list_rules); });
 
     auto* add = rule->add_subcommand("add", "add an alert rule, or replace the rule with the same name");
     add->add_option("name", options->rule.name, "the name of the rule")->required();
@@ -365,7 +358,7 @@ void add_rule_commands(CLI::App& app, Context& context) {
     auto* remove = rule->add_subcommand("remove", "remove an alert rule and resolve its alert");
     remove->add_option("name", options->rule.name, "the name of the rule")->required();
     remove->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
-    remove->callback([&context, options] { remove_rule(context, *options); });
+    remove->callback([&context, options] { context.connected(remove_rule, *options); });
 
     auto* attempt = rule->add_subcommand("try", "evaluate a rule against past payments without sending notifications");
     attempt->add_option("name", options->rule.name, "an existing rule; omit it to try the condition given by --when");
@@ -375,7 +368,7 @@ void add_rule_commands(CLI::App& app, Context& context) {
     attempt->callback([&context, options] { try_rule(context, *options); });
 
     rule->add_subcommand("suggest", "suggest common rules and show how often each would have fired in the last week")->callback([&context] {
-        suggest_rules(context);
+        context.connected(suggest_rules);
     });
 
     add_channel_commands(app, context, options);

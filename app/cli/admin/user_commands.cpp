@@ -33,17 +33,17 @@ Json person_json(const view::Person& person) {
     return {{"name", person.name}, {"act", person.act}, {"approve", person.approve}, {"administer", person.administer}};
 }
 
-void list_users(Context& context) {
-    auto* client = context.client();
-    if (!client) return;
-    const auto people = client->people();
+void list_users(Context& context, client::OperatorClient& client) {
+    const auto people = client.people();
     if (!people) return context.fail(people.error());
     if (context.json) {
-        Json all = Json::array(), above = Json::array();
-        for (const auto& person : people->people) all.push_back(person_json(person));
+        Json above = Json::array();
         for (const auto& amount : people->second_above)
             above.push_back({{"amount_minor", amount.minor}, {"currency", amount.currency.code()}});
-        return context.print({{"people", all}, {"second_above", above}, {"you", person_json(people->you)}, {"owner", people->owner}});
+        return context.print({{"people", list_of(people->people, person_json)},
+                              {"second_above", above},
+                              {"you", person_json(people->you)},
+                              {"owner", people->owner}});
     }
     Table table({{"PERSON"}, {"MAY"}});
     for (const auto& person : people->people) table.row({person.name, permissions_of(person)});
@@ -85,16 +85,14 @@ base::Result<> can_be_written(const std::filesystem::path& file) {
     return base::Ok{};
 }
 
-void change_person(Context& context, const PersonOptions& options, PeopleChange what) {
-    auto* client = context.client();
-    if (!client) return;
+void change_person(Context& context, client::OperatorClient& client, const PersonOptions& options, PeopleChange what) {
     const bool makes_token = what == PeopleChange::add || what == PeopleChange::token;
     if (makes_token)
         if (auto can = can_be_written(options.token_file); !can) return context.fail(can.error());
     auto person = person_of(options);
     if (!context.take(person)) return;
     view::UserChange order{what, *person, {}, context.actor, options.reason, Context::new_key()};
-    const auto token = client->change_users(order);
+    const auto token = client.change_users(order);
     if (!token) return context.fail(token.error());
     if (makes_token)
         if (auto written = security::write_token_file(options.token_file, *token); !written)
@@ -169,9 +167,9 @@ void add_person_commands(CLI::App& app, Context& context) {
                 ->required()
                 ->type_name("FILE");
         one->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
-        one->callback([&context, options, what] { change_person(context, *options, what); });
+        one->callback([&context, options, what] { context.connected(change_person, *options, what); });
     };
-    person->add_subcommand("list", "list the users and the approval thresholds")->callback([&context] { list_users(context); });
+    person->add_subcommand("list", "list the users and the approval thresholds")->callback([&context] { context.connected(list_users); });
     command("add", "add a user and create their token", PeopleChange::add);
     command("set", "replace a user's permissions", PeopleChange::set);
     command("remove", "remove a user and revoke their token", PeopleChange::remove);

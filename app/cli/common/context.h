@@ -39,7 +39,13 @@ class Context {
     // Connects at the first call. Null: told the user why, and set the exit code.
     client::OperatorClient* client();
 
-    // The same for a command that can do without: an error instead of words.
+    // Connects, and then runs command(context, client, arguments...).
+    template <class Command, class... Arguments>
+    void connected(const Command& command, Arguments&&... arguments) {
+        if (auto* found = client()) command(*this, *found, arguments...);
+    }
+
+    // As client(), for a command that can do without: an error instead of words.
     base::Result<client::OperatorClient*> client_if_any();
 
     // What --connect names, else INDOUBT_CONNECT; empty: the cluster that runs here.

@@ -38,6 +38,9 @@ Json to_json(const std::vector<checks::CheckResult>& invariants) {
 }
 
 Json nullable(std::int64_t value) { return value == 0 ? Json() : Json(value); }
+Json nullable(const std::string& value) { return value.empty() ? Json() : Json(value); }
+Json nullable(const base::Xid& xid) { return xid.empty() ? Json() : Json(xid.text()); }
+Json nullable(events::Outcome outcome) { return outcome == events::Outcome::none ? Json() : Json(events::word(outcome)); }
 
 Json with_coverage(Json document, const client::Coverages& coverage) {
     document["coverage"] = to_json(coverage);
@@ -64,7 +67,7 @@ Json to_json(const client::ParkedPayment& scheduled) {
               {"why", scheduled.why},
               {"due", scheduled.due},
               {"state", scheduled.state},
-              {"xid", scheduled.xid.empty() ? Json() : Json(scheduled.xid.text())},
+              {"xid", nullable(scheduled.xid)},
               {"parked_at", nullable(scheduled.parked_ns)},
               {"over_at", nullable(scheduled.over_ns)},
               {"actor", scheduled.actor},
@@ -85,7 +88,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["protocol"] = tx.protocol.name;
     json["cooperative"] = tx.protocol.cooperative;
     json["state"] = text(view::word(tx.state));
-    json["decision"] = tx.decision == events::Outcome::none ? Json() : Json(text(events::word(tx.decision)));
+    json["decision"] = nullable(tx.decision);
     json["heuristic"] = text(events::word(tx.heuristic));
     json["damage"] = tx.damage;
     json["damage_minor"] = tx.damage_minor;
@@ -182,9 +185,7 @@ Json to_json(const events::Event& event) {
     if (event.durable) json["forced"] = true;
     if (!event.xid.empty()) json["xid"] = event.xid.text();
     if (!event.peer.empty()) json["peer"] = event.peer.name();
-    json["causes"] = Json::array();
-    for (const auto& cause : event.causes)
-        json["causes"].push_back(fields_of(cause, true));
+    json["causes"] = list_of(event.causes, [](const auto& cause) { return fields_of(cause, true); });
     add_fields(json, event);
     return json;
 }

@@ -22,7 +22,11 @@ Json to_json(const view::AccountRow& account);
 Json to_json(const client::Fault& fault);
 Json to_json(const client::ParkedPayment& scheduled);
 Json to_json(const std::vector<checks::CheckResult>& invariants);
-Json nullable(std::int64_t value);  // 0 -> null
+// Zero, or what is empty, is null.
+Json nullable(std::int64_t value);
+Json nullable(const std::string& text);
+Json nullable(const base::Xid& xid);
+Json nullable(events::Outcome outcome);
 
 // What `json_of` makes of each.
 template <class List, class JsonOf>

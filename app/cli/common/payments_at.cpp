@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "client/api/read_state.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::cli {
@@ -26,10 +27,7 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
     if (!wanted) return wanted.error();
     const auto moment = client.moment(at, std::min(2 * records_of_a_payment * limit, records_most));
     if (!moment) return moment.error();
-    view::View then;
-    for (const auto& event : moment->state) then.fold(event);
-    for (const auto& event : moment->events)
-        if (event.hlc <= at) then.fold(event);
+    const view::View then = client::view_at(*moment, at);
     for (const auto& node : then.nodes()) {
         broken.lives.emplace_back(node.node, node.incarnation);
         if (node.state == view::NodeState::unknown)
@@ -69,10 +67,7 @@ std::string balances_at(client::OperatorClient& client, std::int64_t at, client:
     const auto moment = client.moment(at, 2);
     if (!moment) return moment.error().message;
     if (!moment->missing.empty()) return moment->missing;
-    view::View then;
-    for (const auto& event : moment->state) then.fold(event);
-    for (const auto& event : moment->events)
-        if (event.hlc <= at) then.fold(event);
+    const view::View then = client::view_at(*moment, at);
     for (std::size_t i = 0; i < accounts.accounts.size(); ++i)
         if (const auto row = then.account(accounts.accounts[i].node, accounts.accounts[i].account); row && !accounts.at_minor[i])
             accounts.at_minor[i] = row->posted_minor;

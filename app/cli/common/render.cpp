@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <clocale>
 #include <cstdlib>
 #include <ctime>
@@ -93,6 +94,12 @@ void Table::print() const {
     for (const auto& row : m_rows) measured.print_row(row);
 }
 
+void Table::print_section() const {
+    if (empty()) return;
+    say("\n");
+    print();
+}
+
 std::string money(std::int64_t minor, base::Currency currency) {
     return currency.empty() && minor == 0 ? "-" : base::text({minor, currency}, true);  // of a database's transaction nobody knows
 }
@@ -132,6 +139,24 @@ std::string join(const std::vector<std::string>& parts, const std::string& betwe
     std::string out;
     for (const std::string& part : parts) out += (out.empty() ? "" : between) + part;
     return out;
+}
+
+std::string join(const std::vector<Text>& parts, const std::string& between) {
+    std::string out;
+    for (const Text& part : parts)
+        if (!part.empty()) out += (out.empty() ? "" : between) + part.english();
+    return out;
+}
+
+std::string capitalized(std::string text) {
+    if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+    return text;
+}
+
+std::string shell_quoted(const std::string& text) {
+    std::string word = "'";
+    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return word + "'";
 }
 
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes) {

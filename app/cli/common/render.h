@@ -25,6 +25,7 @@ class Table {
     void row(std::vector<Coloured> cells) { m_rows.push_back(std::move(cells)); }
     bool empty() const { return m_rows.empty(); }
     void print() const;  // head, rows; columns as wide as their widest cell
+    void print_section() const;  // after a blank line; nothing if it has no rows
 
     // Rows that are too many for memory: each is measured, then the head is printed, then each row.
     void measure(const std::vector<Coloured>& cells);
@@ -45,6 +46,9 @@ std::string local_time(std::int64_t utc_ns);                     // "12:04:31.22
 std::string count_text(std::uint64_t value);                     // "12,400"
 std::string counted(std::uint64_t count, std::string_view one);  // "1 payment", "12,400 payments": of words that take an s
 std::string join(const std::vector<std::string>& parts, const std::string& between);
+std::string join(const std::vector<Text>& parts, const std::string& between);
+std::string capitalized(std::string text);
+std::string shell_quoted(const std::string& text);  // as one word of a shell, whatever it holds
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes);
 std::string amounts(const events::Sums& sums);  // "119.40 EUR and 100 JPY"
 std::string missing_coverage(const std::vector<client::Coverage>& coverage);  // "not reached: T (as of ...)", or empty

@@ -105,7 +105,7 @@ void run(Context& context, ExploreFlags options) {
         Json violations = Json::array();
         for (const auto& one : found.violations) violations.push_back({{"invariant", one.invariant}, {"steps", one.steps.size()}, {"way", one.steps}, {"shortest", one.shortest}, {"scenario", one.scenario}});
         Json blocked = Json::array();
-        for (const auto& one : found.blocking) blocked.push_back({{"who", one.who}, {"freed_by", one.freed_by}, {"states", one.states}, {"steps", one.steps}, {"scenario", one.scenario.empty() ? Json() : Json(one.scenario)}});
+        for (const auto& one : found.blocking) blocked.push_back({{"who", one.who}, {"freed_by", one.freed_by}, {"states", one.states}, {"steps", one.steps}, {"scenario", nullable(one.scenario)}});
         return context.print({{"protocol", options.explore.setup.protocol.name},
                               {"participants", options.explore.setup.participants},
                               {"budget", budget_of(options)},

@@ -31,7 +31,7 @@ void print_invariants(const std::vector<checks::CheckResult>& invariants) {
              : !one.holds                         ? "NO"
              : one.why.empty()                    ? "yes"
                                                   : "yes, except",
-             one.event ? fmt::format("{} {}.{} {}", one.event->node.name(), one.event->incarnation, one.event->seq, one.why) : one.why});
+             one.event ? fmt::format("{} {}.{} {}", one.event->node.name(), one.event->incarnation, one.event->seq, one.why) : one.why.english()});
     table.print();
 }
 

@@ -96,8 +96,7 @@ void print_warnings(const workload::Preview& preview, const ImportWords& words) 
         say("{} refused for an account that nobody has: with --open-accounts 0 such accounts are opened, and they are paid\n",
             count_text(preview.strangers));
     if (preview.accounts_to_open > 0)
-        say("{} would be opened with {} each\n",
-            preview.accounts_to_open == 1 ? "1 account" : count_text(preview.accounts_to_open) + " accounts", words.open_accounts);
+        say("{} would be opened with {} each\n", counted(preview.accounts_to_open, "account"), words.open_accounts);
 }
 
 void print_rows(const workload::PaymentFile& file, const workload::Preview& preview) {
@@ -116,9 +115,7 @@ void print_rows(const workload::PaymentFile& file, const workload::Preview& prev
         table.row({std::to_string(row.position), std::string(workload::word(row.fate)), money(order.amount.minor, order.amount.currency),
                    known_as(order), order.creditor.name.empty() ? order.creditor.account : order.creditor.name, why(row)});
     }
-    if (table.empty()) return;
-    say("\n");
-    table.print();
+    table.print_section();
     if (ordinary > ordinary_most)
         say("and {} more that are paid; into a file or with --json all are listed\n", count_text(ordinary - ordinary_most));
 }
@@ -152,9 +149,8 @@ void check_file(Context& context, const ImportWords& words) {
             document["not_compared"] = preview.error().message;
         return context.print(document);
     }
-    const std::string head =
-        fmt::format("{}: {}, message {}, {} {}", file->name, file->version.empty() ? "CSV" : file->version, file->message_id,
-                    count_text(file->orders.size()), file->orders.size() == 1 ? "payment" : "payments");
+    const std::string head = fmt::format("{}: {}, message {}, {}", file->name, file->version.empty() ? "CSV" : file->version,
+                                         file->message_id, counted(file->orders.size(), "payment"));
     if (preview) {
         say("{}; nothing was paid\n", head);
         print_totals(*preview);

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "cli/common/json.h"
 #include "cli/payments/import_progress.h"
 #include "cli/payments/payments.h"
 #include "cli/common/render.h"
@@ -61,10 +62,7 @@ std::string as_shell_word(const std::string& word) {
     const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
         return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view("_@%+=:,./-").find(c) != std::string_view::npos;
     });
-    if (plain) return word;
-    std::string out = "'";
-    for (const char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return out + "'";
+    return plain ? word : shell_quoted(word);
 }
 
 // What settles the question, each as the words to add and what the file then says.
@@ -102,7 +100,7 @@ Json question_json(const workload::Question& question) {
 Json result_json(const workload::PaymentOrder& order, const workload::OrderResult& result) {
     Json json{{"id", order.refs.end_to_end_id},
               {"position", order.position},
-              {"xid", result.xid.empty() ? Json() : Json(result.xid.text())},
+              {"xid", nullable(result.xid)},
               {"outcome", std::string(workload::word(result.outcome))},
               {"duplicate", result.duplicate},
               {"reason", result.reason},
@@ -183,7 +181,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (report.suspected > 0)
         say("{} of the rejected may have been paid before. Look at the payments named beside them; what is to be paid all the same is paid with --allow-duplicates\n", report.suspected);
     if (report.scheduled > 0) say("{} kept until the day that the file names, and paid then: indoubtctl scheduled list\n", report.scheduled);
-    if (report.accounts_opened > 0) say("{} opened with {} each\n", report.accounts_opened == 1 ? "1 account" : count_text(report.accounts_opened) + " accounts", words.open_accounts);
+    if (report.accounts_opened > 0) say("{} opened with {} each\n", counted(report.accounts_opened, "account"), words.open_accounts);
     const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
     if (strangers > 0 && words.open_accounts.empty())
         say("{} rejected for an account that nobody has: with --open-accounts 0 the file is imported with such accounts opened\n", strangers);
@@ -275,7 +273,7 @@ std::string known_as(const workload::PaymentOrder& order) {
 
 Json earlier_json(const std::optional<client::EarlierPayment>& earlier) {
     if (!earlier) return nullptr;
-    return {{"xid", earlier->xid.empty() ? Json() : Json(earlier->xid.text())},
+    return {{"xid", nullable(earlier->xid)},
             {"paid_on", earlier->paid_on},
             {"execution_date", earlier->execution_date},
             {"id", earlier->end_to_end_id},

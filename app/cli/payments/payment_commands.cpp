@@ -211,7 +211,7 @@ void submit(Context& context, SubmitOptions options) {
                           : reply->outcome == events::Outcome::abort ? "aborted"
                                                                      : "in-doubt";
     if (context.json)
-        return context.print({{"xid", reply->xid.empty() ? Json() : Json(reply->xid.text())},
+        return context.print({{"xid", nullable(reply->xid)},
                               {"outcome", outcome},
                               {"applied", reply->applied},
                               {"duplicate", reply->duplicate},
@@ -329,12 +329,10 @@ Became became_of(Context& context, client::OperatorClient& client, const std::st
 
 // What is to do about payments that hold up the others: nothing, while they are only many.
 std::string held_up_text(const workload::TrafficCounts& counts) {
-    return counts.held_up.empty() ? std::string() : "; " + counts.held_up + ". What keeps them, and what settles it: indoubtctl alerts";
+    return counts.held_up.empty() ? std::string() : "; " + counts.held_up.english() + ". What keeps them, and what settles it: indoubtctl alerts";
 }
 
-void traffic(Context& context, workload::TrafficRun::Options options, double seconds) {
-    auto* client = context.client();
-    if (!client) return;
+void traffic(Context& context, client::OperatorClient& client, workload::TrafficRun::Options options, double seconds) {
     // Two that begin in the same second would pay under the same keys.
     options.run = std::to_string(std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1));
     const std::string run_reference = "MORNING-" + options.run;  // as each of its payments bears it
@@ -342,7 +340,7 @@ void traffic(Context& context, workload::TrafficRun::Options options, double sec
     std::signal(SIGTERM, [](int) { g_stopped = 1; });
     workload::TrafficCounts counts;
     {
-        workload::TrafficRun run(*client, options);
+        workload::TrafficRun run(client, options);
         auto start = std::chrono::steady_clock::now();
         auto shown = start;
         constexpr auto answers_most = std::chrono::seconds(3);  // for those that are under way when the time is over
@@ -370,7 +368,7 @@ void traffic(Context& context, workload::TrafficRun::Options options, double sec
     if (counts.failed > 0) context.fail_expectation();
     const std::uint64_t unanswered = counts.failed + counts.in_flight;
     g_stopped = 0;  // once more: do not wait for the indexes
-    const Became now = unanswered > 0 ? became_of(context, *client, run_reference) : Became{counts.committed, counts.aborted, 0};
+    const Became now = unanswered > 0 ? became_of(context, client, run_reference) : Became{counts.committed, counts.aborted, 0};
     if (context.json)
         return context.print({{"sent", counts.sent},
                               {"committed", counts.committed},
@@ -397,7 +395,7 @@ void add_traffic(CLI::App& app, Context& context) {
     command->add_option("--seconds", *seconds, "stop after so long (default: Ctrl+C)");
     command->add_option("--count", options->payments_max, "stop after so many payments");
     command->add_option("--seed", options->seed, "the same seed gives the same payments")->capture_default_str();
-    command->callback([&context, options, seconds] { traffic(context, *options, *seconds); });
+    command->callback([&context, options, seconds] { context.connected(traffic, *options, *seconds); });
 }
 
 }  // namespace

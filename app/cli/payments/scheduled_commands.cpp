@@ -26,10 +26,8 @@ std::string end_of(const client::ParkedPayment& scheduled) {
     return scheduled.actor.empty() ? scheduled.reason : scheduled.actor + ": " + scheduled.reason;
 }
 
-void list(Context& context, const ScheduledOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
-    auto found = client->scheduled(options.filter, options.limit);
+void list_scheduled(Context& context, client::OperatorClient& client, const ScheduledOptions& options) {
+    auto found = client.scheduled(options.filter, options.limit);
     if (!context.take(found)) return;
     context.message(missing_coverage(found->coverage));
     context.message(found->missing);
@@ -38,10 +36,9 @@ void list(Context& context, const ScheduledOptions& options) {
                               {"matched", found->matched},
                               {"missing", found->missing},
                               {"coverage", to_json(found->coverage)}});
-    if (found->payments.empty()) {
-        say("{}\n", options.filter.empty() ? "No payment waits for its day." : "No such payment waits for its day, or has waited of late.");
-        return;
-    }
+    if (found->payments.empty())
+        return say("{}\n",
+                   options.filter.empty() ? "No payment waits for its day." : "No such payment waits for its day, or has waited of late.");
     Table table({{"DAY"},
                  {"AMOUNT", Align::right},
                  {"FROM", Align::left, 28},
@@ -93,20 +90,16 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
         payment.by.empty() ? "" : ", made by " + payment.by);
 }
 
-void show(Context& context, const ScheduledOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
-    auto scheduled = find_scheduled(*client, options.payment);
+void show_scheduled(Context& context, client::OperatorClient& client, const ScheduledOptions& options) {
+    auto scheduled = find_scheduled(client, options.payment);
     if (!context.take(scheduled)) return;
     if (context.json) return context.print(to_json(*scheduled));
     print_scheduled(*scheduled);
 }
 
-void withdraw(Context& context, const ScheduledOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
+void withdraw(Context& context, client::OperatorClient& client, const ScheduledOptions& options) {
     client::Coverages coverage;
-    auto scheduled = client->withdraw_scheduled({options.payment, context.actor, options.reason, options.ticket, {}}, &coverage);
+    auto scheduled = client.withdraw_scheduled({options.payment, context.actor, options.reason, options.ticket, {}}, &coverage);
     if (!context.take(scheduled)) return;
     if (context.json) return context.print(with_coverage(to_json(*scheduled), coverage));
     print_scheduled(*scheduled);
@@ -126,17 +119,17 @@ void add_scheduled_commands(CLI::App& app, Context& context) {
     all->add_option("--limit", options->limit, "the maximum number of rows")
         ->capture_default_str()
         ->check(CLI::Range(std::size_t{1}, scheduled_most));
-    all->callback([&context, options] { list(context, *options); });
+    all->callback([&context, options] { context.connected(list_scheduled, *options); });
 
     auto* one = scheduled->add_subcommand("show", "show one scheduled payment");
     one->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
-    one->callback([&context, options] { show(context, *options); });
+    one->callback([&context, options] { context.connected(show_scheduled, *options); });
 
     auto* end = scheduled->add_subcommand("cancel", "cancel a scheduled payment that has not started");
     end->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
     end->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();
     end->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");
-    end->callback([&context, options] { withdraw(context, *options); });
+    end->callback([&context, options] { context.connected(withdraw, *options); });
 }
 
 }  // namespace indoubt::cli

@@ -82,10 +82,8 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
     if (one.guarantee_minor != 0) say("The guarantee fund holds {}.\n", money(one.guarantee_minor, one.currency));
 }
 
-void show_positions(Context& context, const std::string& filter) {
-    auto* client = context.client();
-    if (!client) return;
-    auto list = client::settlement(*client).positions_of(filter);
+void show_positions(Context& context, client::OperatorClient& client, const std::string& filter) {
+    auto list = client::settlement(client).positions_of(filter);
     if (!context.take(list)) return;
     if (context.json)
         return context.print(with_coverage(
@@ -146,10 +144,10 @@ void tell_payment(SettleAction action, const client::SettlementPayment& payment)
 
 Json payment_json(const client::SettlementPayment& payment) {
     return {{"xid", payment.xid.text()},
-            {"window", payment.window.empty() ? Json() : Json(payment.window)},
+            {"window", nullable(payment.window)},
             {"amount_minor", payment.amount.minor},
             {"currency", payment.amount.currency.code()},
-            {"outcome", payment.outcome == events::Outcome::none ? Json() : Json(events::word(payment.outcome))},
+            {"outcome", nullable(payment.outcome)},
             {"text", payment.text},
             {"covers", payment.covers},
             {"lacking", list_of(payment.lacking, bank_json)}};
@@ -216,7 +214,7 @@ void add_settle_commands(CLI::App& app, Context& context) {
     auto* positions = settle->add_subcommand("positions", "what each bank owes the others or is owed, before and after netting");
     positions->add_option("--filter", options->filter, "for example: currency:EUR amount>1000; is:stuck finds who cannot pay")
         ->type_name("EXPR");
-    positions->callback([&context, options] { show_positions(context, options->filter); });
+    positions->callback([&context, options] { context.connected(show_positions, options->filter); });
     auto* agent = add("agent", "name the bank where the others keep money to settle with; from then on it is counted what they owe",
                       SettleAction::agent);
     agent->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");

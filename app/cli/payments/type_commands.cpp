@@ -26,10 +26,8 @@ void print_types(Context& context, const std::vector<client::PaymentType>& types
     for (const auto& type : types) say("{}\n", type.line);  // as `type load` reads it
 }
 
-void list_types(Context& context, const std::string& filter) {
-    auto* client = context.client();
-    if (!client) return;
-    auto types = client->rules().types().fitting(filter);
+void list_types(Context& context, client::OperatorClient& client, const std::string& filter) {
+    auto types = client.rules().types().fitting(filter);
     if (context.take(types)) print_types(context, *types);
 }
 
@@ -53,7 +51,7 @@ void add_type_commands(CLI::App& app, Context& context) {
     auto* list = type->add_subcommand("list", "all of them, as a file has them");
     auto filter = std::make_shared<std::string>();
     list->add_option("--filter", *filter, "for example: type:card-*, follows:card-authorise, account:fees")->type_name("EXPR");
-    list->callback([&context, filter] { list_types(context, *filter); });
+    list->callback([&context, filter] { context.connected(list_types, *filter); });
     auto* load = type->add_subcommand("load", "types from a text file, beside those that there are; one with a known name takes its place");
     auto path = std::make_shared<std::string>(), reason = std::make_shared<std::string>();
     load->add_option("file", *path, "one type a line, as `type list` prints them; it replaces the file that was loaded before")

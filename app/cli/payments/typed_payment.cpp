@@ -6,6 +6,7 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "cli/common/find_payment.h"
+#include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "client/api/type_calls.h"
 #include "payments/types/bank_books.h"
@@ -162,11 +163,10 @@ void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& docum
     for (const auto& one : *chain) {
         if (one.payment->idempotency_key == own->payment->follows) document["continues"] = one.xid.text();
         if (one.payment->follows != own->payment->idempotency_key) continue;
-        document["continued_by"].push_back(
-            {{"xid", one.xid.text()},
-             {"type", std::string(types::type_of(*one.payment))},
-             {"amount_minor", one.payment->amount.minor},
-             {"outcome", one.outcome == events::Outcome::none ? Json() : Json(std::string(events::word(one.outcome)))}});
+        document["continued_by"].push_back({{"xid", one.xid.text()},
+                                            {"type", std::string(types::type_of(*one.payment))},
+                                            {"amount_minor", one.payment->amount.minor},
+                                            {"outcome", nullable(one.outcome)}});
     }
     document["left_minor"] = own->left_minor;
     document["next_key"] = own->next_key;

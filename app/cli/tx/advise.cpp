@@ -25,12 +25,6 @@ namespace {
 using commit::Ground;
 using commit::Verdict;
 
-std::string names(const std::vector<base::NodeId>& nodes, const std::string& between = " and ") {
-    std::vector<std::string> all;
-    for (const auto node : nodes) all.push_back(node.name());
-    return join(all, between);
-}
-
 // Where only a person can say how it is to end.
 std::string forced_next(const commit::Advice& advice, const view::Transaction& transaction) {
     const std::string payment = transaction.xid.text();  // short ones may be alike
@@ -44,7 +38,7 @@ std::string forced_next(const commit::Advice& advice, const view::Transaction& t
 
 // A branch that was forced against the decision: nobody waits for an answer, and money is wrong all the same.
 std::string damage_text(const advice::ForcedAgainst& against) {
-    return "Damage: the decision is " + std::string(events::word(against.proved)) + ", and " + names(against.branches) + " was forced the other way" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " wrong there");
+    return "Damage: the decision is " + std::string(events::word(against.proved)) + ", and " + join(names_of(against.branches), " and ") + " was forced the other way" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " wrong there");
 }
 
 void print_evidence(const std::vector<commit::Reading>& readings, const commit::Quorum& quorum) {
@@ -69,9 +63,7 @@ void print_apart(const view::Transaction& tx) {
     const auto wrong = [&](const events::Leg& owed) { return view::off_by(money(owed.amount.minor, owed.amount.currency), owed.signed_minor() < 0); };
     for (const auto& leg : view::wrong_if(tx, events::Outcome::commit)) table.row({leg.node.name(), leg.name(), "nothing", wrong(leg), "right"});
     for (const auto& leg : view::wrong_if(tx, events::Outcome::abort)) table.row({leg.node.name(), leg.name(), "its part", "right", wrong(leg)});
-    if (table.empty()) return;
-    say("\n");
-    table.print();
+    table.print_section();
 }
 
 struct Known {
@@ -127,7 +119,7 @@ void advise(Context& context, const base::Xid& xid) {
         Json evidence = Json::array();
         for (const auto& one : readings)
             evidence.push_back({{"node", one.node.name()}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
-        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", foreign ? there.reason : advice::reason_of(advice)}, {"what_to_do", foreign ? Json(there.title) : Json()}, {"next", next.empty() ? Json() : Json(next)},
+        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", foreign ? there.reason : advice::reason_of(advice).english()}, {"what_to_do", foreign ? Json(there.title) : Json()}, {"next", nullable(next)},
                                             {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer}, {"evidence", evidence}}, coverage));
     }
     if (foreign) {
@@ -137,15 +129,10 @@ void advise(Context& context, const base::Xid& xid) {
         print_evidence(asked_here, quorum);
         return context.message(missing_coverage(coverage));
     }
-    std::string verdict = advice::verdict_text(advice, against);
-    verdict.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(verdict.front())));
     if (!against.branches.empty()) say("{}.\n", damage_text(against));
-    if (against.branches.empty() || advice.verdict != Verdict::settled) say("{}: {}.\n", verdict, advice::reason_of(advice));
+    if (against.branches.empty() || advice.verdict != Verdict::settled) say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
     if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at stake: no step is safe that can end the payment the other way.\n", amounts(stake));
-    if (std::string settled = advice::settled_by(advice); !settled.empty()) {
-        settled.front() = 'A';  // "An answer from T"
-        say("{} would settle it. How long it has waited is no evidence.\n", settled);
-    }
+    if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would settle it. How long it has waited is no evidence.\n", capitalized(settled));
     if (payment->damage_open()) say("To make it good, by booking there what was decided: {}\n{}\n", next, overdraft_hint);
     else if (!safe.empty()) say("Next, and nothing is forced by it: {}\n", safe);
     else if (advice.ground == Ground::records_lost) say("To force it: {}\n", next);

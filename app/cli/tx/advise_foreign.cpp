@@ -3,6 +3,7 @@
 
 #include <cctype>
 
+#include "cli/common/render.h"
 #include "cli/common/say.h"
 #include "view/advice/foreign.h"
 #include "view/fold/damage.h"
@@ -14,13 +15,10 @@ namespace {
 
 using Ending = advice::ForeignAdvice::Ending;
 
-std::string together(const std::vector<std::string>& sentences) {
+std::string together(const std::vector<Text>& sentences) {
     std::string all;
-    for (std::string one : sentences) {
-        if (one.empty()) continue;
-        one.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(one.front())));
-        all += (all.empty() ? "" : " ") + one + (one.back() == '.' ? "" : ".");
-    }
+    for (const Text& one : sentences)
+        if (!one.empty()) all += (all.empty() ? "" : " ") + capitalized(one) + (one.english().ends_with('.') ? "" : ".");
     return all;
 }
 

@@ -19,16 +19,14 @@ struct CompensateOptions {
 };
 
 // What `tx compensate` would book, before anybody orders it.
-void preview(Context& context, const CompensateOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
-    auto xid = find_payment(context, *client, options.reference, For::advising);
+void preview(Context& context, client::OperatorClient& client, const CompensateOptions& options) {
+    auto xid = find_payment(context, client, options.reference, For::advising);
     if (!context.take(xid)) return;
     client::Coverages coverage;
-    auto found = client->show(*xid, &coverage);
+    auto found = client.show(*xid, &coverage);
     if (!context.take(found)) return;
     const view::Transaction& tx = **found;
-    auto owed = owed_of(*client, tx);
+    auto owed = owed_of(client, tx);
     if (!options.branch.empty()) std::erase_if(owed, [&](const Owed& one) { return one.leg.node.name() != options.branch; });
     if (context.json)
         return context.print(with_coverage(
@@ -46,15 +44,13 @@ void preview(Context& context, const CompensateOptions& options) {
 }
 
 // Every damaged branch, or the one named, books what was decided: an order each.
-void compensate(Context& context, const CompensateOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
-    auto xid = find_payment(context, *client, options.reference, For::acting, options.key);
+void compensate(Context& context, client::OperatorClient& client, const CompensateOptions& options) {
+    auto xid = find_payment(context, client, options.reference, For::acting, options.key);
     if (!context.take(xid)) return;
-    auto found = client->show(*xid);
+    auto found = client.show(*xid);
     if (!context.take(found)) return;
     const view::Transaction& tx = **found;
-    const auto before = ordered_before(*client, *xid, options.key);
+    const auto before = ordered_before(client, *xid, options.key);
     std::vector<base::NodeId> branches;
     for (const auto& branch : tx.branches)
         if ((view::damage_open(tx, branch) || std::find(before.begin(), before.end(), branch.node) != before.end()) &&
@@ -77,7 +73,7 @@ void compensate(Context& context, const CompensateOptions& options) {
         request.reason = options.reason;
         request.ticket = options.ticket;
         request.idempotency_key = (options.key.empty() ? Context::new_key() : options.key) + "-" + node.name();
-        auto reply = client->order(request);
+        auto reply = client.order(request);
         if (!reply && branches.size() == 1) return context.fail(reply.error());
         // What one cannot do does not keep the others from it.
         const std::string text = reply ? reply->text : "not done at " + node.name() + ": " + reply.error().message;
@@ -106,9 +102,9 @@ void add_compensate(CLI::App* tx, Context& context) {
     command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
     command->callback([&context, options] {
         if (options->reason.empty())
-            preview(context, *options);
+            context.connected(preview, *options);
         else
-            compensate(context, *options);
+            context.connected(compensate, *options);
     });
 }
 

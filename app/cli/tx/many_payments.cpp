@@ -36,7 +36,7 @@ void end_many(int signal) {
     (void)!::write(STDERR_FILENO, text.data(), text.size());
 }
 
-std::string payments_text(std::size_t count) { return count == 1 ? "1 payment" : count_text(count) + " payments"; }
+std::string payments_text(std::size_t count) { return counted(count, "payment"); }
 
 std::string with_money(std::size_t count, const events::Sums& money) {
     return payments_text(count) + (money.empty() ? "" : ", " + amounts(money));
@@ -65,8 +65,7 @@ std::string intention(Action action, const batch::Summary& summary) {
     std::string text;
     for (const Part& part : parts)
         if (part.count > 0) text += fmt::format("{}{} {}", text.empty() ? "" : ", and ", part.does, with_money(part.count, part.money));
-    if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
-    return text;
+    return capitalized(text);
 }
 
 std::string reasons_text(const batch::Group& group) {
@@ -88,11 +87,7 @@ std::string what_becomes(const batch::Group& group) {
 // What to type next about those that this order leaves out; empty: nothing is left to do.
 std::string next_command(const batch::Group& group, const std::string& filter) {
     if (group.order || group.left == batch::Left::over) return {};
-    if (group.instead) {
-        std::string quoted;
-        for (const char c : filter) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-        return fmt::format("indoubtctl tx {} --filter '{}'", events::word(group.instead->order), quoted);
-    }
+    if (group.instead) return fmt::format("indoubtctl tx {} --filter {}", events::word(group.instead->order), shell_quoted(filter));
     const std::string_view command = group.left == batch::Left::claimed ? "claim" : "advise";
     return fmt::format("indoubtctl tx {} {}", command, group.payments.front().xid.short_text());
 }
@@ -132,7 +127,7 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
         groups.push_back({{"order", group.order ? Json(events::word(group.order->order)) : Json()},
                           {"verdict", commit::word(group.verdict)},
                           {"reasons", reasons},
-                          {"next", next.empty() ? Json() : Json(next)},
+                          {"next", nullable(next)},
                           {"payments", group.payments.size()},
                           {"amounts", money_json(group.money)},
                           {"xids", list_of(group.payments, [](const batch::Member& one) { return one.xid.text(); })}});
@@ -160,8 +155,8 @@ struct Results {
 std::string outcome_text(const batch::Outcome& outcome) {
     if (outcome.by_itself != events::Outcome::none) return outcome.text;
     const std::string end(batch::word(outcome.end));
-    if (outcome.text.empty() || outcome.text.starts_with(end)) return outcome.text.empty() ? end : outcome.text;
-    return end + ": " + outcome.text;
+    if (outcome.text.starts_with(end)) return outcome.text;
+    return outcome.text.empty() ? end : end + ": " + outcome.text.english();
 }
 
 void add(Results& results, const Context& context, const batch::Group& group, std::size_t index, const batch::Outcome& outcome,
@@ -173,13 +168,12 @@ void add(Results& results, const Context& context, const batch::Group& group, st
     else
         ++(outcome.by_itself == events::Outcome::commit ? results.committed_by_then : results.aborted_by_then);
     if (context.json)
-        results.json.push_back(
-            {{"xid", member.xid.text()},
-             {"reference", member.reference},
-             {"result", batch::word(outcome.end)},
-             {"text", outcome.text},
-             {"error", outcome.error ? error_json(*outcome.error) : Json()},
-             {"ended_by_itself", outcome.by_itself == events::Outcome::none ? Json() : Json(events::word(outcome.by_itself))}});
+        results.json.push_back({{"xid", member.xid.text()},
+                                {"reference", member.reference},
+                                {"result", batch::word(outcome.end)},
+                                {"text", outcome.text},
+                                {"error", outcome.error ? error_json(*outcome.error) : Json()},
+                                {"ended_by_itself", nullable(outcome.by_itself)}});
     else if (shown)
         say("{}  {}  {}\n", member.xid.short_text(), member.reference, outcome_text(outcome));
 }
@@ -237,7 +231,7 @@ void print_left_out(const batch::Summary& summary) {
         left += group.payments.size();
         for (const auto& [reason, count] : group.reasons) reasons.push_back(reason + " (" + count_text(count) + ")");
     }
-    if (left > 0) say("{} left out: {}\n", payments_text(left), fmt::format("{}", fmt::join(reasons, "; ")));
+    if (left > 0) say("{} left out: {}\n", payments_text(left), join(reasons, "; "));
 }
 
 }  // namespace

@@ -144,44 +144,25 @@ void print_orders(client::OperatorClient& client, const base::Xid& xid) {
             const events::OperatorNote order = events::as_given(*record->order);
             table.row({local_time(event.at_ns), order.actor, order.action, event.node.name(), order.reason, order.ticket});
         }
-    if (table.empty()) return;
-    say("\n");
-    table.print();
+    table.print_section();
 }
 
-struct Shown {
-    client::OperatorClient* client;
-    view::TransactionPtr transaction;
+void show_payment(Context& context, client::OperatorClient& client, const PaymentOptions& options) {
+    const auto xid = find_payment(context, client, options.reference, For::looking);
+    if (!context.take(xid)) return;
     client::Coverages coverage;
-};
-
-// The payment that is meant; nothing: it was said why.
-std::optional<Shown> look_up(Context& context, const PaymentOptions& options, For purpose) {
-    auto* client = context.client();
-    if (!client) return std::nullopt;
-    auto xid = find_payment(context, *client, options.reference, purpose);
-    if (!context.take(xid)) return std::nullopt;
-    Shown shown{client, {}, {}};
-    auto found = client->show(*xid, &shown.coverage);
-    if (!context.take(found)) return std::nullopt;
-    shown.transaction = std::move(*found);
-    return shown;
-}
-
-void show(Context& context, const PaymentOptions& options) {
-    const auto shown = look_up(context, options, For::looking);
-    if (!shown) return;
-    const auto& [client, found, coverage] = *shown;
-    const view::Transaction& tx = *found;
-    const auto broken = batch::broken_around(*client, coverage, {found});
-    const std::int64_t now = now_ns_of(*client);
+    const auto found = client.show(*xid, &coverage);
+    if (!context.take(found)) return;
+    const view::Transaction& tx = **found;
+    const auto broken = batch::broken_around(client, coverage, {*found});
+    const std::int64_t now = now_ns_of(client);
     if (context.json) {
         Json document = detail_json(tx, now, broken);
-        add_chain(*client, tx.xid, document);
+        add_chain(client, tx.xid, document);
         return context.print(with_coverage(std::move(document), coverage));
     }
     print_head(tx, now, broken);
-    if (const std::string chain = chain_text(*client, tx.xid); !chain.empty()) say("{}\n", chain);
+    if (const std::string chain = chain_text(client, tx.xid); !chain.empty()) say("{}\n", chain);
     if (tx.payment) {
         Table legs({{"LEG"}, {"NODE"}, {"ACCOUNT"}, {"AMOUNT", Align::right}});
         for (const auto& leg : tx.payment->legs)
@@ -200,9 +181,9 @@ void show(Context& context, const PaymentOptions& options) {
     }
     say("\n");
     branches.print();
-    print_owed(*client, tx);
+    print_owed(client, tx);
     if (tx.request) print_request(*tx.request);
-    if (tx.order) print_orders(*client, tx.xid);
+    if (tx.order) print_orders(client, tx.xid);
     context.message(missing_coverage(coverage));
 }
 
@@ -225,23 +206,21 @@ std::vector<checks::CheckResult> judge(const std::vector<events::Event>& events,
     return checks::check_all(events, how);
 }
 
-void timeline(Context& context, const PaymentOptions& options) {
-    auto* client = context.client();
-    if (!client) return;
-    auto xid = find_payment(context, *client, options.reference, For::looking);
+void timeline(Context& context, client::OperatorClient& client, const PaymentOptions& options) {
+    auto xid = find_payment(context, client, options.reference, For::looking);
     if (!context.take(xid)) return;
     client::Coverages coverage;
-    auto events = client->timeline(*xid, &coverage);
+    auto events = client.timeline(*xid, &coverage);
     if (!context.take(events)) return;
     tell_unreadable(context, *events);
     view::TimelineOptions how;
     events::ClusterShape shape;
-    if (auto info = client->info()) {
+    if (auto info = client.info()) {
         for (const auto& member : info->shape.members) how.titles.emplace_back(member.node, member.title);
         shape = info->shape;
     }
     const auto own = static_cast<std::ptrdiff_t>(events->size());
-    add_nodes(*client, *events);
+    add_nodes(client, *events);
     const auto invariants = judge(*events, shape.managers());
     const auto summary = checks::summarize(invariants);
     if (summary.broken > 0) context.fail_expectation();
@@ -317,16 +296,13 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     if (context.json) {
         Json document{{"xid", xid->text()}, {"text", reply->text}, {"idempotency_key", request.idempotency_key}};
         if (consequence) {
-            document["known_decision"] = consequence->proof.outcome == events::Outcome::none     ? Json()
-                                         : consequence->proof.outcome == events::Outcome::commit ? Json("COMMIT")
-                                                                                                 : Json("ABORT");
+            document["known_decision"] = nullable(consequence->proof.outcome);
             document["contradicts"] = consequence->contradicts();
             document["consequence"] = consequence->text();
         }
         if (!taken_from.empty()) document["taken_over_from"] = taken_from;
         document["missed"] = names_of(reply->missed);
-        document["coverage"] = to_json(reply->coverage);
-        return context.print(document);
+        return context.print(with_coverage(std::move(document), reply->coverage));
     }
     say("{}  {}{}\n", xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
     if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": order it again when that can be reached" + (options.key.empty() ? "." : ", with another --key: this one is answered as now."));
@@ -404,10 +380,10 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     });
 
     on_payment(tx, options, "show", "one payment: references, legs, branches, who waits for what")->callback([&context, options] {
-        show(context, *options);
+        context.connected(show_payment, *options);
     });
     on_payment(tx, options, "timeline", "every event of one payment, in causal order, a column per node")->callback([&context, options] {
-        timeline(context, *options);
+        context.connected(timeline, *options);
     });
     on_payment(tx, options, "advise", "what is safe to do about a payment, why, and on what that rests")->callback([&context, options] {
         auto* client = context.client();

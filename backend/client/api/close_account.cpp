@@ -17,17 +17,6 @@ constexpr auto under_way_most = std::chrono::seconds(5);
 constexpr auto look_again_after = std::chrono::milliseconds(100);
 constexpr std::size_t named_most = 100;
 
-Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
-    const auto [number, bank] = base::parts_of(base::account_number(text));
-    auto found = client.accounts_of({number});
-    if (!found) return found.error();
-    std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });
-    auto chosen = view::choose_account(found->accounts, bank);
-    if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
-    if (!chosen.row) return base::not_found(msg("no account '%1' is known here", text));
-    return std::move(*chosen.row);
-}
-
 bool touches(const events::Payment& payment, const view::AccountRow& row) {
     return std::any_of(payment.legs.begin(), payment.legs.end(),
                        [&](const events::Leg& leg) { return leg.node == row.node && leg.name() == row.account; });
@@ -70,6 +59,17 @@ events::Payment rest_of(const view::AccountRow& row, const view::AccountRow& to,
 }
 
 }  // namespace
+
+Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
+    const auto [number, bank] = base::parts_of(base::account_number(text));
+    auto found = client.accounts_of({number});
+    if (!found) return found.error();
+    std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });
+    auto chosen = view::choose_account(found->accounts, bank);
+    if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
+    if (!chosen.row) return base::not_found(msg("no account '%1' is known here", text));
+    return std::move(*chosen.row);
+}
 
 Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& account, std::optional<NodeId> node, const std::string& to) {
     auto row = one_account(client, account, node);

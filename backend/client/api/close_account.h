@@ -6,6 +6,9 @@
 
 namespace indoubt::client {
 
+// The account that a person means by this number, alias or NUMBER@BANK. Errors: NOT_FOUND; INVALID_ARGUMENT if several fit.
+Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node);
+
 // What closing an account would mean, before anything is done.
 struct ClosePlan {
     view::AccountRow account;

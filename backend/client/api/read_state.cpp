@@ -92,6 +92,14 @@ base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std:
     return read;
 }
 
+view::View view_at(const PointInTime& moment, std::int64_t at_hlc) {
+    view::View then;
+    for (const auto& event : moment.state) then.fold(event);
+    for (const auto& event : moment.events)
+        if (event.hlc <= at_hlc) then.fold(event);
+    return then;
+}
+
 std::vector<events::Event> recent_events(OperatorClient& client, std::uint64_t tail,
                                          const std::function<bool(const events::Event&)>& wanted) {
     std::vector<events::Event> kept;

@@ -13,7 +13,10 @@ namespace indoubt::client {
 // returns.
 base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std::function<void(events::Event&&)>& take);
 
-// Those wanted among them.
+// The cluster as it was at a time that lies within `moment`.
+view::View view_at(const PointInTime& moment, std::int64_t at_hlc);
+
+// Those wanted among the events of read_state().
 std::vector<events::Event> recent_events(OperatorClient& client, std::uint64_t tail,
                                          const std::function<bool(const events::Event&)>& wanted);
 

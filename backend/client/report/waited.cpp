@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "client/api/read_state.h"
 #include "client/report/alerts.h"
 #include "client/report/breaks.h"
 #include "client/report/breaks_by_time.h"
@@ -67,12 +68,8 @@ class Search {
         constexpr std::size_t events_around = 2;  // the state is told before them
         const auto moment = m_client.moment(at, events_around);
         if (!moment) return moment.error();
-        view::View then;
-        for (const auto& event : moment->state) then.fold(event);
-        for (const auto& event : moment->events)
-            if (event.hlc <= at) then.fold(event);
         add_missing(moment->missing);
-        return then;
+        return client::view_at(*moment, at);
     }
 
     // And what was forced and still stood so.
