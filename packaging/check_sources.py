@@ -2,27 +2,38 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks of the source files that a build cannot make.
 
-  check_sources.py format             clang-format agrees with the files that are newer than the first release
-  check_sources.py alone BUILD [N]    the N files that changed last include all that they use
-  check_sources.py tidy BUILD [FOLDER]  clang-tidy accepts the files (of the folder) that are newer than the first release
+  check_sources.py format             clang-format accepts the files that are newer than the first release
+  check_sources.py tidy BUILD         clang-tidy accepts those of them that differ from packaging/tidy_baseline.txt
+  check_sources.py baseline BUILD     the same, and records the accepted files in that baseline
+  check_sources.py types              mypy accepts the Python scripts outside tests/
+  check_sources.py alone BUILD [N]    the N files that changed last include all that they use, which a unity build does not show
 
-A build hands the files of a folder to the compiler together and reads common headers first, so nobody notices an include that is missing.
-BUILD is a build directory: its compile_commands.json says how each file is compiled. Exit code 77: there is no history to ask, or no tool.
+BUILD is a directory in which the tests were built. The exit code is 77 if this is not a Git checkout or the tool is not installed.
 """
+import hashlib
 import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import time
+from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import TypeVar
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+BASELINE = Path(ROOT, "packaging", "tidy_baseline.txt")
+# Older versions also run every check on the Qt, gRPC and standard headers, which takes several times as long.
+CLANG_TIDY = "clang-tidy-22"
 SKIPPED = 77
 
+Job = TypeVar("Job")
 
-def git(*arguments):
+
+def git(*arguments: str) -> list[str]:
     try:
         answer = subprocess.run(["git", "-C", ROOT, *arguments], capture_output=True, text=True)
     except FileNotFoundError:
@@ -33,20 +44,20 @@ def git(*arguments):
     return answer.stdout.splitlines()
 
 
-def sources(paths):
+def sources(paths: Iterable[str]) -> list[str]:
     """Each C++ file once, in the order given, if it is still there."""
     known = dict.fromkeys(path for path in paths if path.endswith((".cpp", ".h")))
     return [path for path in known if os.path.exists(os.path.join(ROOT, path))]
 
 
-def newer_files():
+def newer_files() -> list[str]:
     """The files of the first release keep their format and get no lint pass, wherever they have moved."""
     with open(os.path.join(ROOT, "packaging", "first_release_files.txt"), encoding="utf-8") as file:
         older = set(file.read().splitlines())
     return [path for path in sources(git("ls-files", "--cached", "--others", "--exclude-standard")) if path not in older]
 
 
-def tried_by_its_source(path, others):
+def tried_by_its_source(path: str, others: list[str]) -> bool:
     """A header that its own .cpp includes first is compiled there with nothing before it."""
     own = path[:-2] + ".cpp"
     if not path.endswith(".h") or own not in others:
@@ -56,7 +67,7 @@ def tried_by_its_source(path, others):
     return first is not None and path.endswith("/" + first[1])
 
 
-def changed_last(count):
+def changed_last(count: int) -> list[str]:
     changed = [line[3:] for line in git("status", "--porcelain")]
     return sources(changed + git("log", "--max-count=300", "--format=", "--name-only"))[:count]
 
@@ -64,8 +75,8 @@ def changed_last(count):
 class Commands:
     """How the build compiles a file, without the precompiled header."""
 
-    def __init__(self, build):
-        self.by_file = {}
+    def __init__(self, build: str) -> None:
+        self.by_file: dict[str, dict[str, str]] = {}
         with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
             for entry in json.load(file):
                 path = entry["file"]
@@ -76,7 +87,7 @@ class Commands:
                 for member in members:
                     self.by_file.setdefault(os.path.relpath(member, ROOT), entry)
 
-    def find(self, path):
+    def find(self, path: str) -> dict[str, str] | None:
         """The entry of the file, or of a neighbour: a header has none of its own."""
         folder = os.path.dirname(path)
         entry = self.by_file.get(path) or self.by_file.get(path[:-2] + ".cpp")
@@ -85,10 +96,10 @@ class Commands:
             folder = os.path.dirname(folder)
         return entry
 
-    def flags(self, path):
+    def flags(self, path: str) -> tuple[list[str], str]:
         entry = self.find(path)
         if entry is None:
-            return None, None
+            return [], ROOT
         words = shlex.split(entry["command"])
         compiler = next(i for i, word in enumerate(words) if re.search(r"(c|g|clang)\+\+(-\d+)?$", word))
         kept, skip = [], 0
@@ -104,85 +115,107 @@ class Commands:
         return kept, entry["directory"]
 
 
-def in_parallel(check, paths):
+def in_parallel(check: Callable[[Job], str], jobs: list[Job]) -> int:
+    failed = 0
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = list(pool.map(check, paths))
-    found = [text for text in results if text]
-    for text in found:
-        print(text)
-    print(f"{len(paths)} files, {len(found)} with something to mend")
-    return 1 if found else 0
+        for findings in filter(None, pool.map(check, jobs)):
+            print(findings, flush=True)
+            failed += 1
+    print(f"{len(jobs)} checked, {failed} with findings")
+    return 1 if failed else 0
 
 
-def run(words, directory=ROOT, text=None):
+def run(words: list[str], directory: str = ROOT, text: str | None = None) -> tuple[int, str]:
     answer = subprocess.run(words, cwd=directory, input=text, capture_output=True, text=True)
     return answer.returncode, answer.stdout + answer.stderr
 
 
-def check_format():
+def check_format() -> int:
     files = newer_files()
-    code, said = run(["clang-format", "--dry-run", "--Werror", *files])
-    print(said)
-    print(f"{len(files)} files; to mend one: clang-format -i FILE")
+    code, output = run(["clang-format", "--dry-run", "--Werror", *files])
+    print(output)
+    print(f"{len(files)} files; to format one: clang-format -i FILE")
     return 1 if code else 0
 
 
-def check_alone(build, count=25):
+def check_alone(build: str, count: str = "25") -> int:
     """Within three minutes, the file that changed last first: on a slow machine the oldest have to wait for the next change."""
     commands = Commands(build)
     last_start = time.monotonic() + 150
 
-    def check(path):
+    def check(path: str) -> str:
         if time.monotonic() > last_start:
             print(f"no time left for {path}")
             return ""
         flags, directory = commands.flags(path)
-        if flags is None:  # not part of this build
+        if not flags:  # not part of this build
             return ""
-        code, said = run([*flags, "-fsyntax-only", "-x", "c++", "-"], directory, f'#include "{os.path.join(ROOT, path)}"\n')
-        errors = [line for line in said.splitlines() if "error:" in line]
+        code, output = run([*flags, "-fsyntax-only", "-x", "c++", "-"], directory, f'#include "{os.path.join(ROOT, path)}"\n')
+        errors = [line for line in output.splitlines() if "error:" in line]
         return "\n".join([f"{path} does not compile on its own:", *errors[:5]]) if code else ""
 
     files = changed_last(int(count))
     return in_parallel(check, [path for path in files if not tried_by_its_source(path, files)])
 
 
-def check_tidy(build, folder=""):
-    """The files of a folder together, as the build has them: most of the work is the headers that they share."""
+def baseline_line(path: str) -> str:
+    return f"{hashlib.sha256(Path(ROOT, path).read_bytes()).hexdigest()[:12]} {path}"
+
+
+def check_tidy(build: str, record: bool = False) -> int:
+    """Checks the files of one unity unit together, because parsing the headers that they share is most of the work."""
     commands = Commands(build)
-    files = [path for path in newer_files() if path.startswith(folder)]
-    together = {}
+    files = newer_files()
+    accepted = set(BASELINE.read_text(encoding="utf-8").splitlines()) if BASELINE.exists() else set()
+    lines = {path: baseline_line(path) for path in [".clang-tidy", *files]}
+    if lines[".clang-tidy"] not in accepted:
+        accepted = {lines[".clang-tidy"]}
+    units: dict[str, list[str]] = {}
     for path in files:
-        if path.endswith(".cpp") and commands.flags(path)[0]:
-            together.setdefault(os.path.dirname(path), []).append(path)
-    units = [paths[at:at + 12] for paths in together.values() for at in range(0, len(paths), 12)]
-    os.makedirs(os.path.join(build, "tidy"), exist_ok=True)
+        if lines[path] not in accepted and (entry := commands.find(path)):
+            units.setdefault(entry["file"], []).append(path)
+    folder = Path(build, "tidy").resolve()
+    folder.mkdir(exist_ok=True)
 
-    def check(paths):
-        # What only GCC knows is none of clang's business.
-        flags = [flag for flag in commands.flags(paths[0])[0][1:] if not flag.startswith(("@", "--param", "-Wno-error", "-fuse-ld"))]
-        unit = os.path.join(build, "tidy", re.sub(r"\W", "_", paths[0]) + ".cpp")
-        with open(unit, "w", encoding="utf-8") as file:
-            file.writelines(f'#include "{os.path.join(ROOT, path)}"\n' for path in paths)
-        ours = "|".join(map(re.escape, files))
-        code, said = run(["clang-tidy", "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy", f"--header-filter=/({ours})$",
-                          "--checks=-bugprone-suspicious-include",  # of the unit itself
-                          unit, "--", *flags, "-Wno-unknown-warning-option"])
-        return "\n".join(line for line in said.splitlines() if "warnings generated" not in line) if code else ""
+    def check(paths: list[str]) -> str:
+        flags, directory = commands.flags(paths[0])
+        flags = [flag for flag in flags[1:] if not flag.startswith(("@", "--param", "-W", "-fuse-ld"))]  # These are specific to GCC.
+        unit = folder / (re.sub(r"\W", "_", paths[0]) + ".cpp")
+        unit.write_text("".join(f'#include "{ROOT}/{path}"  // NOLINT\n' for path in paths), encoding="utf-8")
+        code, output = run([CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy",
+                            f"--header-filter=/({'|'.join(map(re.escape, paths))})$", str(unit), "--", *flags, "-w"], directory)
+        rejected = {path for path in paths if re.search(rf"/{re.escape(path)}:\d+:\d+: error", output)}
+        if not code or (rejected and "clang-diagnostic-error" not in output):
+            accepted.update(lines[path] for path in paths if path not in rejected)
+        return (output or f"{CLANG_TIDY} failed on {unit}") if code else ""
 
-    return in_parallel(check, units)
+    result = in_parallel(check, list(units.values()))
+    if record:
+        BASELINE.write_text("".join(f"{line}\n" for line in lines.values() if line in accepted), encoding="utf-8")
+    return result
 
 
-def main():
-    checks = {"format": check_format, "alone": check_alone, "tidy": check_tidy}
+def check_types() -> int:
+    scripts = [path for path in git("ls-files", "*.py") if not path.startswith("tests/")]
+    return subprocess.call(["mypy", "--strict", "--cache-dir", os.devnull, *scripts], cwd=ROOT)
+
+
+def main() -> int:
+    checks: dict[str, tuple[str, Callable[..., int]]] = {
+        "format": ("clang-format", check_format),
+        "tidy": (CLANG_TIDY, check_tidy),
+        "baseline": (CLANG_TIDY, lambda build: check_tidy(build, record=True)),
+        "types": ("mypy", check_types),
+        "alone": ("git", check_alone),
+    }
     if len(sys.argv) < 2 or sys.argv[1] not in checks:
         print(__doc__)
         return 2
-    tool = {"format": "clang-format", "tidy": "clang-tidy"}.get(sys.argv[1])
-    if tool and run(["sh", "-c", f"command -v {tool}"])[0] != 0:
+    tool, check = checks[sys.argv[1]]
+    if not shutil.which(tool):
         print(f"skipped: {tool} is not installed")
         return SKIPPED
-    return checks[sys.argv[1]](*sys.argv[2:])
+    return check(*sys.argv[2:])
 
 
 if __name__ == "__main__":

@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installs what is missing, builds Release and runs every test except those labelled nightly, bench or tidy. Arguments go to ctest.
+# Installs what is missing, builds Release and runs every test except those labelled nightly or bench. Arguments go to ctest.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 mkdir -p "$root/build"
 
-packages+=(clang-format poppler-utils postgresql mariadb-server-core mariadb-client-core)
+packages+=(clang-format clang-tidy-22 mypy poppler-utils postgresql mariadb-server-core mariadb-client-core)
 install_packages
 configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
 build_targets "the programs and the tests" 60 all
 
 # Most tests wait, for disks, clocks and processes: twice as many as there are cores keep these busy.
 at_once=$((2 * $(nproc)))
-step "Tests ($at_once at a time; nightly, bench and tidy excluded)"
+step "Tests ($at_once at a time; nightly and bench excluded)"
 status=0
-ctest --test-dir "$build" --parallel "$at_once" --label-exclude '^(nightly|bench|tidy)$' --output-on-failure --no-tests=error \
+ctest --test-dir "$build" --parallel "$at_once" --label-exclude '^(nightly|bench)$' --output-on-failure --no-tests=error \
   --output-junit "$build/tests.xml" "$@" || status=$?
 
 step "Summary"
