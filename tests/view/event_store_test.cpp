@@ -72,7 +72,6 @@ class EventStoreTest : public QObject {
             const Event back = store.rows().event(store.rows().at(i));
             QVERIFY2(events::same_content(back, log[i]), events::title(log[i]).c_str());
         }
-        QCOMPARE(store.inserted_late(), std::uint64_t(0));
     }
 
     void every_member_of_every_kind_is_rebuilt() {
@@ -111,8 +110,9 @@ class EventStoreTest : public QObject {
             auto shuffled = log;
             for (std::size_t i = shuffled.size(); i > 1; --i) std::swap(shuffled[i - 1], shuffled[prng.below(i)]);
             EventStore store;
-            for (const Event& event : shuffled) store.append(event);
-            QVERIFY(store.inserted_late() > 0);
+            std::size_t late = 0, position = 0;
+            for (const Event& event : shuffled) late += store.append(event, &position) && position + 1 < store.rows().size();
+            QVERIFY(late > 0);
             const auto& rows = store.rows();
             for (std::size_t i = 0; i < log.size(); ++i) {
                 const auto id = rows.at(i);
@@ -137,7 +137,6 @@ class EventStoreTest : public QObject {
         const auto& rows = store.rows();
         for (std::size_t i = 0; i < s.log.size(); ++i) QCOMPARE(rows.row(rows.at(i)).hlc, s.log[i].hlc);
         QCOMPARE(rows.rows_of(s.xid(3)).size(), std::size_t(600));
-        QCOMPARE(rows.count_of(s.xid(3)), 600u);
         const auto ids = rows.rows_of(s.xid(3));
         QVERIFY(std::is_sorted(ids.begin(), ids.end(), [&](auto a, auto b) { return rows.row(a).hlc < rows.row(b).hlc; }));
         // The reader's copy has not moved.

@@ -380,17 +380,12 @@ class FilterTest : public QObject {
         }
     }
 
-    void chips_and_spans_cover_the_text() {
+    void chips_cover_the_text() {
         const std::string text = "node:B since:15m not is:drill (INV-2042 or PO-8812) kind:";
         const auto chips = view::filter_chips(text);
         QCOMPARE(chips.size(), std::size_t(5));
         QCOMPARE(chips[2].text, std::string("not is:drill"));
         QCOMPARE(chips[3].text, std::string("(INV-2042 or PO-8812)"));
-        const auto spans = view::filter_spans(text);
-        QCOMPARE(spans.front().kind, view::FilterSpan::Kind::field);
-        for (std::size_t i = 1; i < spans.size(); ++i) QVERIFY(spans[i - 1].to <= spans[i].from);
-        QCOMPARE(view::filter_spans("state:gone").back().kind, view::FilterSpan::Kind::error);
-        QCOMPARE(view::filter_spans("colour:red").front().kind, view::FilterSpan::Kind::error);
     }
 
     void no_text_breaks_the_parser() {
@@ -403,7 +398,6 @@ class FilterTest : public QObject {
             for (std::uint64_t n = prng.below(9); n-- > 0;) text += pieces[prng.below(pieces.size())];
             Filter filter;
             FilterError error;
-            view::filter_spans(text);
             view::filter_chips(text);
             view::complete_filter(text, prng.below(text.size() + 1), &m_scene->view);
             if (!Filter::parse(text, filter, error)) {

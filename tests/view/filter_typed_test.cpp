@@ -156,11 +156,6 @@ class FilterTypedTest : public QObject {
             for (std::uint64_t n = prng.below(10); n-- > 0;) text += pieces[prng.below(pieces.size())];
             Filter filter;
             FilterError error;
-            std::size_t end = 0;
-            for (const auto& span : view::filter_spans(text)) {
-                QVERIFY2(span.from >= end && span.to >= span.from && span.to <= text.size(), text.c_str());
-                end = span.to;
-            }
             for (const auto& chip : view::filter_chips(text)) QVERIFY2(chip.from <= chip.to && chip.to <= text.size(), text.c_str());
             const auto completion = view::complete_filter(text, prng.below(text.size() + 1), nullptr);
             QVERIFY2(completion.from <= completion.to && completion.to <= text.size(), text.c_str());

@@ -190,7 +190,6 @@ class SimulatedFoldTest : public QObject {
                             QVERIFY((a.end >= 0 && a.end <= b.begin) || (b.end >= 0 && b.end <= a.begin));
                 }
                 for (const auto& write : model.writes) QVERIFY(!(write.lost && write.durable >= 0));
-                for (std::size_t i = 1; i < model.events.size(); ++i) QVERIFY(model.folded_of[i] >= model.folded_of[i - 1]);
                 const std::string text = view::render_text(model);
                 QVERIFY(text.size() > 100);
                 if (seed == 1 && t < 2 && qEnvironmentVariableIsSet("INDOUBT_SHOW")) std::fputs(text.c_str(), stdout);

@@ -115,24 +115,6 @@ class TimelineModelTest : public QObject {
         QCOMPARE(model.cost.extra_messages, 0u);
     }
 
-    void columns_never_run_against_a_cause() {
-        Script s;
-        const auto xid = s.xid(1);
-        s.commit(xid, s.payment("INV-2042"));
-        const auto model = model_of(s.log, xid);
-        QVERIFY(model.columns > 20 && model.columns < static_cast<int>(model.events.size()));
-        for (std::size_t i = 0; i < model.events.size(); ++i) {
-            for (const auto& cause : model.events[i].causes) {
-                const int at = model.index_of(cause);
-                if (at >= 0) QVERIFY(model.column_of[static_cast<std::size_t>(at)] < model.column_of[i]);
-            }
-            for (std::size_t j = 0; j < i; ++j)
-                if (model.lane_of[j] == model.lane_of[i]) QVERIFY(model.column_of[j] < model.column_of[i]);
-            if (i > 0) QVERIFY(model.folded_of[i] >= model.folded_of[i - 1]);
-        }
-        QVERIFY(model.folded_width >= model.folded_of.back());
-    }
-
     void a_crash_after_the_decision_blocks_until_somebody_is_there_again() {
         Script s;
         const auto log = bad_day(s);
@@ -152,7 +134,6 @@ class TimelineModelTest : public QObject {
         QCOMPARE(model.breaks.size(), std::size_t(2));
         QCOMPARE(model.breaks[0].label, std::string("500 ms"));
         QCOMPARE(model.breaks[1].label, std::string("41 s"));
-        QVERIFY(model.folded_width < 1e9);
         int faults = 0, restarts = 0;
         for (const auto& mark : model.marks) {
             if (mark.kind == MarkKind::fault) {
@@ -197,7 +178,6 @@ class TimelineModelTest : public QObject {
             QCOMPARE(blocked->label, std::string("blocked 41 s"));
         }
         QCOMPARE(model.breaks.back().after, -1);
-        QCOMPARE(model.folded_at(now), model.folded_width);
         QCOMPARE(model.cost.messages_due, 0u);
         for (const auto& lock : model.locks) QCOMPARE(lock.end, -1);
     }
@@ -282,7 +262,7 @@ class TimelineModelTest : public QObject {
         QCOMPARE(by_label.at("COMMIT1")->fate, MessageFate::lost);
         QVERIFY(by_label.at("COMMIT1")->injected);
         QCOMPARE(by_label.at("COMMIT x21")->fate, MessageFate::received);
-        QCOMPARE(by_label.at("COMMIT x21")->duplicates, 1);
+        QCOMPARE(by_label.at("COMMIT x21")->again.size(), std::size_t(1));
         QVERIFY(by_label.at("COMMIT x21")->repeat);
         bool told = false;
         for (const auto& mark : model.marks) told = told || (mark.kind == MarkKind::fault && mark.label == "drop COMMIT to A");
@@ -339,7 +319,7 @@ class TimelineModelTest : public QObject {
         s.append_decision(xid);
         const auto decision = [&] {
             for (const auto& mark : model_of(s.log, xid).marks)
-                if (mark.kind == view::MarkKind::decide) return mark.label;
+                if (mark.kind == view::MarkKind::decide) return mark.label.english();
             return std::string();
         };
         QCOMPARE(decision(), std::string("decides COMMIT"));

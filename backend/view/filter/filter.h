@@ -34,12 +34,6 @@ struct FilterError {
     Text message;                     // "no field is called \"stat\"; did you mean state?"
 };
 
-// A piece of the text, for painting.
-struct FilterSpan {
-    enum class Kind : std::uint8_t { field, value, text, word, negation, parenthesis, error } kind = Kind::text;
-    std::size_t from = 0, to = 0;
-};
-
 // One top-level term: a chip.
 struct FilterChip { std::size_t from = 0, to = 0; std::string text; };
 
@@ -84,8 +78,7 @@ class Filter {
     FilterNodePtr m_root;
 };
 
-// Pieces for painting, also of a text that does not parse (yet).
-std::vector<FilterSpan> filter_spans(std::string_view text);
+// Also of a text that does not parse (yet).
 std::vector<FilterChip> filter_chips(std::string_view text);
 
 struct FilterCandidate { std::string text; Text description; };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the filter field needs while a person types: painted pieces, chips and completion.
+// What the filter field needs while a person types: chips and completion.
 #include <algorithm>
 
 #include "base/text.h"
@@ -87,39 +87,6 @@ void suggest_rules(FilterCompletion& completion, const FilterToken& token, const
 }
 
 }  // namespace
-
-std::vector<FilterSpan> filter_spans(std::string_view written) {
-    using Span = FilterSpan::Kind;
-    using Token = FilterToken::Kind;
-    std::vector<FilterSpan> spans;
-    const FilterText plain = plain_filter(written);
-    for (const FilterToken& token : tokenize_filter(plain.text)) {
-        switch (token.kind) {
-            case Token::term: {
-                const auto* field = token.field;
-                spans.push_back({field ? Span::field : Span::error, token.from, token.value_at});
-                for (const FilterPiece& piece : filter_pieces(plain.text, token)) {
-                    FilterValue value;
-                    Text why;
-                    const bool good = token.closed && field && !piece.text.empty() && read_filter_value(*field, token.compare, piece, value, why);
-                    if (piece.to > piece.from) spans.push_back({good || !field ? Span::value : Span::error, piece.from, piece.to});
-                }
-                break;
-            }
-            case Token::quoted: spans.push_back({token.closed ? Span::text : Span::error, token.from, token.to}); break;
-            case Token::bare:
-            case Token::star: spans.push_back({Span::text, token.from, token.to}); break;
-            case Token::minus:
-            case Token::word_not: spans.push_back({Span::negation, token.from, token.to}); break;
-            case Token::word_and:
-            case Token::word_or: spans.push_back({Span::word, token.from, token.to}); break;
-            case Token::open:
-            case Token::close: spans.push_back({Span::parenthesis, token.from, token.to}); break;
-        }
-    }
-    for (FilterSpan& span : spans) span.from = plain.written(span.from), span.to = plain.written(span.to);
-    return spans;
-}
 
 std::vector<FilterChip> filter_chips(std::string_view text) {
     using Token = FilterToken::Kind;

@@ -35,7 +35,6 @@ struct FilterFieldInfo {
     FilterType type;
     std::string_view usual;        // as completion writes it: "age>"
     std::string_view description;
-    bool of_events = false;        // a payment has no such property
 };
 const std::vector<FilterFieldInfo>& filter_fields();
 // In any case, or by another word that means exactly the same: status, iban. Also of a branch: "B.vote". Null: there is none.

@@ -94,11 +94,6 @@ std::vector<RowId> EventRows::in_order(std::vector<RowId> ids) const {
     return ids;
 }
 
-std::uint32_t EventRows::count_of(const base::Xid& xid) const {
-    const std::uint32_t index = xid_index(xid);
-    return index == no_xid ? 0 : m_xids[index].count;
-}
-
 std::vector<RowId> EventRows::node_rows() const {
     std::vector<RowId> ids;
     ids.reserve(m_node_rows.size());
@@ -171,9 +166,7 @@ bool is_node_life(const Event& event) {
 // What lists and filters ask of a payload, without decoding it.
 void describe(const events::Message& message, EventRow& row) {
     row.flags |= EventRow::is_message;
-    if (message.repeat) row.flags |= EventRow::repeat;
     row.what = static_cast<std::uint8_t>(message.kind);
-    row.refusal = static_cast<std::uint8_t>(message.refusal);
     const auto kind = message.kind;
     const auto vote = kind == events::MessageKind::vote_yes         ? events::Vote::yes
                       : kind == events::MessageKind::vote_no        ? events::Vote::no
@@ -191,14 +184,11 @@ void describe(const events::Record& record, EventRow& row) {
     if (record.coordinator) row.flags |= EventRow::coordinator;
     row.what = static_cast<std::uint8_t>(record.kind);
     row.outcome = static_cast<std::uint8_t>(record.outcome);
-    row.refusal = static_cast<std::uint8_t>(record.refusal);
 }
 
 void describe(const events::Note& note, EventRow& row) {
-    row.flags |= EventRow::is_note;
     row.vote = static_cast<std::uint8_t>(note.vote);
     row.outcome = static_cast<std::uint8_t>(note.outcome);
-    row.refusal = static_cast<std::uint8_t>(note.refusal);
 }
 
 }  // namespace
@@ -250,7 +240,6 @@ std::size_t EventStore::insert(RowId id, const events::Position& position) {
         own(order.back()).push_back(id);
         return count;
     }
-    ++m_late;
     std::size_t low = 0, high = order.size() - 1;
     while (low < high) {
         const std::size_t middle = (low + high) / 2;
@@ -294,7 +283,6 @@ bool EventStore::append(const Event& event, std::size_t* position) {
         row.flags |= EventRow::has_peer;
     }
     if (event.durable) row.flags |= EventRow::durable;
-    if (events::is_trace(event)) row.flags |= EventRow::trace;
     visit_payload(event, base::Overloaded{
                              [&row](const events::Message& message) { describe(message, row); },
                              [&row](const events::Record& record) { describe(record, row); },

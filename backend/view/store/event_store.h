@@ -33,9 +33,9 @@ struct EventRow {
     events::EventKind kind = events::EventKind::note;
     std::uint8_t flags = 0;
     std::uint8_t what = 0;              // message: its MessageKind; record: its RecordKind
-    std::uint8_t vote = 0, outcome = 0, refusal = 0;
+    std::uint8_t vote = 0, outcome = 0;
 
-    static constexpr std::uint8_t durable = 1, trace = 2, has_peer = 4, is_message = 8, is_record = 16, is_note = 32, repeat = 64, coordinator = 128;
+    static constexpr std::uint8_t durable = 1, has_peer = 2, is_message = 4, is_record = 8, coordinator = 16;
     bool is(std::uint8_t flag) const { return (flags & flag) != 0; }
 };
 static_assert(sizeof(EventRow) == 64);
@@ -95,7 +95,6 @@ class EventRows {
 
     RowId find(const events::EventRef& ref) const;       // no_row: not here (sampled out, or before our time)
     std::vector<RowId> rows_of(const base::Xid& xid) const;  // in causal order
-    std::uint32_t count_of(const base::Xid& xid) const;
     // What says or writes its decision in a replicated log, and names no XID itself. In causal order.
     std::vector<RowId> carriers_of(const base::Xid& xid) const;
     // Lives of nodes and what was done to them: crash, restart, suspend, resume, fault on and off, gap; and elections. By arrival.
@@ -174,7 +173,6 @@ class EventStore {
     bool append(const events::Event& event, std::size_t* position = nullptr);
     const EventRows& rows() const { return m_data; }
     EventRows snapshot() const { return m_data; }
-    std::uint64_t inserted_late() const { return m_late; }  // events that were not the newest on arrival
 
   private:
     std::uint8_t node_index(base::NodeId node);
@@ -183,7 +181,6 @@ class EventStore {
     RowId* slot_of(std::uint8_t node, base::Incarnation incarnation, std::uint64_t seq);
     EventRows m_data;
     std::size_t m_of = 0;                                    // the place of slot_of's last answer in m_incarnations
-    std::uint64_t m_late = 0;
     std::string m_scratch;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The three axes, and what the payment has cost beside what its protocol declares.
+// The long pauses of a payment, and what the payment has cost beside what its protocol declares.
 #include <algorithm>
 #include <map>
 
@@ -28,65 +28,13 @@ std::int64_t fold_threshold(const TimelineModel& model) {
 
 }  // namespace
 
-void build_axes(TimelineModel& model, const TimelineOptions& options) {
-    const std::size_t count = model.events.size();
-    // Order: one column per causal step, the longest path from the first event.
-    std::map<events::EventRef, std::size_t> index;
-    std::vector<int> lane_column(model.lanes.size(), -1);
-    model.column_of.assign(count, 0);
-    for (std::size_t i = 0; i < count; ++i) {
-        int column = 0;
-        for (const auto& cause : model.events[i].causes)
-            if (const auto found = index.find(cause); found != index.end()) column = std::max(column, model.column_of[found->second] + 1);
-        if (const int lane = model.lane_of[i]; lane >= 0) {
-            column = std::max(column, lane_column[static_cast<std::size_t>(lane)] + 1);
-            lane_column[static_cast<std::size_t>(lane)] = column;
-        }
-        model.column_of[i] = column;
-        model.columns = std::max(model.columns, column + 1);
-        index.emplace(model.events[i].ref(), i);
+void build_breaks(TimelineModel& model) {
+    const std::int64_t threshold = fold_threshold(model);
+    for (std::size_t i = 0; i < model.events.size(); ++i) {
+        const bool last = i + 1 == model.events.size();
+        const std::int64_t from = model.events[i].hlc, to = last ? model.end_hlc : model.events[i + 1].hlc;
+        if (to - from > threshold) model.breaks.push_back({static_cast<int>(i), last ? -1 : static_cast<int>(i + 1), from, to, base::short_duration_text(to - from)});
     }
-
-    // Folded: proportional, long silences cut short.
-    const std::int64_t threshold = options.fold_after_ns > 0 ? options.fold_after_ns : fold_threshold(model);
-    std::int64_t lively = 0;
-    const auto gap_after = [&](std::size_t i) { return (i + 1 < count ? model.events[i + 1].hlc : model.end_hlc) - model.events[i].hlc; };
-    for (std::size_t i = 0; i < count; ++i)
-        if (gap_after(i) <= threshold) lively += gap_after(i);
-    const double width = options.break_width_ns > 0 ? static_cast<double>(options.break_width_ns) : std::max(static_cast<double>(lively) * 0.06, 100'000.0);
-    double x = 0;
-    model.folded_of.reserve(count);
-    for (std::size_t i = 0; i < count; ++i) {
-        model.folded_of.push_back(x);
-        const std::int64_t gap = gap_after(i);
-        if (gap <= threshold) {
-            x += static_cast<double>(gap);
-            continue;
-        }
-        TimelineBreak fold;
-        fold.before = static_cast<int>(i);
-        fold.after = i + 1 < count ? static_cast<int>(i + 1) : -1;
-        fold.from_hlc = model.events[i].hlc;
-        fold.to_hlc = fold.from_hlc + gap;
-        fold.label = base::short_duration_text(gap);
-        model.breaks.push_back(std::move(fold));
-        x += width;
-    }
-    model.folded_width = x;
-}
-
-double TimelineModel::folded_at(std::int64_t hlc) const {
-    if (events.empty() || hlc <= events.front().hlc) return 0;
-    std::size_t low = 0, high = events.size();
-    while (low + 1 < high) {
-        const std::size_t middle = (low + high) / 2;
-        (events[middle].hlc <= hlc ? low : high) = middle;
-    }
-    const double left = folded_of[low], right = low + 1 < folded_of.size() ? folded_of[low + 1] : folded_width;
-    const std::int64_t from = events[low].hlc, to = low + 1 < events.size() ? events[low + 1].hlc : end_hlc;
-    if (to <= from) return left;
-    const double part = std::min(1.0, static_cast<double>(hlc - from) / static_cast<double>(to - from));
-    return left + (right - left) * part;
 }
 
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lanes, messages, writes and locks of one payment's diagram. Marks are in timeline_marks.cpp, bands in timeline_bands.cpp, axes and cost
+// Lanes, messages, writes and locks of one payment's diagram. Marks are in timeline_marks.cpp, bands in timeline_bands.cpp, breaks and cost
 // in timeline_axes.cpp.
 #include "view/timeline/timeline_model.h"
 
@@ -35,19 +35,6 @@ std::string_view word(LaneRole role) {
         case LaneRole::fee: return translatable("fee");
         case LaneRole::check: return translatable("check");
         case LaneRole::none: return "";
-    }
-    return "";
-}
-
-std::string_view word(BandKind kind) {
-    switch (kind) {
-        case BandKind::in_doubt: return translatable("in doubt");
-        case BandKind::blocked: return translatable("blocked");
-        case BandKind::waiting: return translatable("waiting");
-        case BandKind::down: return translatable("down");
-        case BandKind::suspended: return translatable("suspended");
-        case BandKind::heuristic: return translatable("heuristic");
-        case BandKind::damage: return translatable("damage");
     }
     return "";
 }
@@ -213,7 +200,6 @@ void build_messages(TimelineModel& model, bool finished, std::int64_t now_hlc) {
         } else if (event.kind == EventKind::receive) {
             TimelineMessage& message = message_of(event);
             if (message.received >= 0) {
-                ++message.duplicates;
                 message.again.push_back(at);
                 continue;
             }
@@ -396,7 +382,7 @@ TimelineModel make_timeline(const Xid& xid, std::vector<Event> events, const Tim
     build_locks(model);
     build_marks(model);
     build_bands(model, turns);
-    build_axes(model, options);
+    build_breaks(model);
     build_cost(model, tx, options);
     note_skew(model);
     return model;

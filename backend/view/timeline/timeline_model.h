@@ -43,14 +43,12 @@ struct TimelineMessage {
     MessageFate fate = MessageFate::under_way;
     bool repeat = false, presumed = false;
     int number = 1;                        // how many of this kind went this way, this one included: "COMMIT x2"
-    int duplicates = 0;                    // deliveries beyond the first
-    std::vector<int> again = {};           // and where they arrive
+    std::vector<int> again = {};           // events: deliveries beyond the first
     bool injected = false;                 // a fault made its fate
     Text label;                            // "PREPARE", "COMMIT x2", "asks T"
 };
 
 enum class BandKind : std::uint8_t { in_doubt, blocked, waiting, down, suspended, heuristic, damage };
-std::string_view word(BandKind kind);
 struct TimelineBand {
     BandKind kind = BandKind::in_doubt;
     int lane = 0;
@@ -123,10 +121,6 @@ struct TimelineModel {
     std::vector<TimelineMark> marks;
     std::vector<TimelineBreak> breaks;
     std::vector<int> lane_of;              // per event; -1: none
-    std::vector<int> column_of;            // per event: Order axis, one column per causal step
-    int columns = 0;
-    std::vector<double> folded_of;         // per event: Folded axis, nanoseconds from the first event with breaks taken out
-    double folded_width = 0;               // of everything up to now
     std::int64_t begin_hlc = 0, end_hlc = 0;  // first event; last event, or `now` while it is open
     std::int64_t age_ns = 0;                  // Transaction::age_ns as of end_hlc: what follows the settling is drawn, and no part of it
     Text skew_note;                        // "B's clock is 120 ms behind"; empty: clocks agree within 1 ms
@@ -134,15 +128,12 @@ struct TimelineModel {
     PaymentState state = PaymentState::active;
     std::uint32_t untraced = 0;            // messages that must have been, of which no event was kept
 
-    double folded_at(std::int64_t hlc) const;  // any time on the folded axis
     int index_of(const events::EventRef& ref) const;
     int lane_index(NodeId node) const;
 };
 
 struct TimelineOptions {
     std::int64_t now_hlc = 0;              // 0: the last event
-    std::int64_t fold_after_ns = 0;        // stretches longer than this fold; 0: chosen from the payment's own pace
-    std::int64_t break_width_ns = 0;       // what a break takes on the folded axis; 0: chosen
     std::vector<std::pair<NodeId, std::string>> titles;
     // n branches, of which `noes` refused and `readers` only read. From engine/commit/cost.h, which the view does not see; none: no formula.
     std::function<TimelineBill(const std::string& protocol, std::uint32_t n, std::uint32_t noes, std::uint32_t readers)> bill;

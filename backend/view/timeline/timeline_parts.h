@@ -31,7 +31,7 @@ struct BlockedTurns {
 
 void build_marks(TimelineModel& model);
 void build_bands(TimelineModel& model, const BlockedTurns& turns);
-void build_axes(TimelineModel& model, const TimelineOptions& options);
+void build_breaks(TimelineModel& model);
 void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptions& options);
 
 }  // namespace indoubt::view

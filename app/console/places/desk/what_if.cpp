@@ -222,7 +222,7 @@ QStringList forceEffects(const view::View& view, const view::Transaction& t, con
 }
 
 QString notCarriedOut(const base::Error& error) {
-    const QString why = feed::errorText(error);
+    QString why = feed::errorText(error);
     switch (error.reason) {
         case base::ReasonCode::request_superseded:
         case base::ReasonCode::request_expired:
