@@ -15,7 +15,7 @@ class TrafficRunTest : public QObject {
         options.per_second = 1000;
         options.in_flight_max = 8;
         workload::TrafficRun run(cluster, options);
-        return QTest::qWaitFor([&] { return !run.counts().held_up.empty(); }, 20'000) ? run.counts().held_up : std::string();
+        return QTest::qWaitFor([&] { return !run.counts().held_up.empty(); }, 20'000) ? run.counts().held_up.english() : std::string();
     }
 
   private slots:

@@ -138,7 +138,7 @@ QStringList wrong_then(const report::Report& report) {
     QStringList all;
     for (const auto& table : report.tables)
         if (table.title == "What was wrong")
-            for (const auto& row : table.rows) all << QString::fromStdString(row[0].substr(0, 8) + ' ' + row[2] + ": " + row[3]);
+            for (const auto& row : table.rows) all << QString::fromStdString(row[0].substr(0, 8) + " " + row[2] + ": " + row[3]);
     return all;
 }
 
@@ -163,8 +163,7 @@ class FirstCauseTest : public QObject {
                                                   QStringLiteral("12:00:35 Banque du Lac does not answer: 6"),
                                                   QStringLiteral("12:00:44 Kestrel Pay does not answer: 0")}));
         QCOMPARE(report.summary.at(0), std::string("11 payments of 11.00 EUR had to wait."));
-        QCOMPARE(report.tables.at(0).remarks,
-                 std::vector<std::string>{"6 payments waited for more than one of these, and count for each."});
+        QCOMPARE(report.tables.at(0).remarks, std::vector<Text>{"6 payments waited for more than one of these, and count for each."});
     }
 
     void what_began_after_the_time_is_not_named() {

@@ -28,7 +28,7 @@ std::vector<view::FlowBucket> paused_flow() {
     return flow;
 }
 
-QString words(const report::Plot& plot) { return QString::fromStdString(report::joined(plot.caption, " ")); }
+QString words(const report::Plot& plot) { return QString::fromStdString(report::joined({plot.caption.begin(), plot.caption.end()}, " ")); }
 
 }  // namespace
 

@@ -43,7 +43,7 @@ class ForcedPaymentTest : public QObject {
         view::GivenOrder order;
         order.node = branch.node;
         order.hlc = branch.decided_hlc;
-        order.action = events::word(events::OrderKind::force_rollback);
+        order.action = base::term(events::word(events::OrderKind::force_rollback));
         order.actor = "ana";
         order.reason = "the shop waits";
         m_known.orders.orders = {order};

@@ -225,7 +225,7 @@ class SameFactsTest : public QObject {
         QCOMPARE(causes_in(part).rows.at(0)[3], std::string("75"));
         QVERIFY(causes_in(whole).remarks.empty());
         QCOMPARE(causes_in(part).remarks,
-                 std::vector<std::string>{"Some of it began earlier or went on later; only payments of this time are counted."});
+                 std::vector<Text>{"Some of it began earlier or went on later; only payments of this time are counted."});
     }
 
     void for_how_long_nothing_was_committed_stands_in_one_place() {

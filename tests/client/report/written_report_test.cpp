@@ -12,16 +12,18 @@ const std::string hostile = "<script>x()</script> & \"Ann\"\n  State: committed\
 
 report::Report example() {
     using report::Of;
-    return {"Payment",
+    return {msg("Payment"),
             hostile,
-            {"Sentence " + hostile},
-            {{"state", "in doubt"}, {"payer", hostile, Of::as_is}, {"due", ""}},
-            {{"Who did what",
-              {{"Who", Of::as_is}, {"Amount", Of::number}, {"Why"}},
-              {{hostile, "1.00 EUR", "short"}, {"王小明", "1,000.00 EUR", hostile}}},
-             {"Nothing", {{"Who"}}, {}},
-             {"Money", {{"Account"}}, {}, {"not known.", "Ask T."}}}};
+            {msg("Sentence %1", hostile)},
+            {{msg("state"), msg("in doubt")}, {msg("payer"), hostile}, {msg("due"), Text()}},
+            {{msg("Who did what"),
+              {{msg("Who"), Of::as_is}, {msg("Amount"), Of::number}, {msg("Why")}},
+              {{hostile, "1.00 EUR", msg("short")}, {"王小明", "1,000.00 EUR", hostile}}},
+             {msg("Nothing"), {{msg("Who")}}, {}},
+             {msg("Money"), {{msg("Account")}}, {}, {msg("not known."), msg("Ask T.")}}}};
 }
+
+std::string bracketed(const Text& text) { return "[" + text.english() + "]"; }
 
 }  // namespace
 
@@ -79,24 +81,30 @@ class WrittenReportTest : public QObject {
 
     void only_words_of_the_program_are_translated() {
         report::Report report = example();
-        report::translate(report, [](const std::string& text) { return "[" + text + "]"; });
+        report::translate(report, bracketed);
         QCOMPARE(report.title, std::string("[Payment]"));
         QCOMPARE(report.subject, hostile);
         QCOMPARE(report.facts[0].text, std::string("[in doubt]"));
         QCOMPARE(report.facts[1].name, std::string("[payer]"));
         QCOMPARE(report.facts[1].text, hostile);
-        QCOMPARE(report.tables[0].rows[0], (std::vector<std::string>{hostile, "1.00 EUR", "[short]"}));
-        QCOMPARE(report.tables[2].remarks, (std::vector<std::string>{"[not known.]", "[Ask T.]"}));
+        QCOMPARE(report.tables[0].rows[0], (std::vector<Text>{hostile, "1.00 EUR", "[short]"}));
+        QCOMPARE(report.tables[0].rows[1][2], hostile);
+        QCOMPARE(report.tables[2].remarks, (std::vector<Text>{"[not known.]", "[Ask T.]"}));
     }
 
     // The console has words of its own where nobody was asked for a reason.
     void a_reason_is_translated_by_who_knows_it() {
         report::Report report{"T", {}, {}, {}, {{"Who did what", {{"Why", report::Of::reason}}, {{"asked again from the Desk"}}}}};
-        report::translate(report, [](const std::string& text) { return "[" + text + "]"; });
+        report::translate(report, bracketed);
         QCOMPARE(report.tables[0].rows[0][0], std::string("asked again from the Desk"));
-        report::translate(
-            report, [](const std::string& text) { return text; }, [](const std::string&) { return std::string("known"); });
+        report::translate(report, bracketed, [](const std::string&) { return std::string("known"); });
         QCOMPARE(report.tables[0].rows[0][0], std::string("known"));
+    }
+
+    void a_reason_with_ids_is_rendered() {
+        report::Report report{"T", {}, {}, {}, {{"Who did what", {{"Why", report::Of::reason}}, {{msg("approved by %1", "Ann")}}}}};
+        report::translate(report, bracketed, [](const std::string&) { return std::string("known"); });
+        QCOMPARE(report.tables[0].rows[0][0], std::string("[approved by Ann]"));
     }
 
     void times_have_their_date_and_offset() {

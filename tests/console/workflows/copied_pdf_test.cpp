@@ -23,10 +23,10 @@ const std::string uetr = "7f3a91c2-5b1e-4a53-9c41-0e3f5d2b91c2", end_to_end = "E
 // As wide as the tables of an incident are: the reference stands between other columns.
 report::Report full_report() {
     report::Report made{"Payment", reference + ", 1,120.00 EUR", {"300 payments of 60.00 EUR had to wait."}, {}, {}};
-    made.facts = {{"begun at", "2026-12-21 10:29:21.849 +01:00", Of::as_is},
-                  {"next step, which forces nothing", "indoubtctl tx deliver " + reference, Of::as_is},
-                  {"end-to-end id", end_to_end, Of::as_is},
-                  {"UETR", uetr, Of::as_is}};
+    made.facts = {{"begun at", base::verbatim("2026-12-21 10:29:21.849 +01:00")},
+                  {"next step, which forces nothing", "indoubtctl tx deliver " + reference},
+                  {"end-to-end id", end_to_end},
+                  {"UETR", uetr}};
     report::Table one{
         "One by one",
         {{"Payment", Of::as_is}, {"From", Of::as_is}, {"To", Of::as_is}, {"Amount", Of::number}, {"Begun", Of::as_is}, {"Now"}, {"After"}},
