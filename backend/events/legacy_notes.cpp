@@ -299,16 +299,8 @@ void infer_facts(OperatorNote& note) {
     note.facts.restored_ids = true;
 }
 
-NoteFacts legacy_facts_of_reason(std::string_view reason) {
-    NoteFacts facts = remark_facts(reason);
-    if (facts.informed.empty()) {
-        facts.previous_owner = cut_name(reason, "taken over from ", reason.size());
-        if (facts.previous_owner.empty()) facts.approved_by = cut_name(reason, "approved by ", reason.size());
-        facts.kind = facts.previous_owner.empty() ? NoteKind::action : NoteKind::claim;
-        facts.comment = base::verbatim(reason);
-    }
-    facts.inferred = true;
-    return facts;
+bool legacy_names_user(std::string_view reason) {
+    return !cut_name(reason, "taken over from ", reason.size()).empty() || !cut_name(reason, "approved by ", reason.size()).empty();
 }
 
 bool legacy_changed_reach(std::string_view changed) {

@@ -15,8 +15,8 @@ namespace indoubt::events {
 NoteFacts legacy_facts(const OperatorNote& note);
 // Sets those facts in a note without any, and restores the message ids of the sentences that were rendered from them.
 void infer_facts(OperatorNote& note);
-// The facts of a reason whose action is not known. The kind is `claim` for a take-over, `remark` if it informs a customer, else `action`.
-NoteFacts legacy_facts_of_reason(std::string_view reason);
+// Whether a released client reads the name of an approver or of a previous owner from this reason.
+bool legacy_names_user(std::string_view reason);
 // Whether the sentence about an expired request says that a node came back or went away.
 bool legacy_changed_reach(std::string_view changed);
 // Null: the text is not a report about a database server.

@@ -48,7 +48,7 @@ inline constexpr Day repeat_days = 5;  // so far apart may two payments be and s
 bool comes_from_file(const Payment& payment);
 
 // The key of a row of a file is "import-", 32 digits that name the row, and its execution date or "undated". Importers before the date
-// was part of it ended after the digits, and told the date in the remark and the due time alone.
+// was part of it ended after the digits, and gave the date in the remark and the due time alone.
 std::string_view row_of(std::string_view key);  // without the date; empty: no importer made it
 bool made_before_dates(std::string_view key);
 std::string dated_key(std::string_view row, std::string_view execution_date);

@@ -31,7 +31,7 @@ class Losses {
     // May records of this transaction be missing at `self`?
     bool cover(const Xid& xid, NodeId self) const;
 
-    // By events::account_name; the line has the currency and, if a payment told it, the holder.
+    // By events::account_name; the line has the currency and, if a payment named it, the holder.
     const std::map<std::string, AccountLine>& unopened() const { return m_unopened; }
     bool reopened(const std::string& account) { return m_unopened.erase(account) > 0; }  // somebody has said what it was opened with
 

@@ -22,7 +22,7 @@ enum class OrderKind : std::uint8_t {
     approve_request = 12,  // a second person agrees to a forced outcome that somebody has asked for (events/note_facts.h)
     decline_request = 13,  // and here disagrees; or whoever has asked for it withdraws it
     compensate = 14,       // a branch that was forced against the decision books what was decided
-    // The service makes one of these of `deliver`: a node is told which decision it is. No client sends them.
+    // The service makes one of these of `deliver`: it names the decision to the node. No client sends them.
     deliver_commit = 101,
     deliver_abort = 102,
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which records say by themselves what a person ordered: who did what, when and why. What an order has caused names it too (a forced
-// branch, a decision that was told): those stand behind the record of the order, and are not it.
+// branch, a decision that was delivered): those stand behind the record of the order, and are not it.
 //
 // Who made a payment by hand stands in the record that holds the payment, so it costs no write of its own. For the rows of a payment file
 // one order stands ("pay file"): a payroll would bury all others.
@@ -12,7 +12,7 @@
 
 namespace indoubt::events {
 
-constexpr bool may_tell_order(RecordKind kind) {
+constexpr bool may_record_action(RecordKind kind) {
     return kind == RecordKind::order || kind == RecordKind::account || kind == RecordKind::account_set || kind == RecordKind::lost ||
            kind == RecordKind::scheduled_over || kind == RecordKind::begin || kind == RecordKind::scheduled;
 }
@@ -20,11 +20,11 @@ constexpr bool may_tell_order(RecordKind kind) {
 inline bool made_by_hand(const Payment& payment) { return !payment.by.empty() && !comes_from_file(payment); }
 
 // Many accounts that are opened at once take several records, of which the last is forced: it stands for all.
-inline bool tells_order(const Record& record) {
+inline bool records_action(const Record& record) {
     if (record.kind == RecordKind::scheduled) return record.payment && made_by_hand(*record.payment);
-    if (record.kind == RecordKind::begin)  // a dated one was told when it was taken, and begins by itself
+    if (record.kind == RecordKind::begin)  // a dated one was recorded when it was accepted, and begins by itself
         return record.payment && made_by_hand(*record.payment) && record.payment->execution_date.empty();
-    return record.order && may_tell_order(record.kind) && (record.kind != RecordKind::account || record.forced);
+    return record.order && may_record_action(record.kind) && (record.kind != RecordKind::account || record.forced);
 }
 
 // An order that a group of managers has agreed on is in each of their logs, under the same name. Empty: it is in one log alone.

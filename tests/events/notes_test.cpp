@@ -143,7 +143,7 @@ class NotesTest : public QObject {
         QCOMPARE(forced.approved_by, std::string());
         QCOMPARE(forced.comment, "approved by " + words);
         QCOMPARE(read_back({"ana", "taken over from " + words, "", "claim", ""}).previous_owner, std::string());
-        QCOMPARE(legacy_facts_of_reason("approved by " + words).approved_by, words);  // a new request with it is still marked as typed
+        QVERIFY(legacy_names_user("approved by " + words));  // a new request with it is still marked as typed
     }
     void a_request_cannot_name_an_approver_or_a_previous_owner() {
         for (const auto action : {OrderKind::force_commit, OrderKind::abort, OrderKind::claim, OrderKind::release_claim, OrderKind::note})

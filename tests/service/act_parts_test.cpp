@@ -17,7 +17,7 @@ class ActPartsTest : public QObject {
         for (const std::string reason : {"approved by Ben: the customer waits", "  Approved  by Ben",
                                          "taken over from ana: she is at lunch", "approved by Ben:\u00a0the customer waits"}) {
             QCOMPARE(written(reason), "typed: " + reason);
-            QVERIFY(events::legacy_facts_of_reason(written(reason)).approved_by.empty());
+            QVERIFY(!events::legacy_names_user(written(reason)));
         }
         for (const std::string reason : {"", "the customer waits", "Ben approved it by phone"}) QCOMPARE(written(reason), reason);
     }

@@ -8,7 +8,7 @@
 
 #include <future>
 
-#include "events/schedule_alert_rule.h"
+#include "events/alert_names.h"
 #include "service/alert_host.h"
 #include "support/test_main.h"
 #include "view/fold/rejections.h"

@@ -13,7 +13,7 @@
 #include "client/api/rule_calls.h"
 #include "client/batch/prospects.h"
 #include "engine/commit/declared.h"
-#include "events/schedule_alert_rule.h"
+#include "events/alert_names.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/other_program.h"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "events/alert_names.h"
 #include "events/notes.h"
-#include "events/test_alert.h"
 #include "view/fold/cause_text.h"
 
 namespace indoubt::report {

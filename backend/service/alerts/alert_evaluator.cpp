@@ -6,9 +6,8 @@
 #include <limits>
 #include <set>
 
+#include "events/alert_names.h"
 #include "events/notes.h"
-#include "events/schedule_alert_rule.h"
-#include "events/test_alert.h"
 #include "net/security/files.h"
 #include "service/host/act_parts.h"
 #include "view/fold/rejections.h"

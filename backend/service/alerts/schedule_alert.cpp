@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/utf8.h"
-#include "events/schedule_alert_rule.h"
+#include "events/alert_names.h"
 
 namespace indoubt::operators {
 namespace {

@@ -41,8 +41,7 @@ inline Result<NodeId> node_named(const std::string& name, const char* field) {
 // Released clients would take a reason that begins with "approved by" or "taken over from" for an approval or a take-over, and so might a
 // reader. Such a reason is marked.
 inline std::string as_typed(const std::string& reason) {
-    const events::NoteFacts read = events::legacy_facts_of_reason(base::spelled(reason));
-    return read.approved_by.empty() && read.previous_owner.empty() ? reason : "typed: " + reason;
+    return events::legacy_names_user(base::spelled(reason)) ? "typed: " + reason : reason;
 }
 
 // Who requests an operator action and why, as the caller typed it.

@@ -256,11 +256,11 @@ base::Result<OrderIndex::Known> OrderIndex::follow(base::NodeId node, LogReader&
         if (read == most) return false;
         ++read;
         next.lsn = record.lsn;
-        if (!events::may_tell_order(static_cast<events::RecordKind>(record.kind))) return true;
+        if (!events::may_record_action(static_cast<events::RecordKind>(record.kind))) return true;
         const auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok() || !event->record())
             next.damaged = true;
-        else if (events::tells_order(*event->record()))
+        else if (events::records_action(*event->record()))
             orders.push_back(
                 {{node, record.lsn, event->hlc, events::agreed_order(*event->record())}, event->xid, said_by(*event->record())});
         return true;

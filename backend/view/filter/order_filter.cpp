@@ -108,7 +108,7 @@ class OrderJudge {
 
 std::optional<GivenOrder> given_order(const events::Event& event) {
     const events::Record* record = event.record();
-    if (!record || !events::tells_order(*record)) return std::nullopt;
+    if (!record || !events::records_action(*record)) return std::nullopt;
     if (!record->order) return given_payment(event, *record);
     const events::OperatorNote note = events::as_given(*record->order);
     GivenOrder order{event.node,  event.lsn, event.hlc, note.action, note.actor, note.reason,

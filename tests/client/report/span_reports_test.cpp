@@ -4,8 +4,8 @@
 
 #include "client/fake_cluster.h"
 #include "client/report/incident.h"
+#include "events/alert_names.h"
 #include "events/notes.h"
-#include "events/test_alert.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "view/fold/rejections.h"

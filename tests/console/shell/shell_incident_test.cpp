@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which stretch the report of an incident proposes, by what was told of nodes and links.
+#include "events/alert_names.h"
 #include "events/notes.h"
-#include "events/test_alert.h"
 #include "shell/reports/incident_span.h"
 #include "support/test_main.h"
 #include "support/transfer.h"

@@ -8,7 +8,7 @@
 #include "client/batch/prospects.h"
 #include "client/batch/summary.h"
 #include "engine/commit/declared.h"
-#include "events/schedule_alert_rule.h"
+#include "events/alert_names.h"
 #include "feed/text/evidence.h"
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"

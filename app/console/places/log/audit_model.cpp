@@ -24,7 +24,7 @@ bool isRecord(const view::EventRow& row) { return row.kind == events::EventKind:
 bool mayTellOrder(const view::EventRow& row) {
     if (row.kind == events::EventKind::order) return true;
     const auto kind = static_cast<events::RecordKind>(row.what);
-    return isRecord(row) && kind != events::RecordKind::begin && events::may_tell_order(kind);
+    return isRecord(row) && kind != events::RecordKind::begin && events::may_record_action(kind);
 }
 
 // Traffic begins payments all the time: only those count that a person made, and how they end is told beside them.

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "events/alert_names.h"
 #include "events/notes.h"
-#include "events/test_alert.h"
 #include "view/fold/obstacles.h"
 #include "view/queries/waited.h"
 
