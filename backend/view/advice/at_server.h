@@ -10,7 +10,7 @@
 
 namespace indoubt::advice {
 
-// The last that each server has told, in the order of the events.
+// The latest report of each server, in the order of the events.
 struct ServerEvidence {
     base::NodeId node;
     std::int64_t hlc = 0;  // when it was asked

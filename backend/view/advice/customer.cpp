@@ -32,7 +32,7 @@ events::Heuristic forced_at_payer(const view::Transaction& t) {
     return events::Heuristic::none;
 }
 
-// Whether the payer's bank has the amount on hold. One that went down meanwhile may have done more than it has told.
+// Whether the payer's bank has the amount on hold. One that went down meanwhile may have done more than it has reported.
 enum class Hold { on, none, unknown };
 Hold hold_at_payer(const view::View& view, const view::Transaction& t) {
     Hold hold = t.payment ? Hold::none : Hold::unknown;

@@ -15,7 +15,7 @@
 namespace indoubt::view {
 
 struct BulkAction {
-    std::vector<std::uint32_t> orders;                  // places in the list, as it has them; each node that was told has one
+    std::vector<std::uint32_t> orders;                  // places in the list, as it has them; each node that received it has one
     std::size_t payments = 0;                           // that are listed; 0: an order that stands for itself
     std::size_t all = 0;                                // with those that are not written down
     std::vector<base::Amount> money;                    // of these payments, by currency

@@ -86,7 +86,7 @@ Became approval_result(const GivenOrder& order, const Transaction& payment, cons
     return found.next ? result(*found.request, found.next) : became::not_known;
 }
 
-// What a machine was told to do: it may have had another answer by then.
+// An action for a node, which may already have reached another outcome.
 Became machine_result(const GivenOrder& order, const Transaction& payment) {
     if (order.action == events::word(OrderKind::abort))
         return payment.decision == Outcome::none ? became::pending : payment.decision == Outcome::abort ? became::done : became::no_effect;

@@ -9,8 +9,8 @@
 
 namespace indoubt::view {
 
-// `events`: of one payment, in any order. The first request comes first. Whether one has lapsed is not told here: it has, where another one
-// follows and nobody has answered it.
+// `events`: of one payment, in any order. The first request comes first. Whether one has lapsed is not recorded here: it has, where another
+// one follows and nobody has answered it.
 std::vector<ForceRequest> requests_in(std::vector<events::Event> events);
 // Whoever had asked has ended it: then nobody has declined it.
 bool is_withdrawn(const ForceRequest& request);

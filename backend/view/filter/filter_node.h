@@ -111,6 +111,8 @@ bool names_choice(const FilterNode& term, Enum choice) {
 }
 
 constexpr bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r'; }
+constexpr std::size_t digits_at_start(std::string_view text) { return std::min(text.find_first_not_of("0123456789"), text.size()); }
+constexpr std::size_t digits_at_end(std::string_view text) { return text.size() - (text.find_last_not_of("0123456789") + 1); }
 std::string_view without_blanks(std::string_view text);  // around it
 
 // The text with one sign for each thing: what other keyboards and programs write for a blank, a colon, a comma, a parenthesis, a quotation

@@ -19,8 +19,7 @@ struct DigitGroups {
 std::optional<DigitGroups> groups_of(std::string_view text) {
     DigitGroups groups;
     while (true) {
-        std::size_t count = 0;
-        while (count < text.size() && is_digit(text[count])) ++count;
+        const std::size_t count = digits_at_start(text);
         if (count == 0) return std::nullopt;
         groups.digits.push_back(text.substr(0, count));
         text.remove_prefix(count);
@@ -39,75 +38,34 @@ bool ends_in_decimals(const DigitGroups& groups) {
     return last == '.' || groups.digits.back().size() != 3 || groups.digits.front() == "0";
 }
 
-struct TimeUnit {
-    std::string_view name;
-    std::int64_t ns;
-};
-constexpr TimeUnit time_units[] = {{"ns", 1},
-                                   {"us", 1'000},
-                                   {"\u00b5s", 1'000},
-                                   {"\u03bcs", 1'000},
-                                   {"ms", 1'000'000},
-                                   {"\u6beb\u79d2", 1'000'000},
-                                   {"s", 1'000'000'000},
-                                   {"sec", 1'000'000'000},
-                                   {"secs", 1'000'000'000},
-                                   {"second", 1'000'000'000},
-                                   {"seconds", 1'000'000'000},
-                                   {"\u79d2", 1'000'000'000},
-                                   {"m", 60'000'000'000},
-                                   {"min", 60'000'000'000},
-                                   {"mins", 60'000'000'000},
-                                   {"minute", 60'000'000'000},
-                                   {"minutes", 60'000'000'000},
-                                   {"\u5206", 60'000'000'000},
-                                   {"\u5206\u949f", 60'000'000'000},
-                                   {"h", 3'600'000'000'000},
-                                   {"hr", 3'600'000'000'000},
-                                   {"hrs", 3'600'000'000'000},
-                                   {"hour", 3'600'000'000'000},
-                                   {"hours", 3'600'000'000'000},
-                                   {"\u5c0f\u65f6", 3'600'000'000'000},
-                                   {"d", 86'400'000'000'000},
-                                   {"day", 86'400'000'000'000},
-                                   {"days", 86'400'000'000'000},
-                                   {"\u5929", 86'400'000'000'000},
-                                   {"w", 604'800'000'000'000},
-                                   {"week", 604'800'000'000'000},
-                                   {"weeks", 604'800'000'000'000}};
+bool is_one_of(std::string_view spellings, std::string_view word) {
+    const auto all = words_in(spellings);
+    return std::find(all.begin(), all.end(), word) != all.end();
+}
 
 std::int64_t unit_ns(std::string_view name) {
-    const std::string wanted = lower(name);
-    const auto* found = std::find_if(std::begin(time_units), std::end(time_units), [&](const TimeUnit& one) { return one.name == wanted; });
-    return found == std::end(time_units) ? 0 : found->ns;
+    static constexpr std::pair<std::string_view, std::int64_t> units[] = {
+        {"ns", 1},
+        {"us \u00b5s \u03bcs", 1'000},
+        {"ms \u6beb\u79d2", 1'000'000},
+        {"s sec secs second seconds \u79d2", 1'000'000'000},
+        {"m min mins minute minutes \u5206 \u5206\u949f", 60'000'000'000},
+        {"h hr hrs hour hours \u5c0f\u65f6", 3'600'000'000'000},
+        {"d day days \u5929", 86'400'000'000'000},
+        {"w week weeks", 604'800'000'000'000},
+    };
+    for (const auto& [spellings, ns] : units)
+        if (is_one_of(spellings, lower(name))) return ns;
+    return 0;
 }
 
-struct CurrencyWord {
-    std::string_view written, code;
+constexpr std::pair<std::string_view, std::string_view> currency_words[] = {
+    {"\u20ac euro euros \u6b27\u5143", "EUR"}, {"$ us$ \u7f8e\u5143", "USD"}, {"\u00a3 \u82f1\u9551", "GBP"},
+    {"\u5143 \u4eba\u6c11\u5e01 rmb", "CNY"},  {"\u65e5\u5143", "JPY"},
 };
-constexpr CurrencyWord currency_words[] = {{"\u20ac", "EUR"},
-                                           {"euro", "EUR"},
-                                           {"euros", "EUR"},
-                                           {"\u6b27\u5143", "EUR"},
-                                           {"$", "USD"},
-                                           {"us$", "USD"},
-                                           {"\u7f8e\u5143", "USD"},
-                                           {"\u00a3", "GBP"},
-                                           {"\u82f1\u9551", "GBP"},
-                                           {"\u5143", "CNY"},
-                                           {"\u4eba\u6c11\u5e01", "CNY"},
-                                           {"rmb", "CNY"},
-                                           {"\u65e5\u5143", "JPY"}};
 
 // The part before the first digit or sign that belongs to numbers.
-std::string_view word_of(std::string_view text) {
-    return text.substr(0, static_cast<std::size_t>(std::find_if(text.begin(), text.end(),
-                                                                [](char c) {
-                                                                    return is_digit(c) || is_blank(c) || c == ',' || c == '.' || c == '(' ||
-                                                                           c == ')' || c == '-' || c == '~';
-                                                                }) -
-                                                   text.begin()));
-}
+std::string_view word_of(std::string_view text) { return text.substr(0, text.find_first_of("0123456789 \t\n\r,.()-~")); }
 
 bool is_currency(std::string_view text) {
     Text why;
@@ -133,9 +91,7 @@ bool range_goes_on(std::string_view before, std::string_view rest) {
 
 // "1 250": three digits behind one to three.
 bool thousands_go_on(std::string_view before, std::string_view rest) {
-    std::size_t ahead = 0, behind = 0;
-    while (ahead < before.size() && is_digit(before[before.size() - 1 - ahead])) ++ahead;
-    while (behind < rest.size() && is_digit(rest[behind])) ++behind;
+    const std::size_t ahead = digits_at_end(before), behind = digits_at_start(rest);
     if (ahead == 0 || ahead > 3 || behind != 3) return false;
     const std::string_view left = before.substr(0, before.size() - ahead);
     if (!left.empty() && (left.back() == '.' ? !left.ends_with("..") : left.back() == ',')) return false;  // 100.50 200 are two
@@ -154,8 +110,7 @@ bool amount_goes_on(std::string_view before, std::string_view rest) {
 bool duration_goes_on(std::string_view before, std::string_view rest) {
     if (range_goes_on(before, rest)) return true;
     if (is_digit(before.back())) return unit_ns(word_of(rest)) != 0;
-    std::size_t count = 0;
-    while (count < rest.size() && is_digit(rest[count])) ++count;
+    std::size_t count = digits_at_start(rest);
     if (count == 0) return false;
     while (count < rest.size() && is_blank(rest[count])) ++count;
     return unit_ns(word_of(rest.substr(count))) != 0;
@@ -176,9 +131,7 @@ bool time_goes_on(std::string_view before, std::string_view rest) {
     if (clock(rest) &&
         ((before.size() >= date.size() && looks_like(before.substr(before.size() - date.size()), date)) || before.back() == ','))
         return true;  // 21 Nov, 09:15
-    std::size_t day_at = before.size();
-    while (day_at > 0 && is_digit(before[day_at - 1])) --day_at;
-    const std::size_t digits = before.size() - day_at;
+    const std::size_t digits = digits_at_end(before), day_at = before.size() - digits;
     const std::string_view word = rest.substr(0, rest.find_first_of(" .)"));
     if (digits > 0 && digits <= 2 && (day_at == 0 || before[day_at - 1] == '.' || before[day_at - 1] == ' ' || before[day_at - 1] == ',') &&
         is_month(word))
@@ -266,8 +219,8 @@ std::optional<std::int64_t> read_filter_duration(std::string_view text) {
 
 Currency read_filter_currency(std::string_view text, Text* why) {
     const std::string wanted = lower(text);
-    for (const CurrencyWord& one : currency_words)
-        if (one.written == wanted) return Currency::of(one.code);
+    for (const auto& [spellings, currency] : currency_words)
+        if (is_one_of(spellings, wanted)) return Currency::of(currency);
     if ((wanted == "\u00a5" || wanted == "\uffe5") && why) *why = msg("¥ is JPY or CNY: write which");
     std::string code;
     for (const char c : wanted) code += static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);

@@ -8,7 +8,7 @@ namespace indoubt::view {
 
 namespace {
 
-// Letters of every script: who writes a field in another language is told which there are.
+// Letters of every script: a field name in another language then gets an error that lists the fields.
 bool name_character(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '.' || c == '-' || c == '_' ||
            static_cast<unsigned char>(c) >= 0x80;
@@ -159,15 +159,6 @@ std::vector<FilterToken> tokenize_filter(std::string_view text) {
 }
 
 namespace {
-
-std::size_t digits_at_end(std::string_view text) {
-    std::size_t count = 0;
-    while (count < text.size() && is_digit(text[text.size() - 1 - count])) ++count;
-    return count;
-}
-std::size_t digits_at_start(std::string_view text) {
-    return static_cast<std::size_t>(std::find_if_not(text.begin(), text.end(), is_digit) - text.begin());
-}
 
 // The comma can part nothing else.
 bool is_one(const FilterToken& term, std::string_view before, std::string_view after) {

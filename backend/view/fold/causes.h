@@ -24,7 +24,7 @@ inline bool is_a_time(std::int64_t hlc) { return hlc >= 1'000'000'000; }
 std::optional<Cause::Kind> cause_kind(std::string_view word);  // in any case
 std::int64_t cause_time(std::string_view digits);              // 0: not a time
 
-// A node that is slow is late with its votes and with what it is told: that is one cause.
+// A node that is slow is late with its votes and with applying decisions: that is one cause.
 inline Cause::Kind root(Cause::Kind kind) { return kind == Cause::Kind::not_delivered ? Cause::Kind::no_answer : kind; }
 
 }  // namespace indoubt::view

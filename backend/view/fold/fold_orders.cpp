@@ -67,13 +67,13 @@ void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
     const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });
     for (auto same = place; same != said.begin() && std::prev(same)->hlc == hlc; --same)
-        if (*std::prev(same)->order == *written) return;  // it is told again
+        if (*std::prev(same)->order == *written) return;  // a duplicate
     const bool late = place != said.end();
     if (!late && !said.empty() && is_plain_note(*written) && is_plain_note(*said.back().order))
         said.back() = {hlc, written};
     else
         said.insert(place, {hlc, written});
-    // A request is judged by all that happens, so it is left as it is while nothing older is told of it.
+    // A request is judged by all that happens, so it is left as it is while no older action about it arrives.
     if (take_request(tx, *written, hlc) && late) {
         tx.request = nullptr;
         for (const Said& one : said) take_request(tx, *one.order, one.hlc);

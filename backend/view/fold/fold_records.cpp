@@ -17,6 +17,12 @@ int says(events::Refusal refusal) { return refusal == events::Refusal::none ? 0 
 
 using events::RecordKind;
 
+static void set_decided(Branch& branch, std::uint64_t lsn, std::int64_t hlc, bool on_disk) {
+    branch.decided_lsn = lsn;
+    branch.decided_hlc = hlc;
+    branch.decided_on_disk = on_disk;
+}
+
 void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std::uint64_t lsn, std::int64_t hlc) {
     const events::Record& record = *written;
     switch (record.kind) {
@@ -145,9 +151,7 @@ static void compensate_by(Transaction& tx, Branch& branch, const events::Record&
     branch.phase = done;
     branch.closed_by = record.order;
     branch.damage = branch.heard = true;
-    branch.decided_hlc = hlc;
-    branch.decided_lsn = lsn;
-    branch.decided_on_disk = true;  // it was forced
+    set_decided(branch, lsn, hlc, true);  // it was forced
     for (const auto& leg : record.payment->legs) accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
 }
 
@@ -163,9 +167,7 @@ void RecordFold::book_again(Transaction& tx, Branch& branch, const events::Recor
     branch.enrolled = true;
     branch.vote = Vote::yes;
     set_phase(tx, branch, BranchPhase::committed, hlc);
-    branch.decided_hlc = hlc;
-    branch.decided_lsn = lsn;
-    branch.decided_on_disk = true;  // it was forced
+    set_decided(branch, lsn, hlc, true);  // it was forced
     for (const auto& leg : record.payment->legs) m_accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
 }
 
@@ -185,11 +187,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
         return;
     }
     Branch& branch = branch_of(tx, node);
-    const auto decided_by = [&](Branch& one, std::uint64_t at, std::int64_t when) {
-        one.decided_lsn = at;
-        one.decided_hlc = when;
-        one.decided_on_disk = at != 0 && at <= m_nodes.edit(node).synced_lsn;
-    };
+    const auto decided_here = [&] { set_decided(branch, lsn, hlc, lsn != 0 && lsn <= m_nodes.edit(node).synced_lsn); };
     switch (record.kind) {
         case RecordKind::prepared:
             if (!record.protocol.name.empty()) tx.protocol = record.protocol;
@@ -218,14 +216,14 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             branch.vote = Vote::no;
             branch.refusal = record.refusal;
             branch.reason = reason_or(record.text, record.refusal);
-            decided_by(branch, lsn, hlc);
+            decided_here();
             m_locks.stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::aborted, hlc);
             say_no(tx, branch);
             return;
         case RecordKind::decision:
             // What was forced stays what this branch did, and when: the decision that comes later is only heard.
-            if (branch.heuristic == Heuristic::none) decided_by(branch, lsn, hlc);
+            if (branch.heuristic == Heuristic::none) decided_here();
             branch.asked_hlc = 0;
             m_locks.stop_waiting(slot, branch);
             // A branch's decision record proves the outcome, even when the coordinator's own events are missing.
@@ -243,7 +241,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             const bool commit = record.outcome == Outcome::commit || (record.outcome == Outcome::none && record.heuristic == Heuristic::commit);
             settle(tx, branch, commit ? Outcome::commit : Outcome::abort, hlc);
             branch.heuristic = commit ? Heuristic::commit : Heuristic::rollback;
-            decided_by(branch, lsn, hlc);
+            decided_here();
             branch.asked_hlc = 0;
             if (record.order) order_given(tx, record.order, hlc);
             tx.last_event = msg("%1 forced %2", node.name(), commit ? "COMMIT" : "ROLLBACK");
@@ -318,9 +316,7 @@ void RecordFold::take_back(NodeId node, const events::Record& record, std::int64
         } else if (record.kind == RecordKind::decision && (branch.phase == BranchPhase::aborted || branch.phase == BranchPhase::committed)) {
             unsettle(tx, branch, hlc);
         } else if (record.kind == RecordKind::refused && branch.phase == BranchPhase::aborted) {
-            branch.decided_lsn = 0;
-            branch.decided_hlc = 0;
-            branch.decided_on_disk = false;
+            set_decided(branch, 0, 0, false);
             set_phase(tx, branch, BranchPhase::none, hlc);
         }
     }
@@ -349,9 +345,7 @@ void RecordFold::unsettle(Transaction& tx, Branch& branch, std::int64_t hlc) {
     if (branch.phase == BranchPhase::committed && tx.payment)
         for (const auto& leg : tx.payment->legs)
             if (leg.node == branch.node && leg.moves_money()) m_accounts.post(leg.node, leg.name(), tx.xid, -leg.signed_minor(), hlc);
-    branch.decided_lsn = 0;
-    branch.decided_hlc = 0;
-    branch.decided_on_disk = false;
+    set_decided(branch, 0, 0, false);
     set_phase(tx, branch, branch.prepared_lsn != 0 ? BranchPhase::prepared : BranchPhase::none, hlc);
 }
 

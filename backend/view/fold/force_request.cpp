@@ -133,7 +133,7 @@ bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64
 
 void judge_request(Transaction& tx, const std::vector<NodeRow>& nodes, std::int64_t hlc) {
     if (!tx.request || tx.request->end != ForceRequest::End::none || tx.request->ended_hlc != 0) return;
-    // Whoever asked has been told that the request is off. So it stays off, also when all nodes answer again. News of an earlier moment
+    // The requester has been notified that the request is off. So it stays off, also when all nodes answer again. News of an earlier moment
     // than the request itself may arrive late, and takes nothing back.
     if (tx.request->changed_in == ForceRequest::Change::reach && hlc > tx.request->asked_hlc) return;
     auto [changed, changed_in] = changed_since(tx.request->facts.evidence, tx, nodes);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Nobody wrote down how a node stood: whether it was up, and which faults there were. Such a time begins with an event that says so, and
-// ends with the node's next start that was told. Only a past that was read from disks has such events.
+// ends with the node's next recorded start. Only a past that was read from disks has such events.
 #pragma once
 #include "base/text.h"
 #include "events/event.h"

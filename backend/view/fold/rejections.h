@@ -10,7 +10,7 @@
 
 namespace indoubt::view {
 
-// The cause keeps a manager away, and no other manager is up: whoever asks for a new payment is told to come again.
+// The cause keeps a manager away, and no other manager is up: new payments are rejected and have to be submitted again.
 bool turns_payments_away(const View& view, const Cause& cause);
 // What text() says, and that it turns payments away.
 Text text_at_the_door(const View& view, const Cause& cause);

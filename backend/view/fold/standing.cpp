@@ -51,7 +51,7 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     const bool known = std::any_of(state.causes.places().begin(), state.causes.places().end(), was) ||
                        std::any_of(state.alerts.resolved().begin(), state.alerts.resolved().end(), fired);
     if (since == 0) return known ? Standing::over : Standing::not_begun;
-    // A payment waits for a while before that is a cause. A view that was told a state does not know all that was before.
+    // A payment waits for a while before that is a cause. A view that began with a summary does not know all earlier causes.
     return now_hlc - since <= (known ? stuck_after_ns : quiet_ns) ? Standing::not_begun : Standing::over;
 }
 
@@ -76,7 +76,7 @@ CauseBegin View::begin_of(const Cause& cause) const {
         case Kind::not_delivered:
         case Kind::held_message:
         case Kind::lock_wait:
-        case Kind::not_known:  // only payments tell of these, and those that were over when the state was told may have waited, too
+        case Kind::not_known:  // only payments tell of these, and those that were over when the summary was made may have waited, too
             if (state.watermark_hlc == 0) return CauseBegin::known;
             return cause.since_hlc <= state.watermark_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
         case Kind::node_suspended:

@@ -11,11 +11,11 @@ void WatermarkClock::reach(std::int64_t hlc, std::int64_t at) {
     m_watermark_at = at;
 }
 
-// Whoever has the newest event has all that was told by then. Else more is on its way, and time stands: it never goes back.
+// A view with the newest event is complete up to the watermark. Else more is on its way, and time stands: it never goes back.
 void WatermarkClock::compare(std::int64_t at) {
     const bool waits = m_heard < m_clock.newest_hlc;
     if (waits && !m_waits && m_watermark != 0) reach(hlc(at), at);
-    if (!waits) reach(m_clock.told_hlc, at);
+    if (!waits) reach(m_clock.watermark_hlc, at);
     m_waits = waits;
 }
 

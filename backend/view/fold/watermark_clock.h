@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // As of when a view is judged. Events come late, and then ages by any clock are too long: payments that ended long ago look stuck, and
-// nodes that answered look silent. So a view is as old as the moment up to which everything has been told to it. The hub knows that moment
+// nodes that answered look silent. So a view is as old as the moment up to which it has received every event. The hub knows that moment
 // of its own view (service/hub/hub.h). Whoever reads its events finds it with this: it asks for the hub's clock beside the stream, and so
 // knows silence from delay, without trusting that two computers agree on the time.
 //
@@ -13,9 +13,9 @@ namespace indoubt::view {
 class WatermarkClock {
   public:
     struct Clock {
-        std::int64_t now_hlc = 0;     // what time it is there
-        std::int64_t told_hlc = 0;    // what was made before this is in the stream
-        std::int64_t newest_hlc = 0;  // of its newest event; 0: there is none
+        std::int64_t now_hlc = 0;        // what time it is there
+        std::int64_t watermark_hlc = 0;  // what was made before this is in the stream
+        std::int64_t newest_hlc = 0;     // of its newest event; 0: there is none
     };
     // Between two answers time runs on by itself, no further than this: nobody knows what has happened since.
     static constexpr std::int64_t runs_on_ns = 1'000'000'000;
@@ -36,7 +36,7 @@ class WatermarkClock {
     Clock m_clock;                                     // the last answer
     std::int64_t m_ahead = 0;                          // of the cluster's clock before ours
     std::int64_t m_heard = 0;                          // the newest event
-    std::int64_t m_watermark = 0, m_watermark_at = 0;  // all before this has been told, and that was so then
+    std::int64_t m_watermark = 0, m_watermark_at = 0;  // the view is complete up to this time, and since when that is known
 };
 
 }  // namespace indoubt::view

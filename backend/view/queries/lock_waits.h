@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who waits behind whose lock: a queue for each account that somebody waits for, with those who have it and why they keep it. It looks at
-// every open payment: for a worker, not for each frame. Waits are told as they begin and end; no log keeps them.
+// every open payment: for a worker, not for each frame. Waits are reported as they begin and end; no log keeps them.
 #pragma once
 #include <cstdint>
 #include <span>

@@ -8,7 +8,7 @@
 
 namespace indoubt::view {
 
-// Blocked: since the first branch that still is could no longer be told. In doubt: since the first one said YES.
+// Blocked: since the first branch that still is could no longer learn the outcome. In doubt: since the first one said YES.
 // Committing, aborting: since it was decided. Over: since it ended.
 std::int64_t stands_since(const Transaction& transaction);
 

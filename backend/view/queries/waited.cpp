@@ -28,16 +28,8 @@ bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t
 
 bool reported_afterwards(Cause::Kind kind) {
     using Kind = Cause::Kind;
-    switch (kind) {
-        case Kind::node_down:
-        case Kind::node_suspended:
-        case Kind::cut_link:
-        case Kind::no_answer:
-        case Kind::not_delivered:
-            return true;
-        default:  // who waits behind a lock, or was forced, is known from the view alone
-            return false;
-    }
+    // Who waits behind a lock, or was forced, is known from the view alone.
+    return kind == Kind::node_down || kind == Kind::node_suspended || kind == Kind::cut_link || root(kind) == Kind::no_answer;
 }
 
 bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t until_hlc, std::int64_t now_hlc, bool listed) {

@@ -43,12 +43,8 @@ RowId EventRows::at(std::size_t place) const {
 std::size_t EventRows::lower_bound(const events::Position& wanted) const {
     const auto before = [&](RowId id) { return position(m_rows[id]) < wanted; };
     // The first chunk whose last row is not before it holds the place.
-    std::size_t low = 0, high = m_order.size();
-    while (low < high) {
-        const std::size_t middle = (low + high) / 2;
-        if (before(m_order[middle]->back())) low = middle + 1;
-        else high = middle;
-    }
+    const auto first = std::partition_point(m_order.begin(), m_order.end(), [&](const auto& ids) { return before(ids->back()); });
+    const auto low = static_cast<std::size_t>(first - m_order.begin());
     if (low == m_order.size()) return size();
     const auto& chunk = *m_order[low];
     const auto place = std::partition_point(chunk.begin(), chunk.end(), before);
@@ -240,16 +236,9 @@ std::size_t EventStore::insert(RowId id, const events::Position& position) {
         own(order.back()).push_back(id);
         return count;
     }
-    std::size_t low = 0, high = order.size() - 1;
-    while (low < high) {
-        const std::size_t middle = (low + high) / 2;
-        if (m_data.position(m_data.m_rows[order[middle]->back()]) < position) low = middle + 1;
-        else high = middle;
-    }
+    const std::size_t at = m_data.lower_bound(position), low = m_data.chunk_at(at);
     auto& chunk = own(order[low]);
-    const auto place = std::partition_point(chunk.begin(), chunk.end(), [&](RowId one) { return m_data.position(m_data.m_rows[one]) < position; });
-    const std::size_t at = first[low] + static_cast<std::size_t>(place - chunk.begin());
-    chunk.insert(place, id);
+    chunk.insert(chunk.begin() + static_cast<std::ptrdiff_t>(at - first[low]), id);
     for (std::size_t i = low + 1; i < first.size(); ++i) ++first[i];
     if (chunk.size() > most * 2) {
         const auto half = static_cast<std::ptrdiff_t>(chunk.size() / 2);

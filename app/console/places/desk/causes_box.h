@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is stuck, by cause, above the Desk's queues: the first cause that holds up payments, with the remedy that forces nothing, and a line
-// for another one, or for all others, which opens a list of them. It is as high as it is told to be, whatever it shows: what stands below
+// for another one, or for all others, which opens a list of them. Its height is set from outside, whatever it shows: what stands below
 // holds still.
 #pragma once
 #include <QElapsedTimer>

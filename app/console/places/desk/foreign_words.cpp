@@ -22,7 +22,7 @@ QString saidTogether(const std::vector<Text>& sentences) {
     return all;
 }
 
-// It is decided: the servers that have it prepared are told, and that is no choice any more.
+// It is decided: the decision only has to be delivered to the servers that have it prepared.
 AdviceAction carryOut(const view::View& view, const commit::Advice& advised, bool commits) {
     const int count = static_cast<int>(advised.to_tell.size());
     const QString resolution = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");

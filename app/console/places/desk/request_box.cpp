@@ -43,8 +43,8 @@ QString riskText(const view::Transaction& payment, const view::ForceRequest& req
         .arg(qs(payment.xid.coordinator.name()), wrong);
 }
 
-// A step that forces nothing may settle it. Whoever reads a log, or waits to be told, has settled nothing by that; nor has who asks where
-// nobody in reach knows.
+// A step that forces nothing may settle it. Reading a log and waiting for a notification do not, and neither does asking when no reachable
+// node knows the decision.
 bool canSettleSafely(const view::View& view, const view::Transaction& payment, bool faultsAllowed) {
     const commit::Advice advice = feed::advise(view, payment);
     const bool asking = advice.verdict != commit::Verdict::undetermined || feed::reached(view, payment.xid.coordinator);

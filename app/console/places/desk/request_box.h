@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A forced outcome that needs a second person, above the advice: who asks, why, on what evidence, and what is at risk. Whoever may approves
-// or declines it here; whoever asked is told who else may, and can withdraw it. One that has lapsed says what has changed. GUI thread.
+// or declines it here; the requester sees who else may, and can withdraw it. One that has lapsed says what has changed. GUI thread.
 #pragma once
 #include <QWidget>
 
