@@ -63,7 +63,7 @@ class FeedSortTest : public QObject {
         M queue(m_parts->context, nullptr);
         queue.setFilter(console::feed::compilePaymentFilter(QStringLiteral("amount>1"), m_parts->context).matches);
         QTRY_COMPARE(queue.rowCount(), 3);
-        queue.setSort(console::feed::ColumnSort{M::OnHold, true});
+        queue.setSort(console::widgets::ColumnSort{M::OnHold, true});
         QCOMPARE(references(queue, M::Reference), (QStringList{QStringLiteral("A-1"), QStringLiteral("b-1"), QStringLiteral("C-1")}));
         queue.setSort({});
         QCOMPARE(references(queue, M::Reference), (QStringList{QStringLiteral("A-1"), QStringLiteral("C-1"), QStringLiteral("b-1")}));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An answer that lacks what a node's log would have told says so: "T is not up". It is asked for again when a node is back, or it would go
-// on saying that for as long as nobody asks anything else. While something is still missing it is asked less and less often: a node stays
-// away, an index is being made, or a log is damaged. GUI thread.
+// An answer that lacks what a node's log would have contributed says so: "T is not up". It is asked for again when a node is back, or it
+// would go on saying that for as long as nobody asks anything else. While something is still missing it is asked less and less often: a
+// node stays away, an index is being made, or a log is damaged. GUI thread.
 #pragma once
 #include <QObject>
 #include <functional>

@@ -8,7 +8,7 @@ namespace indoubt::console::feed {
 
 namespace {
 constexpr std::int64_t of_a_second = 1'000'000'000;
-// What was told is in the logs soon after; while these are read anew it takes longer.
+// What was delivered is in the logs soon after; while these are read anew it takes longer.
 constexpr int on_disk_s = 2, again_s = 10, again_most_s = 320;
 }  // namespace
 

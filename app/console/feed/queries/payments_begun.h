@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How many payments had begun by the moment that is shown, since the cluster was made. How many the console holds says nothing of that: it
-// depends on its memory, on when it came, and on the stretch that it asked for. Such a stretch is told with the number; for the live window
-// it is asked for once, unless the console was told everything, together with what was paid when. GUI thread.
+// depends on its memory, on when it came, and on the stretch that it asked for. Such a stretch arrives with the number; for the live window
+// it is asked for once, unless the console received every event, together with what was paid when. GUI thread.
 #pragma once
 #include <QObject>
 #include <memory>
@@ -12,7 +12,7 @@
 
 namespace indoubt::console::feed {
 
-// What was paid in the seconds before `until`. In the fold these have only what it was told.
+// What was paid in the seconds before `until`. In the fold these have only what it received.
 struct PaidBefore {
     std::vector<view::FlowBucket> flow;
     std::int64_t since = 0, until = 0;
@@ -40,7 +40,7 @@ class PaymentsBegun : public QObject {
     void ask();
     Context m_context;
     Counted m_counted;
-    std::optional<qint64> m_before;  // payments that the live fold was not told of
+    std::optional<qint64> m_before;  // payments that the live fold did not receive
     std::shared_ptr<const PaidBefore> m_paid;
     int m_wait = 0, m_patience = 0;  // seconds
     bool m_busy = false;

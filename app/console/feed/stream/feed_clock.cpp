@@ -38,7 +38,7 @@ void Feed::heard(const Publication& news, bool past) {
     m_watermark.heard(news.heardHlc, now);
     m_lastHlc = news.lastHlc;
     m_lastHlcAtNs = now;
-    // From the event to here. What is told of the past is old without anybody being late: then only our own share.
+    // From the event to here. Replayed events are old without being late, so only the console's share counts.
     m_lagNs = m_wallNs() - m_lastHlc;
     if (past || m_lagNs > late_most_ns) m_lagNs = now - news.arrivedAtNs;
     m_lagNs = std::max<std::int64_t>(m_lagNs, 0);

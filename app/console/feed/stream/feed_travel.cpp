@@ -210,7 +210,7 @@ void Feed::stepEvents(int by) {
     if (m_loading) return;
     const qint64 wanted = static_cast<qint64>(m_target) + by, most = static_cast<qint64>(totalEvents());
     bool older = wanted < static_cast<qint64>(firstCut()) && (m_far ? !m_stretch.first : firstCut() > 0);
-    if (!m_far && by < 0 && hasOlder())  // places before that hold a state that was told, and not how it came about
+    if (!m_far && by < 0 && hasOlder())  // places before that hold a snapshot of the state, and not how it came about
         older = older || wanted <= 0 || rows().row(rows().at(static_cast<std::size_t>(wanted - 1))).hlc < windowHlc();
     const bool newer = m_far && wanted > most;
     if (newer && m_stretch.untilHlc >= windowHlc()) {

@@ -14,7 +14,7 @@
 
 namespace indoubt::console::feed {
 
-// Where to stand in a stretch that is not here yet: behind `event`, or where it is not told, at `hlc`; then so many events on or back.
+// Where to stand in a stretch that is not here yet: behind `event`, or where that is absent, at `hlc`; then so many events on or back.
 struct PastAim {
     std::int64_t hlc = 0;
     events::EventRef event = {};
@@ -39,7 +39,7 @@ class PastWindow {
     // `show` runs on this window's thread.
     explicit PastWindow(std::function<void(PastShown&&)> show);
     ~PastWindow();
-    // GUI thread; none of these waits. Payments told before (wantTrace) are known in every stretch.
+    // GUI thread; none of these waits. Payments fetched before (wantTrace) are known in every stretch.
     void load(std::shared_ptr<client::OperatorClient> client, quint64 number, const PastAim& aim);
     void seek(quint64 number, quint64 events);
     void tell(const base::Xid& xid, std::vector<events::Event> events);  // any thread

@@ -48,7 +48,7 @@ class FaultWords {
 
   private:
     static QString whatOf(const QRegularExpressionMatch& rule) {
-        const QString what = rule.captured(QStringLiteral("what"));
+        QString what = rule.captured(QStringLiteral("what"));
         if (what != QLatin1String("any")) return what;
         return rule.captured(QStringLiteral("point")) == QLatin1String("force") ? tr("any record") : tr("any message");
     }

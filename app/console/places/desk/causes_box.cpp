@@ -24,7 +24,6 @@ CausesBox::CausesBox(const feed::Context& context, QWidget* parent) : Surface(pa
     auto* lines = theme::tight<QVBoxLayout>(this);
     m_nothing = new widgets::EmptyState(this);
     m_nothing->setObjectName(QStringLiteral("deskNothingStuck"));
-    m_nothing->setCentred(false);
     lines->addWidget(m_nothing);
     m_others = new widgets::CountRow(theme::Glyph::None, {}, this);
     m_others->setCheckable(false);

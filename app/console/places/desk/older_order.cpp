@@ -11,7 +11,7 @@ OlderOrder::OlderOrder(const feed::Context& context, feed::OlderPayments* older,
     connect(older, &feed::OlderPayments::changed, this, &OlderOrder::look);
 }
 
-bool OlderOrder::setSort(const feed::ChosenSort& sort) {
+bool OlderOrder::setSort(const widgets::ChosenSort& sort) {
     if (sort == m_sort) return false;
     const bool anew = m_older->asked() && m_sort && (!sort || m_older->gone() > 0);
     m_sort = sort;
@@ -50,10 +50,10 @@ void OlderOrder::look() {
     m_looking = true;
     const auto work = [older = std::vector(m_older->found().begin(), m_older->found().end()), keyOf = m_keyOf, sort = *m_sort,
                        most = m_older->most()] {
-        feed::Sorting<base::Xid> keys;
+        widgets::Sorting<base::Xid> keys;
         keys.reserve(older.size());
         for (const auto& payment : older) keys.emplace_back(keyOf(*payment, sort.column), payment->xid);
-        feed::putInOrder(keys, sort.down);
+        widgets::putInOrder(keys, sort.down);
         Order order;
         for (const auto& [key, xid] : keys)
             if (order.listed.size() < most)

@@ -6,19 +6,19 @@
 #include <functional>
 #include <vector>
 
-#include "feed/queries/column_sort.h"
 #include "feed/queries/older_payments.h"
+#include "ui/widgets/column_sort.h"
 
 namespace indoubt::console::desk {
 
 class OlderOrder : public QObject {
     Q_OBJECT
   public:
-    using KeyOf = std::function<feed::SortKey(const view::Transaction& payment, int column)>;  // any thread
+    using KeyOf = std::function<widgets::SortKey(const view::Transaction& payment, int column)>;  // any thread
 
     OlderOrder(const feed::Context& context, feed::OlderPayments* older, KeyOf keyOf, QObject* parent);
     // Whether `older` has to be asked anew: it has let go of what another order needs, or reads on for this one.
-    [[nodiscard]] bool setSort(const feed::ChosenSort& sort);
+    [[nodiscard]] bool setSort(const widgets::ChosenSort& sort);
     // The first so many of those found, as of the last look, and all that have no place yet: whichever of them belong among the first are
     // there.
     std::vector<base::Xid> first(std::size_t most = static_cast<std::size_t>(-1)) const;
@@ -41,7 +41,7 @@ class OlderOrder : public QObject {
     feed::Context m_context;
     feed::OlderPayments* m_older;
     const KeyOf m_keyOf;
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     std::vector<base::Xid> m_order, m_unplaced;  // the second: newest first
     quint64 m_question = 0;
     bool m_looking = false;

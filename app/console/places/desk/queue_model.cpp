@@ -37,11 +37,11 @@ widgets::Amount QueueModel::amountOf(const view::Transaction& t) const {
 QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int role) const {
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
     if (!head.isValid() || role != Qt::DisplayRole) return head;
-    return (m_predicate && section == OnHold ? tr("amount") : head.toString()) + feed::sortArrow(m_sort, section);
+    return (m_predicate && section == OnHold ? tr("amount") : head.toString()) + widgets::sortArrow(m_sort, section);
 }
 
 // Any thread. `found`: of what somebody looks for the amount counts, and not what is on hold.
-static feed::SortKey sortKeyOf(const view::Transaction& t, int column, bool found) {
+static widgets::SortKey sortKeyOf(const view::Transaction& t, int column, bool found) {
     const std::int64_t due = t.next_due_ns();
     switch (column) {
         case QueueModel::Due: return {{}, due, due == 0};
@@ -82,7 +82,7 @@ void QueueModel::setWhose(Whose whose) {
     begin();
 }
 
-void QueueModel::setSort(const feed::ChosenSort& sort) {
+void QueueModel::setSort(const widgets::ChosenSort& sort) {
     m_sort = sort;
     if (m_olderOrder->setSort(sort)) m_older->ask(m_text);
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
@@ -122,7 +122,7 @@ void QueueModel::scan() {
                  matched = m_matching](const std::stop_token& stop, const auto& tell) {
         constexpr std::size_t asked_between = 256;
         Found found;
-        feed::Sorting<base::Xid> sorting;
+        widgets::Sorting<base::Xid> sorting;
         for (std::size_t i = view.size(); i > 0; --i) {
             if (i % asked_between == 0 && stop.stop_requested()) return;
             const auto& t = view.at(i - 1);
@@ -130,7 +130,7 @@ void QueueModel::scan() {
             if (sort) sorting.emplace_back(sortKeyOf(t, sort->column, true), t.xid);
             else found.matching.push_back(t.xid);
         }
-        if (sort) feed::putInOrder(sorting, sort->down);
+        if (sort) widgets::putInOrder(sorting, sort->down);
         for (const auto& [key, xid] : sorting) found.matching.push_back(xid);
         if (before.size() > 0) {
             const auto gone = [&view](const base::Xid& xid) { return view.index_of(xid) == view::View::npos; };
@@ -369,11 +369,11 @@ std::vector<base::Xid> QueueModel::collect() {
         }
     std::sort(keys.begin(), keys.end(), [](const Key& a, const Key& b) { return std::tie(a.over, a.due, a.begun, a.xid) < std::tie(b.over, b.due, b.begun, b.xid); });
     std::vector<base::Xid> xids;
-    feed::Sorting<base::Xid> sorting;
+    widgets::Sorting<base::Xid> sorting;
     for (const auto& key : keys)
         if (const auto t = m_sort ? find(key.xid) : nullptr) sorting.emplace_back(sortKeyOf(*t, m_sort->column, bool(m_predicate)), key.xid);
         else xids.push_back(key.xid);
-    if (m_sort) feed::putInOrder(sorting, m_sort->down);
+    if (m_sort) widgets::putInOrder(sorting, m_sort->down);
     for (const auto& [key, xid] : sorting) xids.push_back(xid);
     // Behind these, others of those that match come first: they follow as somebody scrolls.
     const bool more = std::max(m_matching.size(), m_olderOrder->size()) > listedMost();

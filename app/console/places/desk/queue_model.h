@@ -14,7 +14,7 @@
 #include <stop_token>
 
 #include "places/desk/older_order.h"
-#include "feed/queries/column_sort.h"
+#include "ui/widgets/column_sort.h"
 #include "feed/queries/older_payments.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/column.h"
@@ -44,8 +44,8 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Whose whose() const { return m_whose; }
     int count(Whose whose) const { return m_whoseCounts[static_cast<int>(whose)]; }  // in this queue, as of the last refresh
     void setFilter(Predicate predicate, const QString& text = {});  // in place of the queue's own rule; empty: the queue's. `text`: for the logs
-    void setSort(const feed::ChosenSort& sort);  // nothing: the most urgent first
-    const feed::ChosenSort& sort() const { return m_sort; }
+    void setSort(const widgets::ChosenSort& sort);  // nothing: the most urgent first
+    const widgets::ChosenSort& sort() const { return m_sort; }
     bool settled() const;                  // all that matches is known, as far as anybody can tell
     bool looked() const { return m_looked; }  // through all that the console holds
     void showTo(int row);                  // somebody looks so far down
@@ -92,7 +92,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     QString m_cause;                       // empty: the queue
     std::unordered_set<base::Xid, base::IdHash> m_waitForIt;  // as of the last refresh
     Whose m_whose = Whose::All;
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     Predicate m_predicate;
     feed::OlderPayments* m_older;
     OlderOrder* m_olderOrder;              // where the list is in the order of a column

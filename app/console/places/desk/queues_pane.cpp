@@ -150,7 +150,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     connect(m_table, &widgets::DataTable::holdChanged, m_model, &QueueModel::setHeld);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_table->letGo();
-        m_model->setSort(feed::afterClick(m_model->sort(), column));
+        m_model->setSort(widgets::afterClick(m_model->sort(), column));
     });
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         const auto xid = m_model->xidAt(index.row());

@@ -112,7 +112,7 @@ void FilePage::makeTable() {
     m_table->installEventFilter(this);
     connect(m_tiles, &StandingTiles::chosen, m_rows, &FileRows::showOnly);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this,
-            [this](int column) { m_rows->setSort(feed::afterClick(m_rows->sort(), column)); });
+            [this](int column) { m_rows->setSort(widgets::afterClick(m_rows->sort(), column)); });
     connect(m_table, &widgets::DataTable::rowChosen, this, &FilePage::showRow);
     connect(m_rows, &QAbstractItemModel::modelReset, this, &FilePage::showRow);
     connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {

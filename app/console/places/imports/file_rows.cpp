@@ -32,7 +32,7 @@ void FileRows::showOnly(std::optional<Standing> standing) {
     arrange();
 }
 
-void FileRows::setSort(const feed::ChosenSort& sort) {
+void FileRows::setSort(const widgets::ChosenSort& sort) {
     if (m_run.stage() == Stage::Paying) return;
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
@@ -171,7 +171,7 @@ FileRows::Columns FileRows::describe() const {
 
 QVariant FileRows::headerData(int section, Qt::Orientation orientation, int role) const {
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    return head.isValid() && role == Qt::DisplayRole ? head.toString() + feed::sortArrow(m_sort, section) : head;
+    return head.isValid() && role == Qt::DisplayRole ? head.toString() + widgets::sortArrow(m_sort, section) : head;
 }
 
 QVariant FileRows::headData(Standing standing, int column, int role) const {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <stop_token>
 
-#include "feed/queries/column_sort.h"
 #include "places/imports/file_run.h"
 #include "ui/widgets/column.h"
+#include "ui/widgets/column_sort.h"
 
 namespace indoubt::console::imports {
 
@@ -20,8 +20,8 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
 
     void showOnly(std::optional<Standing> standing);
     std::optional<Standing> shownOnly() const { return m_only; }
-    void setSort(const feed::ChosenSort& sort);
-    const feed::ChosenSort& sort() const { return m_sort; }
+    void setSort(const widgets::ChosenSort& sort);
+    const widgets::ChosenSort& sort() const { return m_sort; }
     // The row's place in the file; nothing: it is a head.
     std::optional<std::size_t> orderAt(int row) const;
     std::optional<Standing> headAt(int row) const;
@@ -47,7 +47,7 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     FileRun& m_run;
     std::vector<std::int32_t> m_rows;  // places in the file; a head is -1 minus its standing
     std::optional<Standing> m_only;
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     std::stop_source m_sorting;
     bool m_repeats = false, m_dated = false, m_years = false;
 };

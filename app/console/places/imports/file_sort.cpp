@@ -11,9 +11,9 @@ namespace indoubt::console::imports {
 
 namespace {
 
-feed::SortKey sortKeyOf(const FileContent& content, std::size_t order, int column) {
+widgets::SortKey sortKeyOf(const FileContent& content, std::size_t order, int column) {
     const workload::PaymentOrder& one = content.file->orders[order];
-    const auto letters = [](const std::string& text) { return feed::SortKey{view::lower(text), 0, text.empty()}; };
+    const auto letters = [](const std::string& text) { return widgets::SortKey{view::lower(text), 0, text.empty()}; };
     // What came of a row takes the place of what was foreseen.
     const auto known = [&](const auto& of) {
         return content.report ? of(content.report->results[order]) : of(content.preview->rows[order]);
@@ -40,7 +40,7 @@ feed::SortKey sortKeyOf(const FileContent& content, std::size_t order, int colum
 
 }  // namespace
 
-std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileContent& content, const feed::ChosenSort& sort,
+std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileContent& content, const widgets::ChosenSort& sort,
                                   const std::stop_token& stop) {
     constexpr std::size_t asked_between = 512;
     const auto isHead = [](std::int32_t row) { return row < 0; };
@@ -49,13 +49,13 @@ std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileCont
         const auto end = std::find_if(begin, rows.end(), isHead);
         std::sort(begin, end);  // what is equal stands as in the file
         if (sort) {
-            feed::Sorting<std::int32_t> sorting;
+            widgets::Sorting<std::int32_t> sorting;
             sorting.reserve(static_cast<std::size_t>(end - begin));
             for (auto row = begin; row != end; ++row) {
                 if (sorting.size() % asked_between == 0 && stop.stop_requested()) return {};
                 sorting.emplace_back(sortKeyOf(content, static_cast<std::size_t>(*row), sort->column), *row);
             }
-            feed::putInOrder(sorting, sort->down);
+            widgets::putInOrder(sorting, sort->down);
             std::transform(sorting.begin(), sorting.end(), begin, [](const auto& one) { return one.second; });
         }
         begin = end;

@@ -7,7 +7,7 @@
 
 #include "client/import/importer.h"
 #include "client/import/preview.h"
-#include "feed/queries/column_sort.h"
+#include "ui/widgets/column_sort.h"
 
 namespace indoubt::console::imports {
 
@@ -19,7 +19,7 @@ struct FileContent {
 };
 
 // `rows` as FileRows keeps them: each head stays where it is, and what stands under it is put in order. Empty: it was asked to stop.
-std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileContent& content, const feed::ChosenSort& sort,
+std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileContent& content, const widgets::ChosenSort& sort,
                                   const std::stop_token& stop);
 
 }  // namespace indoubt::console::imports

@@ -71,7 +71,6 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     outer->addWidget(m_table, 1);
     m_none = new widgets::EmptyState(m_table->viewport());
     m_none->setObjectName(QStringLiteral("noFaults"));
-    m_none->setCentred(false);
     m_none->setText(tr("Not known yet: the cluster is asked."), {}, theme::Glyph::Undetermined);
     m_none->followParent(0, 120);
     connect(heal, &QPushButton::clicked, this, [this] {

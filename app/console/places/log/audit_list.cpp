@@ -199,7 +199,7 @@ AuditColumns auditColumns() {
             {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
             {{"reason", Audit::tr("reason"), -1},
              [](const Order& order, const AuditLook& look) {
-                 const QString reason = feed::reasonText(order.facts, order.reason);
+                 QString reason = feed::reasonText(order.facts, order.reason);
                  if (order.look_again_ns <= 0) return reason;
                  const QString again = Audit::tr("look again %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
                  return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);

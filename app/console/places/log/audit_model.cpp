@@ -27,7 +27,7 @@ bool mayTellOrder(const view::EventRow& row) {
     return isRecord(row) && kind != events::RecordKind::begin && events::may_record_action(kind);
 }
 
-// Traffic begins payments all the time: only those count that a person made, and how they end is told beside them.
+// Traffic begins payments all the time: only those count that a person made, and how they end is shown beside them.
 bool tellsOfPaymentByHand(const view::EventRow& row, const view::EventRows& rows, const view::View& view) {
     using events::RecordKind;
     const auto kind = static_cast<RecordKind>(row.what);
@@ -152,7 +152,7 @@ void AuditModel::goOn() {
         });
 }
 
-// Under the hand rows keep their places: it is told how many are new. How their payments ended is told in them.
+// Under the hand rows keep their places: new ones are only counted. The outcomes of their payments are still updated.
 void AuditModel::hold(const AuditListPtr& list) {
     m_next = list;
     if (const AuditListPtr now = auditRefreshed(*m_list, *list)) {

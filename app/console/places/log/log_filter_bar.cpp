@@ -119,7 +119,8 @@ void LogFilterBar::showPins() {
     const QVariantMap pins = QSettings().value(pinsKey).toMap();
     int shown = 0;
     for (auto pin = pins.begin(); pin != pins.end() && shown < pinsShown; ++pin, ++shown) {
-        const QString name = pin.key(), filter = pin.value().toString();
+        const QString& name = pin.key();
+        const QString filter = pin.value().toString();
         auto* chip = new widgets::Chip(name, theme::Glyph::Pin, this);
         chip->setPressable(true);
         chip->setToolTip(filter);

@@ -102,7 +102,7 @@ QWidget* LogPane::buildList() {
     m_history = std::make_unique<LogHistory>(context(), m_table, m_past, m_filter);
     m_sorter = std::make_unique<LogSorter>(context(), m_table, m_past, m_filter, *m_history);
     m_empty = new widgets::EmptyState(this);
-    m_empty->setCentred(true);
+    m_empty->centre();
     m_empty->hide();
     auto* list = new QWidget(this);
     auto* listLayout = theme::tight<QVBoxLayout>(list);

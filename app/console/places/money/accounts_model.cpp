@@ -50,9 +50,9 @@ CurrencySums damaged(const view::View& view) {
 }
 
 // What each column puts an account in order by.
-feed::SortKey accountKey(const view::AccountRow& row, int column) {
+widgets::SortKey accountKey(const view::AccountRow& row, int column) {
     using M = AccountsModel;
-    const auto amount = [&](std::int64_t minor) { return feed::SortKey{row.currency.code(), minor, false}; };
+    const auto amount = [&](std::int64_t minor) { return widgets::SortKey{row.currency.code(), minor, false}; };
     switch (column) {
         case M::Node: return {row.node.name(), 0, false};
         case M::Account: return {view::full_name(row), 0, false};
@@ -87,14 +87,14 @@ QString holderText(const view::AccountRow& row) {
     return row.holder.empty() ? AccountsModel::tr("opening lost") : AccountsModel::tr("%1 (opening lost)").arg(qs(row.holder));
 }
 
-AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop, const feed::ChosenSort& sort, Whose whose) {
+AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop, const widgets::ChosenSort& sort, Whose whose) {
     QElapsedTimer timer;
     timer.start();
     AccountScan scan;
     QStringList parts = words.split(u' ', Qt::SkipEmptyParts);
     if (view::RowFilter::names_a_field(words.toStdString())) std::replace(parts.begin(), parts.end(), QStringLiteral("held"), QStringLiteral("held>0"));
     const bool heldOnly = parts.removeAll(QStringLiteral("held")) > 0;
-    feed::Sorting<AccountKey> sorting;
+    widgets::Sorting<AccountKey> sorting;
     const view::AccountWords wanted(parts.join(u' ').toStdString());
     view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
         scan.sums.posted[row.currency] += row.posted_minor;
@@ -113,7 +113,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
         return !stop.stop_requested();
     });
     if (stop.stop_requested()) return scan;
-    if (sort) feed::putInOrder(sorting, sort->down);
+    if (sort) widgets::putInOrder(sorting, sort->down);
     for (auto& [key, account] : sorting) scan.keys.push_back(std::move(account));
     scan.sums.underWay = underWay(view);
     for (const auto& [currency, minor] : scan.sums.underWay) scan.sums.off[currency] -= minor;
@@ -140,7 +140,7 @@ void AccountsModel::setNarrow(bool narrow) {
     if (std::exchange(m_narrow, narrow) != narrow) repaint();
 }
 
-void AccountsModel::setSort(const feed::ChosenSort& sort) {
+void AccountsModel::setSort(const widgets::ChosenSort& sort) {
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
     begin();
@@ -271,7 +271,7 @@ QVariant AccountsModel::headerData(int section, Qt::Orientation orientation, int
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
     if (!head.isValid() || role != Qt::DisplayRole) return head;
     const QString zone = section == Changed ? u' ' + feed::offsetText(m_context.feed->nowHlc(), m_context.session->zone()) : QString();
-    return head.toString() + zone + feed::sortArrow(m_sort, section);
+    return head.toString() + zone + widgets::sortArrow(m_sort, section);
 }
 
 QVariant AccountsModel::data(const QModelIndex& index, int role) const {

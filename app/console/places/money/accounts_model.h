@@ -5,7 +5,7 @@
 #include <stop_token>
 
 #include "base/wide_sum.h"
-#include "feed/queries/column_sort.h"
+#include "ui/widgets/column_sort.h"
 #include "feed/actions/csv_file.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/column.h"
@@ -44,7 +44,7 @@ struct AccountScan {
 // All words must be found in node, account, holder or currency; `held` alone means: something is on hold.
 QString holderText(const view::AccountRow& row);  // and that its opening is lost, if it is
 // By node and number, or as `sort` says. Stopped: a part.
-AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop = {}, const feed::ChosenSort& sort = {}, Whose whose = Whose::All);
+AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop = {}, const widgets::ChosenSort& sort = {}, Whose whose = Whose::All);
 
 class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::AccountRow>> {
     Q_OBJECT
@@ -56,8 +56,8 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     void setWhose(Whose whose);
     void setNarrow(bool narrow);                      // without the column "available" a state stands before the holder
     const Matching& matching() const { return m_matching; }
-    void setSort(const feed::ChosenSort& sort);
-    const feed::ChosenSort& sort() const { return m_sort; }
+    void setSort(const widgets::ChosenSort& sort);
+    const widgets::ChosenSort& sort() const { return m_sort; }
     void setHeld(bool held);                          // rows keep their places; others wait, unless somebody asks for another filter
     bool standsStill() const { return !m_next.empty(); }  // held, and other rows or another order would be due
     void refresh();                                   // asks a worker again, at a pace the size allows
@@ -88,7 +88,7 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     QString m_filter;
     Whose m_whose = Whose::All;
     Matching m_matching;
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     std::stop_source m_scan;
     QElapsedTimer m_since;
     qint64 m_pauseMs = 0;

@@ -180,7 +180,7 @@ QWidget* MoneyPlace::makeAccounts() {
     });
     connect(m_accountsTable->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_accountsTable->letGo();
-        m_accounts->setSort(feed::afterClick(m_accounts->sort(), column));
+        m_accounts->setSort(widgets::afterClick(m_accounts->sort(), column));
         m_accountsTable->scrollToTop();
     });
     // In another order the chosen account is still the chosen one.

@@ -75,7 +75,7 @@ void ScheduledPage::makeTable() {
     m_table->setColumnHidden(ScheduledRows::Day, true);  // the heads name it, while there are heads
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_table->letGo();
-        m_rows->setSort(feed::afterClick(m_rows->sort(), column));
+        m_rows->setSort(widgets::afterClick(m_rows->sort(), column));
         m_table->setColumnHidden(ScheduledRows::Day, !m_rows->sort());
     });
     m_table->setItemDelegateForColumn(ScheduledRows::Amount, new widgets::AmountDelegate(m_table));

@@ -41,9 +41,9 @@ theme::Glyph signOf(events::ParkedEnd end) {
 }
 
 // What each column puts a payment in order by.
-feed::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
+widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
     const events::Payment& payment = *row.payment();
-    const auto letters = [](const std::string& text) { return feed::SortKey{view::lower(text), 0, text.empty()}; };
+    const auto letters = [](const std::string& text) { return widgets::SortKey{view::lower(text), 0, text.empty()}; };
     switch (column) {
         case ScheduledRows::State:
             return {{}, static_cast<std::int64_t>(row.end()), false};
@@ -83,7 +83,7 @@ QString scheduledWord(events::ParkedEnd end) {
 }
 
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
-                            const feed::ChosenSort& sort) {
+                            const widgets::ChosenSort& sort) {
     ScheduledList list;
     list.lost_ns = view.scheduled_lost_ns();
     list.filtered = !filter.empty();
@@ -99,12 +99,12 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
     for (auto& row : view.scheduled())
         if (wanted->matches(row, about)) list.rows.push_back(std::move(row));
     if (sort) {
-        feed::Sorting<std::int32_t> sorting;
+        widgets::Sorting<std::int32_t> sorting;
         for (const auto& row : list.rows) {
             list.waiting += row.over ? 0 : 1;
             sorting.emplace_back(scheduledKey(row, sort->column), static_cast<std::int32_t>(sorting.size()));
         }
-        feed::putInOrder(sorting, sort->down);
+        widgets::putInOrder(sorting, sort->down);
         for (const auto& [key, place] : sorting) list.order.push_back(place);
         return list;
     }
@@ -150,7 +150,7 @@ void ScheduledRows::setFilter(const QString& filter) {
     refresh();
 }
 
-void ScheduledRows::setSort(const feed::ChosenSort& sort) {
+void ScheduledRows::setSort(const widgets::ChosenSort& sort) {
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
     m_asked = false;
@@ -251,7 +251,7 @@ ScheduledRows::Columns ScheduledRows::describe() const {
 
 QVariant ScheduledRows::headerData(int section, Qt::Orientation orientation, int role) const {
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    return head.isValid() && role == Qt::DisplayRole ? head.toString() + feed::sortArrow(m_sort, section) : head;
+    return head.isValid() && role == Qt::DisplayRole ? head.toString() + widgets::sortArrow(m_sort, section) : head;
 }
 
 QVariant ScheduledRows::headData(const ScheduledDay& day, int column, int role) const {

@@ -5,9 +5,9 @@
 #pragma once
 #include <memory>
 
-#include "feed/queries/column_sort.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/column.h"
+#include "ui/widgets/column_sort.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::console::money {
@@ -27,7 +27,7 @@ struct ScheduledList {
     std::int64_t lost_ns = 0;  // what was taken from then on may be missing
 };
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
-                            const feed::ChosenSort& sort = {});
+                            const widgets::ChosenSort& sort = {});
 
 class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::ScheduledRow>> {
     Q_OBJECT
@@ -35,8 +35,8 @@ class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::Sch
     enum Column { State, Reference, Parties, Account, Amount, Since, Remark, Day };
     ScheduledRows(const feed::Context& context, QObject* parent);
     void setFilter(const QString& filter);
-    void setSort(const feed::ChosenSort& sort);
-    const feed::ChosenSort& sort() const { return m_sort; }
+    void setSort(const widgets::ChosenSort& sort);
+    const widgets::ChosenSort& sort() const { return m_sort; }
     void refresh();           // if something has changed
     void setHeld(bool held);  // rows keep their places; a new list waits, unless somebody asks for another filter
     const ScheduledList& list() const { return *m_list; }
@@ -58,7 +58,7 @@ class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::Sch
     void take(std::shared_ptr<const ScheduledList> list);
     feed::Context m_context;
     QString m_filter;
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     std::shared_ptr<const ScheduledList> m_list = std::make_shared<const ScheduledList>();
     std::shared_ptr<const ScheduledList> m_next;
     std::uint64_t m_version = 0;

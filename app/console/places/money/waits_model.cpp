@@ -131,7 +131,7 @@ void WaitsModel::show(std::vector<WaitRow> rows) {
     emit waiting(0);
 }
 
-void WaitsModel::setSort(const feed::ChosenSort& sort) {
+void WaitsModel::setSort(const widgets::ChosenSort& sort) {
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
     std::vector<WaitRow> rows = rowsOf(*m_waits.known());
@@ -140,7 +140,7 @@ void WaitsModel::setSort(const feed::ChosenSort& sort) {
     emit listed();
 }
 
-feed::SortKey WaitsModel::keyOf(const WaitRow& row, int column) const {
+widgets::SortKey WaitsModel::keyOf(const WaitRow& row, int column) const {
     if (column == Place) return {{}, static_cast<std::int64_t>(row.place)};
     if (column == Since) return {{}, row.seenHlc - row.sinceHlc, row.sinceHlc == 0};
     return {column == Account ? row.account : m_columns[column].text(row).toLower().toStdString()};
@@ -148,12 +148,12 @@ feed::SortKey WaitsModel::keyOf(const WaitRow& row, int column) const {
 
 void WaitsModel::inOrder(std::vector<WaitRow>& rows) const {
     if (!m_sort) return;
-    feed::Sorting<WaitRow> sorting;
+    widgets::Sorting<WaitRow> sorting;
     for (WaitRow& row : rows) {
-        feed::SortKey key = keyOf(row, m_sort->column);
+        widgets::SortKey key = keyOf(row, m_sort->column);
         sorting.emplace_back(std::move(key), std::move(row));
     }
-    feed::putInOrder(sorting, m_sort->down);
+    widgets::putInOrder(sorting, m_sort->down);
     for (std::size_t i = 0; i < rows.size(); ++i) rows[i] = std::move(sorting[i].second);
 }
 
@@ -192,7 +192,7 @@ WaitsModel::Columns WaitsModel::describe() const {
 
 QVariant WaitsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
-    return head.isValid() && role == Qt::DisplayRole ? head.toString() + feed::sortArrow(m_sort, section) : head;
+    return head.isValid() && role == Qt::DisplayRole ? head.toString() + widgets::sortArrow(m_sort, section) : head;
 }
 
 QVariant WaitsModel::data(const QModelIndex& index, int role) const {

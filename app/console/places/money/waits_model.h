@@ -4,10 +4,10 @@
 #pragma once
 #include <optional>
 
-#include "feed/queries/column_sort.h"
 #include "feed/queries/lock_waits.h"
 #include "ui/theme/glyphs.h"
 #include "ui/widgets/column.h"
+#include "ui/widgets/column_sort.h"
 
 namespace indoubt::console::money {
 
@@ -32,8 +32,8 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
     WaitsModel(const feed::Context& context, QObject* parent);
     void refresh();
     void setHeld(bool held);
-    void setSort(const feed::ChosenSort& sort);  // nothing: queue by queue
-    const feed::ChosenSort& sort() const { return m_sort; }
+    void setSort(const widgets::ChosenSort& sort);  // nothing: queue by queue
+    const widgets::ChosenSort& sort() const { return m_sort; }
     const WaitRow* rowAt(int row) const;
     int rowOf(const WaitRow& row) const;  // -1: not in the list
     QString referenceOf(const base::Xid& xid) const;
@@ -54,7 +54,7 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
     void take();
     void show(std::vector<WaitRow> rows);
     void keepPlaces(const std::vector<WaitRow>& now);
-    feed::SortKey keyOf(const WaitRow& row, int column) const;
+    widgets::SortKey keyOf(const WaitRow& row, int column) const;
     void inOrder(std::vector<WaitRow>& rows) const;
     feed::Context m_context;
     feed::LockWaits m_waits;
@@ -62,7 +62,7 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
     std::optional<std::vector<WaitRow>> m_next;  // while the hand is on the list
     std::size_t m_waiters = 0;
     std::int64_t m_moment = 0;
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     bool m_held = false;
 };
 

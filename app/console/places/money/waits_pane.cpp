@@ -40,7 +40,7 @@ WaitsPane::WaitsPane(const feed::Context& context, QWidget* parent)
     connect(m_table, &widgets::DataTable::holdChanged, m_model, &WaitsModel::setHeld);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_table->letGo();
-        m_model->setSort(feed::afterClick(m_model->sort(), column));
+        m_model->setSort(widgets::afterClick(m_model->sort(), column));
         m_table->scrollToTop();
     });
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {

@@ -20,7 +20,7 @@ class Acknowledged {
   private:
     void read(const view::View& view);
 
-    QString m_key;                               // where those of this cluster are kept; empty: it has not told who it is
+    QString m_key;                               // where those of this cluster are kept; empty: it has not identified itself
     std::map<std::string, std::int64_t> m_when;  // by the cause's place
 };
 

@@ -36,7 +36,6 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     auto* bodyLayout = theme::tight<QVBoxLayout>(m_body);
     m_empty = new widgets::EmptyState(m_body);
     m_empty->setObjectName(QStringLiteral("nothingStuck"));
-    m_empty->setCentred(false);
     m_open = m_empty->setAction(tr("Open"));
     m_open->setObjectName(QStringLiteral("openLastCause"));
     m_open->setAccessibleName(tr("Open the payments of the last cause"));

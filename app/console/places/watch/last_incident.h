@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What was wrong last, told while nothing is: causes that overlapped are one incident. Of most payments a look now and then does not see
+// What was wrong last, shown while nothing is: causes that overlapped are one incident. Of most payments a look now and then does not see
 // that they waited, so a worker counts them once it is over. A value: the window that is built anew in another language goes on with it.
 // GUI thread.
 #pragma once

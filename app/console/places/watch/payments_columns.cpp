@@ -50,9 +50,10 @@ PaymentsModel::Columns referenceColumns() {
         const auto text = [member = kind.text](const Cell& cell) {
             return cell.payment.payment ? qs(cell.payment.payment->refs.*member) : QString();
         };
+        // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): each id views a whole string literal.
+        const char* id = kind.id.data();
         columns << widgets::TextColumn<Cell>{
-            {kind.id.data(), feed::localized(base::term(kind.title)), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true},
-            text};
+            {id, feed::localized(base::term(kind.title)), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
     }
     return columns;
 }

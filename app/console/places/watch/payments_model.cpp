@@ -67,7 +67,7 @@ void PaymentsModel::setFilter(Predicate predicate, Order order, const QString& t
     rebuild(true);
 }
 
-void PaymentsModel::setSort(feed::ChosenSort sort) {
+void PaymentsModel::setSort(widgets::ChosenSort sort) {
     if (sort == m_sort) return;
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
@@ -103,7 +103,7 @@ void PaymentsModel::rebuild(bool anew) {
         auto next = begun + first_after;
         std::size_t listed = 0;
         bool first = true;
-        feed::Sorting<base::Xid> keys;
+        widgets::Sorting<base::Xid> keys;
         for (std::size_t i = view.size(); i > 0; --i) {
             if (i % asked_between == 0) {
                 if (stop.stop_requested()) return;
@@ -132,7 +132,7 @@ void PaymentsModel::rebuild(bool anew) {
             for (const auto& transaction : *some)
                 if (view.index_of(transaction->xid) == view::View::npos && content->known.insert(transaction->xid).second)
                     keys.emplace_back(keyOf(view, *transaction, sort->column, now), transaction->xid);
-        if (sort) feed::putInOrder(keys, sort->down);
+        if (sort) widgets::putInOrder(keys, sort->down);
         Xids surplus;
         if (older.size() > most) {
             Xids old;
@@ -499,7 +499,7 @@ QVariant PaymentsModel::headerData(int section, Qt::Orientation orientation, int
     if (role == Qt::TextAlignmentRole) return alignment(section);
     if (role == Qt::AccessibleTextRole && section == Votes) return title;
     if (role != Qt::DisplayRole) return {};
-    const QString arrow = feed::sortArrow(m_sort, section);
+    const QString arrow = widgets::sortArrow(m_sort, section);
     switch (section) {
         case Started: return title + u' ' + feed::offsetText(m_context.feed->nowHlc(), m_context.session->zone()) + arrow;
         case Age: return (m_order == Order::ByCause ? tr("age") : title) + arrow;

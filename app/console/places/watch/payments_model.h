@@ -53,8 +53,8 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     const feed::OlderPayments& older() const { return *m_older; }
     void setOlderMost(std::size_t payments) { m_older->setMost(payments); }  // that stand in a column's order
     Order order() const { return m_order; }
-    void setSort(feed::ChosenSort sort);  // nothing: the list's own order
-    const feed::ChosenSort& sort() const { return m_sort; }
+    void setSort(widgets::ChosenSort sort);  // nothing: the list's own order
+    const widgets::ChosenSort& sort() const { return m_sort; }
     void setHeld(bool held);
     bool held() const { return m_held; }
     void apply();                                  // takes in what waited
@@ -133,7 +133,7 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     std::vector<base::Xid> m_pending;
     std::vector<Group> m_groups;
     std::unordered_set<std::string> m_closed;      // heads folded by hand
-    feed::ChosenSort m_sort;
+    widgets::ChosenSort m_sort;
     view::View m_sorted;                           // as it was put in order: what leaves meanwhile is still told
     QElapsedTimer m_sortedSince;
     qint64 m_sortMs = 0;

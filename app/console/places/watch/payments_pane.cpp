@@ -155,7 +155,6 @@ void PaymentsPane::makeTable() {
     connect(m_table, &widgets::DataTable::columnsChanged, this, &PaymentsPane::showColumns);
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("noPayments"));
-    m_empty->setCentred(false);
     m_listedNow = m_empty->setAction(tr("Show them"));
     m_listedNow->setObjectName(QStringLiteral("listedNow"));
     connect(m_listedNow, &QPushButton::clicked, this, [this] { setFilter(m_listedNow->property("filter").toString()); });
@@ -260,7 +259,7 @@ void PaymentsPane::showRemark() {
 
 void PaymentsPane::sortBy(int column) {
     m_table->letGo();
-    m_model->setSort(feed::afterClick(m_model->sort(), column));
+    m_model->setSort(widgets::afterClick(m_model->sort(), column));
     m_table->scrollToTop();
     showRemark();
     showCounts();

@@ -14,7 +14,7 @@ namespace {
 
 using M = PaymentsModel;
 
-using feed::SortKey;
+using widgets::SortKey;
 
 SortKey textKey(const std::string& text) { return {view::lower(text), 0, text.empty()}; }
 SortKey numberKey(std::int64_t number) { return {{}, number, false}; }

@@ -86,7 +86,7 @@ void PlaceStack::tearOff(const QString& id) {
     window->installEventFilter(this);
     m_windows[id] = window;
     auto* note = new widgets::EmptyState(m_pages[id]);
-    note->setCentred(true);
+    note->centre();
     note->setText(tr("%1 is in its own window.").arg(place->title()));
     connect(note->setAction(tr("Bring it back")), &QPushButton::clicked, this, [this, id] { bringBack(id); });
     m_pages[id]->layout()->addWidget(note);

@@ -270,7 +270,6 @@ QWidget* StoryCard::stepNow(int number) {
     auto* around = new QVBoxLayout(frame);
     around->setContentsMargins(10, 8, 10, 10);
     auto* card = new widgets::Card(frame);
-    card->setAccent(true);
     around->addWidget(card);
     auto* texts = new QWidget(card);
     auto* column = theme::tight<QVBoxLayout>(texts, 8);

@@ -27,12 +27,6 @@ constexpr const char* kindProperty = "indoubtKind";
 constexpr const char* compactProperty = "indoubtCompact";
 constexpr const char* overMarginProperty = "indoubtOverMargin";
 
-QFont compactFont() {
-    QFont f = font(TextRole::Small);
-    f.setWeight(QFont::Medium);
-    return f;
-}
-
 }  // namespace
 
 void setButtonKind(QAbstractButton* button, ButtonKind kind) {
@@ -48,10 +42,11 @@ ButtonKind buttonKind(const QWidget* button) {
     return button == nullptr ? ButtonKind::Secondary : static_cast<ButtonKind>(button->property(kindProperty).toInt());
 }
 
-void setCompact(QWidget* control, bool compact) {
-    control->setProperty(compactProperty, compact);
-    control->setFont(compact ? compactFont()
-                             : font(qobject_cast<QAbstractButton*>(control) != nullptr ? TextRole::Reference : TextRole::Body));
+void setCompact(QWidget* control) {
+    QFont compact = font(TextRole::Small);
+    compact.setWeight(QFont::Medium);
+    control->setProperty(compactProperty, true);
+    control->setFont(compact);
     control->updateGeometry();
     control->update();
 }
@@ -432,23 +427,16 @@ int IndoubtStyle::styleHint(StyleHint hint, const QStyleOption* option, const QW
             }
             return 0;
         case SH_EtchDisabledText:
-            return 0;
         case SH_DitherDisabledText:
-            return 0;
         case SH_ComboBox_Popup:
-            return 0;
         case SH_Widget_Animation_Duration:
-            return 0;
         case SH_ScrollBar_Transient:
-            return 0;
+        case SH_ScrollBar_LeftClickAbsolutePosition:
         case SH_ItemView_ActivateItemOnSingleClick:
             return 0;
         case SH_ItemView_ShowDecorationSelected:
-            return 1;
         case SH_Menu_MouseTracking:
             return 1;
-        case SH_ScrollBar_LeftClickAbsolutePosition:
-            return 0;
         case SH_LineEdit_PasswordCharacter:
             return 0x2022;
         default:

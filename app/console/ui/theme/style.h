@@ -16,7 +16,7 @@ namespace indoubt::console::theme {
 enum class ButtonKind { Secondary, Primary, Link, Quiet, Icon };
 void setButtonKind(QAbstractButton* button, ButtonKind kind);
 ButtonKind buttonKind(const QWidget* button);
-void setCompact(QWidget* control, bool compact = true);  // 24 px instead of 28, for pane heads
+void setCompact(QWidget* control);  // 24 px instead of 28, for pane heads
 bool isCompact(const QWidget* control);
 // The vertical scroll bar lies over the margin of what scrolls, 12 px at least: nothing in there moves when the bar appears.
 void setBarOverMargin(QAbstractScrollArea* area);

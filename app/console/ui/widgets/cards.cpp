@@ -27,18 +27,13 @@ Card::Card(QWidget* parent) : QWidget(parent), m_content(new QVBoxLayout(this)) 
     m_content->setSpacing(8);
 }
 
-void Card::setAccent(bool accent) {
-    m_accent = accent;
-    update();
-}
-
 void Card::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
     p.setRenderHint(QPainter::Antialiasing);
-    const qreal line = m_accent ? 1.5 : 1;
-    p.setPen(QPen(m_accent ? t.accent : t.border, line));
-    p.setBrush(m_accent ? t.surface : t.panel);
+    constexpr qreal line = 1.5;
+    p.setPen(QPen(t.accent, line));
+    p.setBrush(t.surface);
     p.drawRoundedRect(QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2), grid::cardRadius - line / 2,
                       grid::cardRadius - line / 2);
 }
@@ -324,11 +319,7 @@ bool EmptyState::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-void EmptyState::setCentred(bool centred) {
-    // A stretch above as well puts the words in the middle; the words themselves stay left-aligned, as everywhere.
-    const bool has = m_outer->count() == 3;
-    if (centred && !has) m_outer->insertStretch(0, 1);
-    if (!centred && has) delete m_outer->takeAt(0);
-}
+// A stretch above as well puts the words in the middle; the words themselves stay left-aligned, as everywhere.
+void EmptyState::centre() { m_outer->insertStretch(0, 1); }
 
 }  // namespace indoubt::console::widgets

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Cards and rows of a side pane: a plain card, the cause card, the counted row ("in doubt > 2 s  312"), the empty state.
+// Cards and rows of a side pane: a card with an accent edge, the cause card, the counted row ("in doubt > 2 s  312"), the empty state.
 #pragma once
 #include <QAbstractButton>
 #include <QFrame>
@@ -21,14 +21,12 @@ class Card : public QWidget {
   public:
     explicit Card(QWidget* parent = nullptr);
     QVBoxLayout* content() const { return m_content; }
-    void setAccent(bool accent);  // 2 px accent edge: the current step of a story
 
   protected:
     void paintEvent(QPaintEvent*) override;
 
   private:
     QVBoxLayout* m_content;
-    bool m_accent = false;
 };
 
 struct CauseText {
@@ -111,7 +109,7 @@ class EmptyState : public QWidget {
     explicit EmptyState(QWidget* parent = nullptr);
     void setText(const QString& title, const QString& words = {}, theme::Glyph glyph = theme::Glyph::None);
     QPushButton* setAction(const QString& label);  // one secondary button; empty removes it
-    void setCentred(bool centred);
+    void centre();
     // Over an empty list: as wide as that, whatever its width becomes.
     void followParent(int margin, int height);
 

@@ -103,7 +103,7 @@ DataTable::DataTable(QWidget* parent) : QTableView(parent), m_rest(new QTimer(th
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setMinimumSectionSize(grid::rowCompact);
     verticalHeader()->hide();
-    setDensity(Density::Normal);
+    verticalHeader()->setDefaultSectionSize(grid::row);
     setSelectionBehavior(SelectRows);
     setSelectionMode(SingleSelection);
     setEditTriggers(NoEditTriggers);
@@ -157,11 +157,6 @@ void DataTable::setModel(QAbstractItemModel* model) {
     }
     QTableView::setModel(model);
     setHoverRow(-1);
-}
-
-void DataTable::setDensity(Density density) {
-    const int high = density == Density::Compact ? grid::rowCompact : density == Density::Room ? grid::rowRoom : grid::row;
-    verticalHeader()->setDefaultSectionSize(high);
 }
 
 void DataTable::setLettersColumn(int column, const QStringList& letters) {

@@ -41,8 +41,6 @@ class DataTable : public QTableView {
     void describe(const QList<C>& columns, const QStringList& counted = {}) {
         describe(QList<Column>(columns.begin(), columns.end()), counted);
     }
-    enum class Density { Normal, Compact, Room };
-    void setDensity(Density density);
     // For the layout's sake. What the person has hidden stays hidden and what they have asked for stays shown, if it has to scroll
     // sideways; both are remembered under the table's objectName.
     void setColumnHidden(int column, bool hidden);

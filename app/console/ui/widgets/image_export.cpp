@@ -37,15 +37,15 @@ QImage renderImage(QSize size, qreal scale, const PaintFunction& paint, const th
     return image;
 }
 
-ExportResult exportPng(const QString& path, QSize size, qreal scale, const PaintFunction& paint, const theme::Tokens& tokens) {
+static ExportResult exportPng(const QString& path, QSize size, const PaintFunction& paint) {
     QByteArray bytes;
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
-    if (!renderImage(size, scale, paint, tokens).save(&buffer, "PNG")) return {false, tr("the picture is too large for PNG")};
+    if (!renderImage(size, 2, paint).save(&buffer, "PNG")) return {false, tr("the picture is too large for PNG")};
     return save(path, bytes);
 }
 
-ExportResult exportSvg(const QString& path, QSize size, const QString& title, const PaintFunction& paint, const theme::Tokens& tokens) {
+ExportResult exportSvg(const QString& path, QSize size, const QString& title, const PaintFunction& paint) {
     const QString placeholder = QStringLiteral("title");
     QByteArray bytes;
     QBuffer buffer(&bytes);
@@ -59,15 +59,15 @@ ExportResult exportSvg(const QString& path, QSize size, const QString& title, co
         // One logical pixel is one user unit.
         generator.setResolution(96);
         QPainter painter(&generator);
-        painter.fillRect(QRect(QPoint(), size), tokens.surface);
-        paint(painter, tokens);
+        painter.fillRect(QRect(QPoint(), size), theme::Tokens::light().surface);
+        paint(painter, theme::Tokens::light());
     }
     // Some versions of Qt write a title as it is, and one with an & is no XML.
     bytes.replace("<title>" + placeholder.toUtf8() + "</title>", "<title>" + xmlText(title).toUtf8() + "</title>");
     return save(path, bytes);
 }
 
-ExportResult exportPdf(const QString& path, QSize size, const QString& title, const PaintFunction& paint, const theme::Tokens& tokens) {
+ExportResult exportPdf(const QString& path, QSize size, const QString& title, const PaintFunction& paint) {
     QByteArray bytes;
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
@@ -79,8 +79,8 @@ ExportResult exportPdf(const QString& path, QSize size, const QString& title, co
         writer.setPageSize(QPageSize(QSizeF(size) * 72 / 96, QPageSize::Point));
         writer.setPageMargins({});
         QPainter painter(&writer);
-        painter.fillRect(QRect(QPoint(), size), tokens.surface);
-        paint(painter, tokens);
+        painter.fillRect(QRect(QPoint(), size), theme::Tokens::light().surface);
+        paint(painter, theme::Tokens::light());
     }
     return save(path, bytes);
 }
@@ -102,7 +102,7 @@ ExportResult exportPages(const QString& path, const QString& title, const std::f
 ExportResult exportText(const QString& path, const QString& text) { return save(path, text.toUtf8()); }
 
 ExportResult exportByName(const QString& path, QSize size, const QString& title, const PaintFunction& paint) {
-    if (path.endsWith(QLatin1String(".png"), Qt::CaseInsensitive)) return exportPng(path, size, 2, paint);
+    if (path.endsWith(QLatin1String(".png"), Qt::CaseInsensitive)) return exportPng(path, size, paint);
     if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) return exportPdf(path, size, title, paint);
     if (path.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive)) return exportSvg(path, size, title, paint);
     return {false, tr("%1: the name must end in .svg, .png or .pdf").arg(path)};

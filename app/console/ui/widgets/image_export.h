@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A paint function as SVG, PNG or PDF. The function gets a painter in logical pixels and the tokens to use (exports are light
-// unless asked). GUI thread (fonts).
+// A paint function as SVG, PNG or PDF. The function gets a painter in logical pixels and the tokens to use (exports are
+// light). GUI thread (fonts).
 #pragma once
 #include <QImage>
 #include <QSize>
@@ -21,12 +21,8 @@ struct ExportResult {
 };
 
 QImage renderImage(QSize size, qreal scale, const PaintFunction& paint, const theme::Tokens& tokens = theme::Tokens::light());
-ExportResult exportPng(const QString& path, QSize size, qreal scale, const PaintFunction& paint,
-                       const theme::Tokens& tokens = theme::Tokens::light());
-ExportResult exportSvg(const QString& path, QSize size, const QString& title, const PaintFunction& paint,
-                       const theme::Tokens& tokens = theme::Tokens::light());
-ExportResult exportPdf(const QString& path, QSize size, const QString& title, const PaintFunction& paint,
-                       const theme::Tokens& tokens = theme::Tokens::light());
+ExportResult exportSvg(const QString& path, QSize size, const QString& title, const PaintFunction& paint);
+ExportResult exportPdf(const QString& path, QSize size, const QString& title, const PaintFunction& paint);
 // As PDF on A4: `print` draws the pages.
 ExportResult exportPages(const QString& path, const QString& title, const std::function<void(QPagedPaintDevice&)>& print);
 ExportResult exportText(const QString& path, const QString& text);  // UTF-8; whole or not at all, as the pictures

@@ -28,16 +28,14 @@ class RailButton : public QAbstractButton {
         setProperty("indoubtRingInside", true);
         setAttribute(Qt::WA_Hover);
     }
-    void setBadge(qint64 count, bool isAlarm) {
+    void setBadge(qint64 count) {
         badge = count;
-        alarm = isAlarm;
         setAccessibleDescription(count > 0 ? QObject::tr("%1 waiting").arg(count) : QString());
         update();
     }
     const QString id;
     const theme::Glyph icon;
     qint64 badge = 0;
-    bool alarm = true;
     QSize sizeHint() const override { return {grid::rail, grid::railItem}; }
 
   protected:
@@ -79,7 +77,7 @@ class RailButton : public QAbstractButton {
         p.setFont(theme::font(TextRole::AxisStrong));
         const QRectF box = badgeBox();
         p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(QPen(alarm ? t.blocked : t.buttonEdge, 1));
+        p.setPen(QPen(t.blocked, 1));
         p.setBrush(t.surface);
         p.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
         p.setPen(t.text);
@@ -136,8 +134,8 @@ QStringList Rail::items() const {
     return ids;
 }
 
-void Rail::setBadge(const QString& id, qint64 count, bool alarm) {
-    if (RailButton* item = button(id)) item->setBadge(count, alarm);
+void Rail::setBadge(const QString& id, qint64 count) {
+    if (RailButton* item = button(id)) item->setBadge(count);
 }
 
 void Rail::setFooter(const QString& first, const QString& second) {

@@ -23,7 +23,7 @@ class Rail : public QWidget {
     void setCurrent(const QString& id);                    // no signal
     QString current() const;
     QStringList items() const;                             // visible ones, in order
-    void setBadge(const QString& id, qint64 count, bool alarm = true);  // 0 removes it
+    void setBadge(const QString& id, qint64 count);  // 0 removes it
     void setFooter(const QString& first, const QString& second);        // "live", "4 of 4"
     QSize sizeHint() const override;
 

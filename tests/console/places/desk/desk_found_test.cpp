@@ -85,9 +85,9 @@ class DeskFoundTest : public QObject {
     void the_first_of_a_column_is_the_first_of_all() {
         QueueModel model(m_parts->context, nullptr);
         model.setFilter(all(), QStringLiteral("amount>1"));
-        model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
+        model.setSort(console::widgets::ColumnSort{QueueModel::OnHold, false});
         QTRY_COMPARE(model.index(0, QueueModel::Reference).data().toString(), QStringLiteral("OLD-1"));
-        model.setSort(console::feed::ColumnSort{QueueModel::OnHold, true});
+        model.setSort(console::widgets::ColumnSort{QueueModel::OnHold, true});
         QTRY_COMPARE(model.index(0, QueueModel::Reference).data().toString(), QStringLiteral("NEW-%1").arg(reported + shown));
     }
 
@@ -98,13 +98,13 @@ class DeskFoundTest : public QObject {
         m_cluster->looked_at_most = 30;
         model.setFilter(all(), QStringLiteral("amount>1"));
         const auto reference = [&](int row) { return model.index(row, QueueModel::Reference).data().toString(); };
-        model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
+        model.setSort(console::widgets::ColumnSort{QueueModel::OnHold, false});
         QTRY_VERIFY_WITH_TIMEOUT(model.settled() && model.older().gone() == reported - 50, 60'000);
         for (int row = 0; row < 50; ++row) QTRY_COMPARE(reference(row), QStringLiteral("OLD-%1").arg(row + 1));
         QCOMPARE(reference(50), QStringLiteral("NEW-%1").arg(reported + 1));
         QVERIFY2(model.older().words().contains(QStringLiteral("the first 50 in this order")), qPrintable(model.older().words()));
         // Another order needs others of them.
-        model.setSort(console::feed::ColumnSort{QueueModel::Reference, true});
+        model.setSort(console::widgets::ColumnSort{QueueModel::Reference, true});
         QTRY_VERIFY_WITH_TIMEOUT(model.settled() && model.older().gone() == reported - 50, 60'000);
         QTRY_COMPARE(reference(0), QStringLiteral("OLD-99"));
         QCOMPARE(reference(1), QStringLiteral("OLD-98"));
@@ -118,7 +118,7 @@ class DeskFoundTest : public QObject {
         m_parts->feed.setMemory(0);  // the least: some 1,800 payments
         QueueModel model(m_parts->context, nullptr);
         model.setFilter(all(), QStringLiteral("amount>1"));
-        model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
+        model.setSort(console::widgets::ColumnSort{QueueModel::OnHold, false});
         QTRY_VERIFY(model.settled() && model.matching() == reported + shown);
         for (std::uint64_t i = reported + shown + 1; i <= reported + shown + later; ++i)
             m_script.commit(m_script.xid(i), m_script.payment("NEW-" + std::to_string(i), 1000 + static_cast<std::int64_t>(i)));
@@ -135,7 +135,7 @@ class DeskFoundTest : public QObject {
         m_parts->feed.setMemory(0);  // the least: some 1,800 payments
         QueueModel model(m_parts->context, nullptr);
         model.setFilter(all(), QStringLiteral("amount>1"));
-        model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
+        model.setSort(console::widgets::ColumnSort{QueueModel::OnHold, false});
         QTRY_VERIFY(model.settled() && model.matching() == reported + shown);
         const auto listed = [&] {
             std::vector<std::uint64_t> numbers;
@@ -203,7 +203,7 @@ class DeskFoundTest : public QObject {
         QueueModel* model = pane.model();
         model->setOlderMost(50);
         pane.setFilter(QStringLiteral("amount>1"));
-        model->setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
+        model->setSort(console::widgets::ColumnSort{QueueModel::OnHold, false});
         const auto* words = pane.findChild<console::widgets::TextLabel*>(QStringLiteral("deskFound"));
         const auto says = [&] {
             return (pane.refresh(), words->text()).contains(QStringLiteral("of 1,800 are listed; \"All\" means 1,550 of them."));

@@ -23,9 +23,9 @@ class DeskOlderOrderTest : public QObject {
 
         shell::Parts parts;
         feed::OlderPayments older(parts.context);
-        const auto amount = [](const view::Transaction& t, int) { return feed::SortKey{{}, t.payment->amount.minor, false}; };
+        const auto amount = [](const view::Transaction& t, int) { return widgets::SortKey{{}, t.payment->amount.minor, false}; };
         desk::OlderOrder order(parts.context, &older, amount, nullptr);
-        QVERIFY(!order.setSort(feed::ColumnSort{0, false}));
+        QVERIFY(!order.setSort(widgets::ColumnSort{0, false}));
         std::vector<base::Xid> left;
         int lost = 0, looks = 0;
         const auto looked = [&] {

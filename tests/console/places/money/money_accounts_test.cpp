@@ -69,12 +69,12 @@ class MoneyAccountsTest : public QObject {
             return all;
         };
         const QStringList before = holders();
-        m_model->setSort(console::feed::ColumnSort{AccountsModel::Holder, false});
+        m_model->setSort(console::widgets::ColumnSort{AccountsModel::Holder, false});
         QTRY_VERIFY(holders() != before);
         const QStringList up = holders();
         QVERIFY(std::is_sorted(up.begin(), up.end(), [](const QString& a, const QString& b) { return a.toLower() < b.toLower(); }));
         QVERIFY(m_model->headerData(AccountsModel::Holder, Qt::Horizontal, Qt::DisplayRole).toString().endsWith(QStringLiteral(" ↑")));
-        m_model->setSort(console::feed::ColumnSort{AccountsModel::Posted, true});
+        m_model->setSort(console::widgets::ColumnSort{AccountsModel::Posted, true});
         QTRY_COMPARE(holders().at(1), QStringLiteral("Sakura Import"));  // each currency for itself, KWD before JPY and EUR
         QCOMPARE(holders().front(), QStringLiteral("Al Noor"));
         m_model->setSort({});
@@ -82,7 +82,7 @@ class MoneyAccountsTest : public QObject {
     }
 
     void under_the_hand_an_order_that_has_changed_waits_and_the_list_knows() {
-        m_model->setSort(console::feed::ColumnSort{AccountsModel::Posted, true});
+        m_model->setSort(console::widgets::ColumnSort{AccountsModel::Posted, true});
         QTRY_COMPARE(cell(2, AccountsModel::Holder), QStringLiteral("Mara Lindholm"));  // behind KWD and JPY: she has the most euros
         m_model->setHeld(true);
         QVERIFY(!m_model->standsStill());

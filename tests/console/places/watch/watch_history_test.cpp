@@ -102,7 +102,7 @@ class WatchHistoryTest : public QObject {
         m_script.commit(m_script.xid(342), m_script.payment("XYZ-1", 100));
         m_parts->feed.inject(std::exchange(m_script.log, {}));
         QTRY_COMPARE(m_model->rowCount(), 42);
-        m_model->setSort(console::feed::ColumnSort{PaymentsModel::Amount, true});
+        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, true});
         QTRY_COMPARE_WITH_TIMEOUT(m_model->rowCount(), 342, 15'000);
         QVERIFY(m_model->settled());
         QCOMPARE(reference(0), QStringLiteral("ABC-1"));
@@ -110,7 +110,7 @@ class WatchHistoryTest : public QObject {
         QCOMPARE(reference(41), QStringLiteral("OLD-300"));
         QCOMPARE(reference(340), QStringLiteral("OLD-1"));
         QCOMPARE(reference(341), QStringLiteral("XYZ-1"));
-        m_model->setSort(console::feed::ColumnSort{PaymentsModel::Reference, false});
+        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Reference, false});
         QTRY_COMPARE(reference(1), QStringLiteral("NEW-301"));
         QTRY_COMPARE_WITH_TIMEOUT(m_model->rowCount(), 342, 15'000);
 
@@ -135,7 +135,7 @@ class WatchHistoryTest : public QObject {
     void the_first_of_a_column_are_the_first_of_all_also_where_not_all_can_be_listed() {
         m_model->setOlderMost(50);
         m_cluster->looked_at_most = 30;
-        m_model->setSort(console::feed::ColumnSort{PaymentsModel::Amount, false});
+        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, false});
         QTRY_VERIFY_WITH_TIMEOUT(m_model->settled() && m_model->older().found().size() == 50 && m_model->rowCount() == 90, 60'000);
         for (int row = 0; row < 50; ++row) QCOMPARE(reference(row), QStringLiteral("OLD-%1").arg(row + 1));
         QCOMPARE(reference(50), QStringLiteral("NEW-340"));
@@ -144,14 +144,14 @@ class WatchHistoryTest : public QObject {
     }
 
     void what_a_filter_finds_in_the_logs_is_put_in_order_too() {
-        m_model->setSort(console::feed::ColumnSort{PaymentsModel::Amount, false});
+        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, false});
         filter(QStringLiteral("ref:OLD-17 or ref:NEW-305"));
         QTRY_COMPARE(m_model->rowCount(), 12);
         QVERIFY(m_model->settled());
         QCOMPARE(reference(0), QStringLiteral("OLD-17"));  // 10.17 EUR
         QCOMPARE(reference(1), QStringLiteral("OLD-170"));
         QCOMPARE(reference(11), QStringLiteral("NEW-305"));
-        m_model->setSort(console::feed::ColumnSort{PaymentsModel::Amount, true});
+        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, true});
         QTRY_COMPARE(reference(0), QStringLiteral("NEW-305"));
         QTRY_COMPARE(reference(11), QStringLiteral("OLD-17"));
     }
