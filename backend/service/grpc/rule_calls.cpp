@@ -36,7 +36,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
 
   private:
     void answer() {
-        (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), trial_behind);  // of this thread alone, which does nothing else
+        (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), trial_behind);  // The pool then retires this thread.
         const grpc::Status status = m_gone ? grpc::Status::CANCELLED : search();
         std::unique_lock lock(m_mutex);
         m_end = status;

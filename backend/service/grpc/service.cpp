@@ -320,20 +320,19 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     ActionPipeline m_actions{m_host, m_users};
     OnceTable m_once;
     Keyframes m_keyframes{m_host, m_host.data_file(storage::history_file)};  // without a directory, SQLite uses a temporary file
-    LastFold m_last_fold;  // of m_past's thread
+    LastFold m_last_fold;  // used only by jobs of m_past
     PaymentAdmission m_admission{m_host};
     SettlementScheduler m_settlement{m_host, m_admission};
-    // These pools are separate because each waits for something else. In a shared pool, a blocked node or a long scan would delay
-    // unrelated calls.
+    // Each kind of call has its own queue, so that a blocked node or a long scan does not delay unrelated calls.
     Worker m_clock{"operator-clock"};                  // never queues behind another kind of call
     Worker m_queries{"operator-query"};                // answers from memory
     Worker m_payments{"operator-payment", payment_threads};// waits for the indexes of the logs
     Worker m_searches{"operator-search", search_threads};// scans the logs for seconds
     Worker m_records{"operator-log"};                  // waits for every node's disk to cut the logs
-    Worker m_past{"operator-past"};                    // replays the logs; one thread, which owns m_last_fold
+    Worker m_past{"operator-past"};                    // replays the logs; one job at a time, which owns m_last_fold
     Worker m_causes{"operator-why"};                   // waits for late events, and scans the whole view
     Worker m_trials{"operator-trial"};                 // replays the logs, perhaps for minutes
-    Worker m_rule_calls{"operator-rule"};              // waits for a webhook; one thread orders the changes
+    Worker m_rule_calls{"operator-rule"};              // waits for a webhook; one job at a time orders the changes
     Worker m_settling{"operator-settle"};              // waits for payments to be decided
     Worker m_audit{"operator-audit"};                  // waits for the index of operator actions
     Worker m_accounts{"operator-open"};                // waits for a node to open a whole file of accounts

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Named threads that run jobs, in order where there is one. gRPC's own threads only enqueue here: a job may wait for a disk or a node.
+// A named queue of jobs that may wait for a disk or a node, which gRPC's own threads must not do. All queues share one thread pool. The
+// pool grows on demand, so a blocked job delays only its own queue.
 #pragma once
 #include <condition_variable>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <string>
-#include <thread>
-#include <vector>
 
 #include "base/result.h"
 #include "base/text.h"
@@ -18,23 +18,29 @@ inline base::Error cluster_stopping() { return base::unavailable(msg("the cluste
 
 class Worker {
   public:
-    explicit Worker(const std::string& name, int threads = 1);
+    // At most `concurrency` jobs run at once. With one, they run in order.
+    explicit Worker(const std::string& name, int concurrency = 1);
     ~Worker();
     Worker(const Worker&) = delete;
     Worker& operator=(const Worker&) = delete;
 
     // After stop() a job is not run: false.
     bool run(std::function<void()> job);
-    // Runs what is queued, then ends the threads.
+    // Runs what is queued, and waits until it is done.
     void stop();
 
   private:
-    void loop();
+    class Pool;
+    void drain();
+
+    const std::shared_ptr<Pool> m_pool;
+    const std::string m_name;
+    const int m_concurrency;
     std::mutex m_mutex;
-    std::condition_variable m_ready;
+    std::condition_variable m_drained;
     std::deque<std::function<void()>> m_jobs;
+    int m_running = 0;
     bool m_stopping = false;
-    std::vector<std::thread> m_threads;
 };
 
 }  // namespace indoubt::operators
