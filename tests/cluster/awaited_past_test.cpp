@@ -462,7 +462,7 @@ class AwaitedPastTest : public QObject {
         const auto note = [](events::OrderKind kind, const std::string& text = {}) {
             events::OperatorNote order;
             order.actor = "ana";
-            order.action = events::word(kind);
+            order.action = base::term(events::word(kind));
             order.reason = text;
             return tests::typed(order);
         };

@@ -42,7 +42,7 @@ cluster::ClusterOptions copies_under_load(const LiveCluster& live, const QString
 
 std::string paid_in(LiveCluster& live, const std::string& key) {
     auto paid = live.client().submit(tests::story_payment(key), std::nullopt, client::Wait::applied);
-    return paid ? paid->xid.text() : paid.error().message;
+    return paid ? paid->xid.text() : paid.error().message.english();
 }
 
 }  // namespace
@@ -160,7 +160,7 @@ class BackupTest : public QObject {
             const auto restored = backup::restore(backup, data);
             if (restored) return std::string("it was restored");
             if (std::filesystem::exists(data) && !std::filesystem::is_empty(data)) return std::string("something is left");
-            return restored.error().message.find(word) != std::string::npos ? std::string() : restored.error().message;
+            return restored.error().message.find(word) != std::string::npos ? std::string() : restored.error().message.english();
         };
         using std::filesystem::rename;
         rename(backup + "/B.log", backup + "/elsewhere");

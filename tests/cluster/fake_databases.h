@@ -61,7 +61,7 @@ class FakeServer : public databases::Server {
         if (!m_database.answers) return base::unavailable("connection refused");
         return m_database.holds;
     }
-    std::optional<std::string> refuses(const databases::Branch& /*branch*/) override {
+    std::optional<Text> refuses(const databases::Branch& /*branch*/) override {
         std::lock_guard lock(m_database.mutex);
         return m_database.refuses;
     }

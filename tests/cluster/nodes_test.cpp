@@ -203,7 +203,7 @@ class NodesTest : public QObject {
         QVERIFY(live.client().node(NodeId::of("B"), NodeAction::restart, "Ana").ok());  // in order: nothing is broken on purpose
         const auto ending = [&] {
             for (const auto& event : sink.seen())
-                if (event.kind == events::EventKind::crash && event.node == NodeId::of("B")) return event.note()->text;
+                if (event.kind == events::EventKind::crash && event.node == NodeId::of("B")) return event.note()->text.english();
             return std::string();
         };
         QTRY_VERIFY(!ending().empty());

@@ -72,7 +72,7 @@ class RejectionsKeptTest : public QObject {
             const auto list = live.client().rules().list();
             if (!list) return std::string();
             for (const auto& one : list->rules)
-                if (one.rule.name == name) return one.says;
+                if (one.rule.name == name) return one.says.english();
             return std::string();
         };
         QTRY_COMPARE_WITH_TIMEOUT(says("hers"), std::string("100 % of 30 payments were refused within 5 min, 30 of them before they began"),

@@ -55,7 +55,7 @@ class ServersTest : public QObject {
     std::string cents(Engine engine) {
         const auto rows = engine == Engine::postgresql ? postgres().read("SELECT cents FROM account WHERE id = 1")
                                                        : mariadb().ask("SELECT cents FROM shop.account WHERE id = 1");
-        return rows ? text(rows->front(), 0) : rows.error().message;
+        return rows ? text(rows->front(), 0) : rows.error().message.english();
     }
     static void engines() {
         QTest::addColumn<int>("engine");

@@ -81,7 +81,7 @@ class TypedPasswordsTest : public QObject {
         auto admin = mariadb();
         const auto refusals = [&] {
             const auto rows = admin.ask("SHOW GLOBAL STATUS LIKE 'Access_denied_errors'");
-            return rows ? text(rows->front(), 1) : rows.error().message;
+            return rows ? text(rows->front(), 1) : rows.error().message.english();
         };
         TypedPasswords::here().give(at, "wrong");
         QVERIFY(!databases::open({.uri = at}));

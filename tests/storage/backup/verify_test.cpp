@@ -224,7 +224,8 @@ class VerifyTest : public QObject {
         append(log("B"), lost, last_order);
         const auto verdict = verify();
         QVERIFY2(verdict.whole(), qPrintable(problems(verdict)));
-        for (const auto& node : verdict.nodes) QCOMPARE(node.lost, node.node == base::NodeId::of("B") ? lost.text : std::string());
+        for (const auto& node : verdict.nodes)
+            QCOMPARE(node.lost, node.node == base::NodeId::of("B") ? lost.text.english() : std::string());
     }
 
     void money_that_somebody_changed_is_found_in_the_snapshot_and_in_the_sums() {
