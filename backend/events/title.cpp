@@ -167,7 +167,7 @@ Text raft_detail(const Event& event) {
 
 Text stored_name(const std::string& name) {
     const std::string last = name.substr(name.rfind(' ') + 1);
-    for (const Text& own : {msg("Coordinator"), msg("Manager %1", last), msg("Participant %1", last), msg("Local %1", base::term(last))})
+    for (const Text& own : {msg("Coordinator"), msg("this program"), msg("Manager %1", last), msg("Participant %1", last), msg("Local %1", base::term(last))})
         if (own == name) return own;
     return base::verbatim(name);
 }

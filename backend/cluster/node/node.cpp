@@ -126,7 +126,8 @@ std::shared_ptr<Life> Node::life() const {
 base::Result<std::shared_ptr<Life>> Node::reach() const {
     std::lock_guard lock(m_mutex);
     if (m_life && !m_life->paused()) return m_life;
-    const std::string name = id().name() + (m_settings.member.title.empty() ? "" : " (" + m_settings.member.title + ")");
+    const std::string& title = m_settings.member.title;
+    const Text name = title.empty() ? base::verbatim(id().name()) : id().name() + " (" + events::stored_name(title) + ")";
     if (m_life) return base::unavailable(msg("node %1 is suspended; resume it first", name));
     return base::unavailable(m_problem.empty() ? msg("node %1 is down; start it first", name) : msg("node %1 is down: %2", name, m_problem));
 }
