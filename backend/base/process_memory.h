@@ -22,8 +22,8 @@ struct MemoryUse {
 };
 MemoryUse memory_use();
 
-// Which part of its share the past may take from now on: all of it, or down to a tenth. What is told to go needs a moment, so nobody asks
-// this again before `memory_judged_every` has passed.
+// Which part of its share the past may take from now on: all of it, or down to a tenth. Freeing memory takes a moment, so callers do not
+// ask again before `memory_judged_every` has passed.
 double part_of_share(double part, const MemoryUse& use);
 inline constexpr std::chrono::seconds memory_judged_every{1};
 

@@ -42,6 +42,8 @@ std::string message_id_of(std::string_view content) {
     return id;
 }
 
+bool is_filled(const std::string& field) { return !collapse(field).empty(); }
+
 // "6,222,020" and "12345678.0": an account number that a spreadsheet shows as an amount. Points alone part groups of some account numbers.
 bool is_shown_as_amount(const std::string& account) {
     if (account.find_first_not_of("0123456789,.'") != std::string::npos) return false;
@@ -99,7 +101,7 @@ class CsvReader {
         const auto behind = row.fields.begin() + static_cast<std::ptrdiff_t>(std::min(width, fields));
         if (const std::string split = split_amount(row); !split.empty())
             return error_at(row.line, msg("the amount %1 has a comma in it, and needs quotes around it", split));
-        if (std::any_of(behind, row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); }))
+        if (std::any_of(behind, row.fields.end(), is_filled))
             return error_at(
                 row.line, m_table.separator() == ',' ? msg("%1; a field with a comma in it needs quotes around it", counted(fields)) : counted(fields));
         row.fields.resize(width);
@@ -173,11 +175,9 @@ class CsvReader {
 
     // Whatever it says: set off from the payments by an empty row or their sum.
     bool is_remark_below(const CsvRow& row) {
-        const std::string first =
-            tidy(*std::find_if(row.fields.begin(), row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); }));
+        const std::string first = tidy(*std::find_if(row.fields.begin(), row.fields.end(), is_filled));
         if (first.starts_with("```")) return true;  // copied from a chat
-        const auto filled =
-            std::count_if(row.fields.begin(), row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); });
+        const auto filled = std::count_if(row.fields.begin(), row.fields.end(), is_filled);
         if (!m_gap || filled > 2) return false;
         tell_left_out(row.line, first);
         return true;

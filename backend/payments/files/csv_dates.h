@@ -14,7 +14,7 @@ namespace indoubt::workload {
 // and all are where it is no date.
 struct DateReadings {
     std::string day_first, month_first, year_first;
-    Text fault = {};  // why it is no day, where that can be told: "February 2027 has 28 days"
+    Text fault = {};  // why it is not a valid day, if that is known: "February 2027 has 28 days"
 
     const std::string& in(Readings::Dates order) const;
     const std::string& either() const;

@@ -54,7 +54,9 @@ void FileRows::putInOrder() {
 void FileRows::take(std::vector<std::int32_t> rows) {
     emit layoutAboutToBeChanged({}, VerticalSortHint);
     m_rows.swap(rows);
-    const auto slot = [](std::int32_t row) { return static_cast<std::size_t>(row + static_cast<std::int32_t>(standings)); };  // heads, too
+    const auto slot = [](std::int32_t row) {
+        return static_cast<std::size_t>(row + static_cast<std::ptrdiff_t>(standings));
+    };  // heads, too
     std::vector<int> now(standings + m_run.file()->orders.size());
     for (std::size_t i = 0; i < m_rows.size(); ++i) now[slot(m_rows[i])] = static_cast<int>(i);
     const QModelIndexList before = persistentIndexList();

@@ -29,7 +29,7 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     QString earlierText(std::size_t order) const;  // "INV-2042, 12 December"
     bool repeats() const { return m_repeats; }     // a payment that was made before
     bool dated() const { return m_dated; }         // a row names its day
-    bool namesYears() const { return m_years; }    // one so far away that its year is told
+    bool namesYears() const { return m_years; }    // a day is so far away that its year is shown
 
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;

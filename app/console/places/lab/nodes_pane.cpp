@@ -4,7 +4,6 @@
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
@@ -13,6 +12,7 @@
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/lab/protocol_page.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/cells_model.h"
@@ -29,9 +29,8 @@ using widgets::CellRow;
 NodesPane::NodesPane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("labNodes"));
     auto* outer = theme::tight<QVBoxLayout>(this);
-    auto* head = new widgets::PaneHead(tr("Nodes"), this);
-    m_head = head;
-    outer->addWidget(head);
+    m_head = new widgets::PaneHead(tr("Nodes"), this);
+    outer->addWidget(m_head);
     m_model = new widgets::CellsModel({{"node", {}, 36},
                                        {"title", tr("node"), -1},
                                        {"state", tr("state"), 104},
@@ -74,14 +73,7 @@ NodesPane::NodesPane(const feed::Context& context, QWidget* parent) : Surface(pa
     m_grid->setContentsMargins(12, 12, 12, 16);
     m_grid->setSpacing(6);
     // Sixteen participants make 272 links: they scroll.
-    auto* scroll = new QScrollArea(this);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(m_links);
-    scroll->setWidgetResizable(true);
-    scroll->viewport()->setAutoFillBackground(false);
-    m_links->setAutoFillBackground(false);
-    outer->addWidget(scroll, 1);
+    outer->addWidget(scrolled(m_links, this), 1);
 
     connect(m_table, &widgets::DataTable::rowChosen, this, &NodesPane::showActions);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {

@@ -48,17 +48,6 @@ QSpinBox* number(int least, int most, int value, const QString& name, QWidget* p
     return box;
 }
 
-QScrollArea* scrolled(QWidget* inner, QWidget* parent) {
-    auto* scroll = new QScrollArea(parent);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(inner);
-    scroll->setWidgetResizable(true);
-    scroll->viewport()->setAutoFillBackground(false);
-    inner->setAutoFillBackground(false);
-    return scroll;
-}
-
 QString figures(const commit::CostFigures& cost) {
     return QStringLiteral("%1 / %2 / %3").arg(cost.messages).arg(cost.delays ? QString::number(*cost.delays) : QStringLiteral("–")).arg(cost.forced_writes);
 }
@@ -86,6 +75,17 @@ class WideListBox : public QComboBox {
 };
 
 }  // namespace
+
+QWidget* scrolled(QWidget* inner, QWidget* parent) {
+    auto* scroll = new QScrollArea(parent);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidget(inner);
+    scroll->setWidgetResizable(true);
+    scroll->viewport()->setAutoFillBackground(false);
+    inner->setAutoFillBackground(false);
+    return scroll;
+}
 
 QComboBox* protocolBox(QWidget* parent) {
     auto* box = new WideListBox(parent);

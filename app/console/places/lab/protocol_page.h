@@ -20,6 +20,7 @@ namespace indoubt::console::lab {
 
 // All protocols by name, safe ones first; the item data is the name.
 QComboBox* protocolBox(QWidget* parent);
+QWidget* scrolled(QWidget* inner, QWidget* parent);  // in a scroll area without a frame or a background
 // The name of an invariant that the explorer found broken. Some of them, such as log matching, have no live check.
 QString violationName(const Text& invariant);
 

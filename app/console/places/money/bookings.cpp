@@ -54,7 +54,7 @@ void Bookings::show(const view::AccountRow& row) {
     m_whole = row.opened && std::accumulate(m_seen.begin(), m_seen.end(), row.opening_minor, add) == row.posted_minor;
 }
 
-// Whoever connects is told payments that are open again, with what they booked long ago. What others booked since then only the log tells:
+// A new subscriber receives open payments again, with their old bookings. Only the log has what other payments booked since then:
 // they count from where the view has all, and with what was read of the log.
 std::vector<view::Posting> Bookings::inView(const view::View& view) const {
     const std::int64_t from = m_before == 0 ? m_row.known_hlc : std::min(m_from, m_before);
@@ -77,7 +77,7 @@ bool Bookings::keepWhatLeft(const std::vector<view::Posting>& seen, std::int64_t
     return true;
 }
 
-// Balances follow from the last one, backwards: a page knows none, and those of payments that were told again are not of their time.
+// Balances follow from the last one, backwards: a page knows none, and those of payments that were sent again are not of their time.
 void Bookings::join(const view::View& view) {
     m_seen = inView(view);
     m_all = both(m_old, m_seen);

@@ -24,20 +24,25 @@ struct Scheduled {
     Q_DECLARE_TR_FUNCTIONS(Scheduled)
 };
 
-theme::Glyph signOf(events::ParkedEnd end) {
+struct ScheduledLook {
+    theme::Glyph sign = theme::Glyph::None;
+    QString word = {};
+};
+
+ScheduledLook lookOf(events::ParkedEnd end) {
     switch (end) {
         case events::ParkedEnd::none:
-            return theme::Glyph::Clock;
+            return {theme::Glyph::Clock, Scheduled::tr("waits")};
         case events::ParkedEnd::started:
-            return theme::Glyph::Committed;
+            return {theme::Glyph::Committed, Scheduled::tr("begun", "a payment that has waited for its day")};
         case events::ParkedEnd::refused:
-            return theme::Glyph::Aborted;
+            return {theme::Glyph::Aborted, Scheduled::tr("refused")};
         case events::ParkedEnd::withdrawn:
-            return theme::Glyph::Close;
+            return {theme::Glyph::Close, Scheduled::tr("withdrawn")};
         case events::ParkedEnd::expired:
-            return theme::Glyph::Undetermined;
+            return {theme::Glyph::Undetermined, Scheduled::tr("expired")};
     }
-    return theme::Glyph::None;
+    return {};
 }
 
 // What each column puts a payment in order by.
@@ -65,22 +70,6 @@ widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
 }
 
 }  // namespace
-
-QString scheduledWord(events::ParkedEnd end) {
-    switch (end) {
-        case events::ParkedEnd::none:
-            return Scheduled::tr("waits");
-        case events::ParkedEnd::started:
-            return Scheduled::tr("begun", "a payment that has waited for its day");
-        case events::ParkedEnd::refused:
-            return Scheduled::tr("refused");
-        case events::ParkedEnd::withdrawn:
-            return Scheduled::tr("withdrawn");
-        case events::ParkedEnd::expired:
-            return Scheduled::tr("expired");
-    }
-    return {};
-}
 
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
                             const widgets::ChosenSort& sort) {
@@ -239,7 +228,7 @@ ScheduledRows::Columns ScheduledRows::describe() const {
         const QString who = qs(row.actor()), why = feed::localized(row.reason());
         return who.isEmpty() ? why : why.isEmpty() ? who : tr("%1: %2", "a person, and their reason").arg(who, why);
     };
-    return {{{"state", tr("state"), 116}, [](const Row& row) { return scheduledWord(row.end()); }},
+    return {{{"state", tr("state"), 116}, [](const Row& row) { return lookOf(row.end()).word; }},
             {{"reference", tr("reference"), 148, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor's account"), 190, left, Tone::MonoMuted}, account},
@@ -282,7 +271,7 @@ QVariant ScheduledRows::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return widgets::alignment(m_columns[column]);
         case widgets::GlyphRole:
-            return column == State ? QVariant(int(signOf(row->end()))) : QVariant();
+            return column == State ? QVariant(int(lookOf(row->end()).sign)) : QVariant();
         case widgets::ToneRole:
             return int(row->over && m_columns[column].tone == Tone::Text ? Tone::Muted : m_columns[column].tone);
         case widgets::AmountRole:

@@ -66,6 +66,4 @@ class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::Sch
     bool m_held = false, m_wanted = true, m_asked = false, m_asking = false, m_again = false;
 };
 
-QString scheduledWord(events::ParkedEnd end);
-
 }  // namespace indoubt::console::money

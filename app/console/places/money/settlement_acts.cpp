@@ -7,9 +7,9 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
-#include "base/written_amount.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/money/account_dialogs.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/labels.h"
 
@@ -114,11 +114,9 @@ void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& questi
         consequence->setAlignment(Qt::AlignTop);
     }
     const auto typed = [field, question, cap]() -> base::Result<std::int64_t> {
-        const std::string text = field->text().trimmed().toStdString();
-        if (text.empty()) return std::int64_t{0};
-        const auto amount = base::typed_amount(text, question.currency);
-        if (!amount) return amount.error();
-        return cap && amount->minor == 0 ? client::least_cap_minor : amount->minor;  // who types 0 wants to stop the bank
+        const auto minor = typedMinor(field, question.currency);
+        const bool stopsBank = cap && minor && *minor == 0 && !field->text().trimmed().isEmpty();
+        return stopsBank ? base::Result<std::int64_t>(client::least_cap_minor) : minor;
     };
     const auto review = [box, field, consequence, typed, question, bound] {
         const auto minor = typed();

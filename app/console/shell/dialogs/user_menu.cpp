@@ -17,37 +17,27 @@ UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluste
     auto* users = new QActionGroup(this);
     users->setObjectName(QStringLiteral("people"));
     const auto onlyOwner = [session] { return session->personCanBeChosen() ? QString() : tr("only in the sandbox, by its owner"); };
+    const auto addCommand = [this](const QString& id, const QString& text, const QString& detail, auto run, auto whyNot) {
+        m_context.commands->add(this, {id, text, detail, {}, theme::Glyph::None, run, whyNot});
+    };
     const auto addUser = [&](const QString& id, const QString& name, feed::Role role) {
         const auto change = [session, name, role] { session->setPerson(name, role); };
         auto* action = users->addAction(addAction(widgets::buttonText(name), this, change));
         action->setCheckable(true);
         action->setChecked(name == session->person());
-        context.commands->add(this, {id,
-                                     tr("Change the person to %1").arg(name),
-                                     tr("orders are written down under that name"),
-                                     {},
-                                     theme::Glyph::None,
-                                     change,
-                                     [session, onlyOwner, name] { return session->person() == name ? tr("that is you") : onlyOwner(); }});
+        const auto whyNot = [session, onlyOwner, name] { return session->person() == name ? tr("that is you") : onlyOwner(); };
+        addCommand(id, tr("Change the person to %1").arg(name), tr("orders are written down under that name"), change, whyNot);
     };
     addUser(QStringLiteral("person.ana"), QStringLiteral("Ana Ruiz"), feed::Role::Owner);
     addUser(QStringLiteral("person.ben"), QStringLiteral("Ben Roth"), feed::Role::Operator);
     auto* other = users->addAction(addAction(tr("Somebody else..."), this, &UserMenu::askForName));
     other->setCheckable(true);
-    context.commands->add(this, {QStringLiteral("person.other"),
-                                 tr("Change the person to somebody else..."),
-                                 {},
-                                 {},
-                                 theme::Glyph::None,
-                                 [this] { askForName(); },
-                                 onlyOwner});
-    context.commands->add(this, {QStringLiteral("people.rights"),
-                                 tr("People and rights"),
-                                 tr("and above which amount a forced outcome takes two"),
-                                 {},
-                                 theme::Glyph::None,
-                                 [context, window] { (new UsersDialog(context, window))->open(); },
-                                 [&cluster] { return cluster.live() ? QString() : tr("no cluster"); }});
+    const auto ask = [this] { askForName(); };
+    addCommand(QStringLiteral("person.other"), tr("Change the person to somebody else..."), {}, ask, onlyOwner);
+    const auto openUsers = [context, window] { (new UsersDialog(context, window))->open(); };
+    const auto live = [&cluster] { return cluster.live() ? QString() : tr("no cluster"); };
+    addCommand(QStringLiteral("people.rights"), tr("People and rights"), tr("and above which amount a forced outcome takes two"), openUsers,
+               live);
     const auto showUsers = [session, users] { users->setVisible(session->personCanBeChosen()); };
     connect(session, &feed::Session::clusterChanged, users, showUsers);
     showUsers();

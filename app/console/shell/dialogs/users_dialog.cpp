@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/dialogs/users_dialog.h"
 
-#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -21,7 +20,6 @@ namespace indoubt::console::shell {
 
 using feed::qs;
 using widgets::Markup;
-using widgets::Tone;
 
 namespace {
 

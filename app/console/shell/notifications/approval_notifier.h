@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two people decide, and may never see each other: whoever may approve a forced outcome is told that somebody asks for it, wherever they
-// are in the console, and whoever has asked is told the answer and its reason. What stands open is told at each start, and what was
-// answered while the console was closed, too: the cluster's orders name the requests that were made in a terminal meanwhile, a week back at
-// the first start. GUI thread.
+// Notifications for four-eyes approval. An approver is notified of each request for a forced outcome, and the requester of the answer and
+// its reason. Each start notifies of open requests and of answers that came while the console was closed. The audit log supplies requests
+// that were made in a terminal meanwhile, up to a week back at the first start. GUI thread.
 #pragma once
 #include <QObject>
 #include <map>
@@ -38,7 +37,7 @@ class ApprovalNotifier : public QObject {
     base::Xid m_open;         // the payment that the Desk showed at the last look
     QString m_key;            // where it is remembered what this person has asked for on this cluster
     Asked m_asked;            // and has no answer yet, as of the last look
-    std::int64_t m_from = 0;  // what was asked for up to then has been told
+    std::int64_t m_from = 0;  // requests up to this time have been notified
     Met m_met;                // since the start, and before it while not every log had answered
     int m_looksToAsk = 0;     // until the cluster is asked for others; 0: no more
     bool m_heardAll = false;  // each log has answered that question

@@ -127,7 +127,7 @@ void Notifications::tell(Line line) {
     recall(line.payments.front().cluster);  // what was not read before it is kept with it
     if (line.hlc == 0) line.hlc = m_context.feed->liveHlc();
     line.text = line.text.simplified();
-    if (std::find(m_lines.begin(), m_lines.end(), line) != m_lines.end()) return;  // told before the last end, and not read yet
+    if (std::find(m_lines.begin(), m_lines.end(), line) != m_lines.end()) return;  // shown in an earlier run and still unread
     m_closed = false;
     m_lines.insert(m_lines.begin(), std::move(line));
     if (m_lines.size() > kept_most) m_lines.pop_back();

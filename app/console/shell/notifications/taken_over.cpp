@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "events/note_facts.h"
-#include "events/order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/notifications/notification_groups.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tells whoever sits here that a colleague took over a payment which they had claimed, with the remark. What was theirs when they left is
-// remembered for each cluster, so that it is told after a new start as well. GUI thread.
+// remembered for each cluster, so that the user is also notified after a restart. GUI thread.
 #pragma once
 #include <QObject>
 #include <set>

@@ -33,7 +33,7 @@ bool ends(const Event& begun, const Event& later) {
     return later.node == begun.node && (later.kind == EventKind::restart || later.kind == EventKind::resume);
 }
 
-// Its end may have been told to nobody: a cluster that was started again has no faults any more.
+// Its end may have no event, because a restarted cluster has no faults.
 bool lasts(const Event& begun, const view::View& newest) {
     if (begun.kind != EventKind::fault_on) {
         const auto* row = newest.node(begun.node);

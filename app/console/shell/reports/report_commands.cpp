@@ -30,31 +30,19 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
       m_acknowledged(std::move(acknowledged)),
       m_window(window) {
     const auto live = [this] { return m_context.executor->hasClient() ? QString() : tr("no cluster"); };
-    auto* commands = context.commands;
-    commands->add(this, {QStringLiteral("report.payment"),
-                         tr("Report of the selected payment"),
-                         tr("to read, print, save or send"),
-                         {},
-                         theme::Glyph::Log,
-                         [this] { ofPayment(m_context.selection->xid()); },
-                         [this, live] { return m_context.selection->xid().empty() ? tr("no payment is selected") : live(); }});
-    commands->add(this, {QStringLiteral("report.incident"),
-                         tr("Report of an incident"),
-                         tr("a stretch of time, proposed by the alert"),
-                         {},
-                         theme::Glyph::Log,
-                         [this] { ofSpan(ReportOf::Incident, proposedSpan()); },
-                         live});
-    commands->add(this, {QStringLiteral("report.shift"),
-                         tr("Report of the shift"),
-                         tr("what was paid, what was wrong, who did what"),
-                         {},
-                         theme::Glyph::Log,
-                         [this] {
-                             const std::int64_t now = m_context.feed->liveHlc();
-                             ofSpan(ReportOf::Shift, {std::max(now - a_shift, m_context.feed->firstHlc()), now});
-                         },
-                         live});
+    const auto add = [this](const char* id, const QString& text, const QString& detail, auto run, auto whyNot) {
+        m_context.commands->add(this, {QLatin1String(id), text, detail, {}, theme::Glyph::Log, run, whyNot});
+    };
+    const auto selected = [this, live] { return m_context.selection->xid().empty() ? tr("no payment is selected") : live(); };
+    const auto payment = [this] { ofPayment(m_context.selection->xid()); };
+    const auto incident = [this] { ofSpan(ReportOf::Incident, proposedSpan()); };
+    const auto shift = [this] {
+        const std::int64_t now = m_context.feed->liveHlc();
+        ofSpan(ReportOf::Shift, {std::max(now - a_shift, m_context.feed->firstHlc()), now});
+    };
+    add("report.payment", tr("Report of the selected payment"), tr("to read, print, save or send"), payment, selected);
+    add("report.incident", tr("Report of an incident"), tr("a stretch of time, proposed by the alert"), incident, live);
+    add("report.shift", tr("Report of the shift"), tr("what was paid, what was wrong, who did what"), shift, live);
     connect(context.navigator, &feed::Navigator::reportRequested, this, &ReportCommands::ofPayment);
     connect(bar, &TimeBarLink::spanChosen, this, [this](std::int64_t from, std::int64_t until) {
         if (m_report) m_report->showSpan(m_of, {from, until});

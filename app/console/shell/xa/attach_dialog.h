@@ -50,7 +50,7 @@ class AttachDialog : public QDialog {
     QPushButton *m_choose, *m_go;
     widgets::TextLabel* m_said;
     QList<QPushButton*> m_buttons;
-    databases::AttachedServer m_allTheSame;  // its flaws were told: the next press attaches it
+    databases::AttachedServer m_allTheSame;  // its warnings were shown, so the next press attaches it
     QString m_environment;
     std::shared_ptr<drill::Stuck> m_practice;
     QThreadPool m_pool;
