@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A page of an account's history is told only if its participant's log could be read.
-#include "service/grpc/older_bookings.h"
+#include "service/grpc/handlers.h"
 #include "service/log_host.h"
 #include "support/test_main.h"
 #include "view/script.h"

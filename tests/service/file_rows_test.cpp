@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "service/fake_host.h"
-#include "service/grpc/given_orders.h"
+#include "service/grpc/handlers.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -49,23 +49,21 @@ NodeId target_of(const Attempt& attempt) {
 
 }  // namespace
 
-bool Refusals::more_fits() {
-    const std::int64_t now = m_host.now_ns();
-    if (now - m_written.since_ns > lately_ns) m_written = {now, 0};
-    return ++m_written.count <= written_most;
+std::uint64_t Refusals::Lately::add_one(std::int64_t now_ns) {
+    if (now_ns - since_ns > lately_ns) *this = {now_ns, 0};
+    return ++count;
 }
+
+bool Refusals::more_fits() { return m_written.add_one(m_host.now_ns()) <= written_most; }
 
 std::uint64_t Refusals::number_of(const std::string& actor) {
     const std::lock_guard lock(m_mutex);
     const std::int64_t now = m_host.now_ns();
-    const auto one_more = [now](Lately& lately) {
-        if (now - lately.since_ns > lately_ns) lately = {now, 0};
-        return ++lately.count;
-    };
     if (m_lately.size() >= users_counted_max)
         std::erase_if(m_lately, [&](const auto& one) { return now - one.second.since_ns > lately_ns; });
     // Names that somebody makes up anew each time count as one.
-    const std::uint64_t count = one_more(m_lately[m_lately.size() < users_counted_max || m_lately.contains(actor) ? actor : std::string()]);
+    const std::uint64_t count =
+        m_lately[m_lately.size() < users_counted_max || m_lately.contains(actor) ? actor : std::string()].add_one(now);
     if (count > all_up_to && !std::has_single_bit(count)) return 0;
     return more_fits() ? count : 0;
 }

@@ -34,6 +34,7 @@ class Refusals {
     struct Lately {
         std::int64_t since_ns = 0;
         std::uint64_t count = 0;
+        std::uint64_t add_one(std::int64_t now_ns);  // starts again from 1 after an hour
     };
     struct BulkAction {
         std::uint64_t count = 0;

@@ -155,13 +155,4 @@ Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::in
         msg("account %1 has open authorisations: %2; capture or release them, then close it", view::full_name(row), all));
 }
 
-Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases) {
-    for (const auto alias : view::aliases_of(aliases))
-        for (const auto& row : view.accounts_by_alias(alias))
-            if (row.node != node || row.account != name)
-                return base::failed_precondition(
-                    msg("aliases: %1 is another name of account %2 at %3 already", alias, view::full_name(row), row.node.name()));
-    return base::Ok{};
-}
-
 }  // namespace indoubt::operators

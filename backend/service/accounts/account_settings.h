@@ -22,7 +22,5 @@ Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::in
 constexpr bool closes(const events::AccountSettings& settings) {
     return settings.state == events::AccountState::closing || settings.state == events::AccountState::closed;
 }
-// An alias is one account's: money for it would else reach whoever comes first. `name`, `node`: of the account that is to have them.
-Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases);
 
 }  // namespace indoubt::operators

@@ -45,6 +45,14 @@ base::Result<> check_new_names(const view::View& view, base::NodeId node, const 
     return base::Ok{};
 }
 
+base::Result<> are_free(const view::View& view, base::NodeId node, const std::string& name, const std::string& aliases) {
+    for (const std::string_view alias : view::aliases_of(aliases))
+        if (const auto row = other_alias_holder(view, alias, node, name))
+            return base::failed_precondition(
+                msg("aliases: %1 is another name of account %2 at %3 already", alias, view::full_name(*row), row->node.name()));
+    return base::Ok{};
+}
+
 base::Result<> check_new_aliases(const view::View& view, base::NodeId node, const std::string& name, const std::string& aliases) {
     for (const std::string_view alias : view::aliases_of(aliases))
         for (const view::NodeRow& bank : view.nodes()) {

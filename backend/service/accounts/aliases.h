@@ -15,6 +15,8 @@ namespace indoubt::operators {
 
 // No new account may be named like an alias, and no new alias like an account. This includes the other lines of the same request.
 base::Result<> check_new_names(const view::View& view, base::NodeId node, const std::vector<events::AccountLine>& lines);
+// An alias belongs to one account, so no other account may have one of the aliases of the account `name` at `node`.
+base::Result<> are_free(const view::View& view, base::NodeId node, const std::string& name, const std::string& aliases);
 // No alias of the account `name` at `node` may be the number of another account that is not closed.
 base::Result<> check_new_aliases(const view::View& view, base::NodeId node, const std::string& name, const std::string& aliases);
 

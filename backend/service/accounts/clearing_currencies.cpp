@@ -6,7 +6,7 @@
 
 namespace indoubt::operators {
 
-static constexpr auto looks_every = std::chrono::seconds(1);  // a node that was down may have told of its accounts since
+static constexpr auto looks_every = std::chrono::seconds(1);  // a node that was down may have reported its accounts since
 
 std::set<base::Currency> Cleared::now() {
     std::lock_guard lock(m_mutex);

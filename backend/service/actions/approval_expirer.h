@@ -12,7 +12,7 @@ namespace indoubt::operators {
 class ApprovalExpirer {
   public:
     explicit ApprovalExpirer(Host& host) : m_host(host), m_since_ns(host.now_ns() - start_ns) {}
-    // `told`: all that happened up to then is in the view. A request may seem to have lapsed until an earlier event is told, too.
+    // All events up to `watermark` are in the view. A request may seem to have expired until an earlier event is delivered.
     void look(const std::vector<view::TransactionPtr>& changed, std::int64_t watermark);
 
   private:

@@ -76,7 +76,7 @@ class AlertEvaluator {
     void notify_transitions();
     void write_turns();
     void arrived(const events::Alert& alert, rules::ChannelKind channel);
-    // Into the log of a node that is up. While its disk stands still, what may be told twice goes to the next one, too.
+    // Into the log of a node that is up. While its disk stands still, what may be written twice goes to the next one, too.
     bool write(const Record& note, Repeat repeat);
     Result<> load();                                                                  // m_mutex
     Result<> keep(rules::Book book);                                                  // m_mutex; on disk, then here
@@ -94,7 +94,7 @@ class AlertEvaluator {
     std::map<std::string, Kept> m_gauges;
     rules::PaymentEnds m_ends;
     ApprovalExpirer m_expirer{m_host};        // beside the rules: only one can ask the hub what has changed
-    std::optional<ScheduleAlert> m_schedule;  // empty until the logs have told whether it was firing
+    std::optional<ScheduleAlert> m_schedule;  // empty until the logs have shown whether it was firing
     rules::Totals m_totals;
     std::deque<events::Event> m_rejections;          // that tell of payments which were; as long as a rule may ask for them
     std::deque<view::TransactionPtr> m_at_the_door;  // the last of these payments, for a rule for some of them that comes later
@@ -103,7 +103,7 @@ class AlertEvaluator {
     std::map<std::string, events::Alert> m_last;  // of each rule, before this process began; until it is taken up
     rules::NotifiedChannels m_notified;
     std::int64_t m_test_since = 0, m_test_until = 0;  // an alert of nobody, for whoever tries the window
-    Worker m_keeper{"rules-told"};                    // a disk that stands still holds up no alert
+    Worker m_keeper{"rules-notified"};                // a disk that stands still holds up no alert
     channels::Notifier m_alert_notifier;
     base::PeriodicTask m_task;
 };

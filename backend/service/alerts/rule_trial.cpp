@@ -113,7 +113,7 @@ Result<RuleTrial> try_rule(Host& host, const Keyframes& keyframes, const rules::
         miss(msg("only the last %1 records were looked at, back to %2 and not to %3", limits.records, utc_second(from), utc_second(asked)));
     }
 
-    // The span before it counts too; what was open then is told by the state.
+    // The span before it counts too; what was open then comes with the state.
     const std::int64_t begin = from - rule.within_s * trial_second_ns;
     Trial trial(rule, from, limits.alerts);
     auto before = moment_at(host, keyframes, begin, 2, gone);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/causes_stream.h"
-
+// ListCauses: what is wrong now, for a client that does not fold the whole history itself.
 #include <algorithm>
 #include <chrono>
 #include <map>
@@ -11,6 +10,7 @@
 #include "service/convert/convert.h"
 #include "service/grpc/answer_stream.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/handlers.h"
 #include "service/hub/hub.h"
 #include "view/fold/rejections.h"
 #include "wire/codec.h"
@@ -22,21 +22,11 @@ constexpr std::size_t evidence_bytes = 1u << 20;  // of one reply: gRPC's receiv
 constexpr int payments_in_part = 20'000;
 constexpr auto delivery_timeout = std::chrono::seconds(30);
 
-// How a node or a fault stands, and what a group of managers keeps together: the advice asks for it.
+// The state of nodes and faults, and the replicated log of a group of managers, which the advice needs.
 bool tells_of_nodes(const events::Event& event) {
-    if (only_delivered_once(event)) return true;
+    if (is_node_state(event)) return true;
     const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
-    if (!record) return false;
-    switch (record->kind) {
-        case events::RecordKind::shape:
-        case events::RecordKind::incarnation:
-        case events::RecordKind::lost:
-        case events::RecordKind::raft_entries:
-        case events::RecordKind::raft_snapshot:
-            return true;
-        default:
-            return false;
-    }
+    return record && (record->kind == events::RecordKind::raft_entries || record->kind == events::RecordKind::raft_snapshot);
 }
 
 void describe(const view::View& view, const view::Cause& cause, v1::Cause& out) {
@@ -73,9 +63,9 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
             if (std::chrono::steady_clock::now() >= until)
                 return Finish(to_status(base::unavailable(msg("the cluster has not told all of its state"))));
         if (m_gone) return Finish(grpc::Status::CANCELLED);
-        const std::int64_t told_hlc = hub.watermark();  // before the view is taken: it has at least that
+        const std::int64_t watermark = hub.watermark();  // before the view is taken: it has at least that
         const view::View view = hub.snapshot();
-        const auto causes = view.causes(std::max(told_hlc, view.last_hlc()));
+        const auto causes = view.causes(std::max(watermark, view.last_hlc()));
         for (const view::Cause& cause : causes) {
             v1::Cause* part = nullptr;
             for (const base::Xid& xid : cause.payments) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/given_orders.h"
-
+// ListOrders: the audit log over the whole history.
 #include <algorithm>
 #include <chrono>
 #include <iterator>
@@ -10,6 +9,7 @@
 
 #include "base/text.h"
 #include "service/convert/convert.h"
+#include "service/grpc/handlers.h"
 #include "service/history/past.h"
 #include "service/host/page_token.h"
 #include "view/audit/order_result.h"
@@ -23,7 +23,7 @@ namespace {
 using grpc::Status;
 
 constexpr std::size_t orders_step = 200;
-constexpr auto orders_page_most = std::chrono::milliseconds(1500);  // then the page is told, and the asker goes on
+constexpr auto orders_page_most = std::chrono::milliseconds(1500);  // then the page is sent, and the client continues
 
 Text missing_words(const Host::Orders& orders) {
     Text words;
@@ -52,7 +52,7 @@ class Payments {
         }
         return at->second;
     }
-    // One by one: what was told here, and what the logs know beside it.
+    // The events that the hub has, followed by those in the logs.
     std::vector<events::Event> events_of(const Xid& xid) const {
         auto events = m_host.hub().events_of(xid);
         auto past = m_host.past_payment(xid, false).events;
@@ -65,7 +65,7 @@ class Payments {
     std::map<Xid, view::TransactionPtr> m_known;
 };
 
-// For all rows of a payment file one order stands, and it names the file alone. Whoever quotes something of a row is told of that order:
+// For all rows of a payment file one order stands, and it names the file alone. A search for the content of a row finds that order:
 // the newest of that person and file name before the row. An older one handed in another file.
 class FileRows {
   public:

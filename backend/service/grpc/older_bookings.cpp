@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/older_bookings.h"
-
+// An account's history from its participant's log.
 #include <algorithm>
 #include <iterator>
 #include <numeric>
@@ -8,6 +7,7 @@
 
 #include "base/text.h"
 #include "service/convert/convert.h"
+#include "service/grpc/handlers.h"
 #include "service/history/log_cursor.h"
 
 namespace indoubt::operators {
@@ -81,7 +81,7 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
 }
 
 void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings) {
-    // Payments that were open at the start were told again, with what they had booked long ago. What others have booked since was not.
+    // Payments that were open at the start were restated, with what they had booked long ago. What others have booked since was not.
     if (row.known_hlc != 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc < row.known_hlc; });
     const auto past = host.past_account(row.node, row.account, payments_per_batch, 0);
     // Between what the index knows and what the view has seen there may be others: then nobody knows what was before the view.
@@ -90,7 +90,7 @@ void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posti
     const view::View alone = fold(row, past);
     const auto known = alone.account(row.node, row.account);
     auto listed = alone.postings(row.node, row.account);
-    // The view has heard of later ones than the log had on disk, or of earlier ones than are told at once; the log may be ahead of it, too.
+    // The view has heard of later ones than the log had on disk, or of earlier ones than are read at once; the log may be ahead of it, too.
     std::erase_if(
         listed, [&](const auto& posting) { return posting.hlc < past.older_hlc || (row.known_hlc != 0 && posting.hlc > row.changed_hlc); });
     const std::int64_t last = listed.empty() ? 0 : listed.back().hlc;

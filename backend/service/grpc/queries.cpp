@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"
-#include "service/grpc/older_bookings.h"
+#include "service/grpc/handlers.h"
 #include "service/host/page_token.h"
 #include "service/history/past.h"
 #include "view/fold/account_choice.h"

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/rule_calls.h"
-
+// The handlers for alert rules and notification channels.
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include "service/alerts/rule_trial.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/handlers.h"
 #include "service/host/act_parts.h"
 
 namespace indoubt::operators {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/scheduled.h"
-
+// The handlers that list and withdraw scheduled payments.
 #include <algorithm>
 
 #include "base/text.h"
 #include "service/actions/scheduled_actions.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/handlers.h"
 #include "service/history/past.h"
 #include "service/host/page_token.h"
 #include "view/filter/scheduled_filter.h"
@@ -31,7 +31,7 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     const view::View view = host.hub().snapshot();
     const view::FilterContext context = filter_context(&view, host.now_ns());
     const std::size_t limit = page_rows(request.limit());
-    bool reached = request.page_token().empty();  // the token names the last that was told: its day, and its key
+    bool reached = request.page_token().empty();  // the token names the last row that was sent: its day, and its key
     const std::string_view token = request.page_token();
     if (!reached && (token.size() < 12 || token[10] != ' ')) return to_status(bad_page_token());
     std::uint64_t matched = 0;

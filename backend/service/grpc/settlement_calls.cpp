@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/settlement_calls.h"
-
+// The handlers of GetPositions and Settle.
 #include "base/text.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/handlers.h"
 #include "service/host/act_parts.h"
 #include "service/settlement/positions.h"
 

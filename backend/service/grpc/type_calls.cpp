@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/grpc/type_calls.h"
-
+// The handlers for payment types and follow-ups.
 #include "base/text.h"
 #include "payments/types/request_limits.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/handlers.h"
 #include "service/host/act_parts.h"
 #include "service/payments/type_checks.h"
 #include "view/filter/row_filter.h"

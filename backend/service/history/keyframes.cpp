@@ -31,7 +31,7 @@ constexpr std::uint64_t bytes_of_account = 64;
 
 // By what is known of nodes, when their process ended.
 struct LeftOver {
-    std::set<NodeId> up;                            // or suspended, and nobody told how they went down
+    std::set<NodeId> up;                            // or suspended, and no event says how they went down
     std::map<std::uint64_t, events::Event> faults;  // as they began
 };
 LeftOver left_over(const std::vector<events::Event>& marks) {
@@ -146,8 +146,8 @@ void Keyframes::Follower::resume() {
     open_cursor();
 }
 
-// A process that was killed told nobody that its nodes went with it: the last record is the last that is known of those that were up. And
-// every fault ends with its process.
+// A process that was killed left no event that says its nodes went with it: the last record is the last that is known of those that were
+// up. And every fault ends with its process.
 void Keyframes::Follower::end_of_before(std::vector<events::Event>& marks) {
     std::int64_t start = std::numeric_limits<std::int64_t>::max();
     for (const auto& mark : marks)

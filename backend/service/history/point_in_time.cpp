@@ -119,7 +119,7 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
     return moment;
 }
 
-// A life whose beginning was told to nobody who kept it has its record.
+// If the restart event of an incarnation was not kept, its record stands in for it.
 static std::vector<events::Event> marks_of(const Keyframes& keyframes) {
     std::set<std::pair<NodeId, base::Incarnation>> begun;
     std::vector<events::Event> marks;

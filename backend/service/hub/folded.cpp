@@ -22,14 +22,6 @@ constexpr std::size_t lines_per_event = 500;
 constexpr std::size_t base_transactions_max = 256;  // the base answers for accounts, not for old payments
 constexpr std::uint64_t fresh_events = 16384;       // so many later a payment that is still open is packed
 
-// Events that say how a node stands, and not what happened to money.
-bool node_state(const events::Event& event) {
-    if (only_delivered_once(event)) return true;
-    const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
-    return record && (record->kind == events::RecordKind::shape || record->kind == events::RecordKind::incarnation ||
-                      record->kind == events::RecordKind::lost);
-}
-
 // The events after which nothing of a payment may be left to do; only then is it worth looking.
 bool may_settle(const events::Event& event) {
     if (event.kind == events::EventKind::end || event.kind == events::EventKind::forget || event.kind == events::EventKind::refuse)
@@ -45,7 +37,7 @@ bool is_prepared(const events::Event& event) {
     return event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::prepared;
 }
 
-// Who manages it has told of it. Else these are the last words of a payment that was over: messages that somebody asked for later, or the
+// Its manager has reported it. Else these are the last words of a payment that was over: messages that somebody asked for later, or the
 // ABORT of a branch that had not voted.
 bool is_managed(const std::vector<events::Event>& list) {
     return std::any_of(list.begin(), list.end(), [](const events::Event& event) {
@@ -132,6 +124,13 @@ bool only_delivered_once(const events::Event& event) {
     }
 }
 
+bool is_node_state(const events::Event& event) {
+    if (only_delivered_once(event)) return true;
+    const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
+    return record && (record->kind == events::RecordKind::shape || record->kind == events::RecordKind::incarnation ||
+                      record->kind == events::RecordKind::lost);
+}
+
 Folded::Folded() { m_view.set_retained_max(base_transactions_max); }
 
 std::vector<events::Event> Folded::events_of(const Open& open) {
@@ -151,7 +150,7 @@ void Folded::pack(Open& open) {
     open.thin_at = events.size() + events.size() / 2 + 32;
 }
 
-// Its syncs have passed long since (they are the nodes', not the payment's): what is told late counts at once.
+// Its syncs have passed long since (they are the nodes', not the payment's): what is delivered late counts at once.
 void Folded::settle(const base::Xid& xid, bool at_last, bool let_go) {
     const std::shared_ptr<const Open> open = m_open.at(xid);
     const std::vector<events::Event> unpacked = open->packed.empty() ? std::vector<events::Event>() : events_of(*open);
@@ -202,7 +201,7 @@ void Folded::pack_old() {
 }
 
 // Of each kind the last one counts: of a node, and of a fault. What a log has lost stays known, and so does the crash with which a node
-// went down: each start that fails is told as another one.
+// went down: each start that fails is reported as another one.
 void Folded::thin_node_events() {
     std::map<base::NodeId, const events::Event*> went_down;
     for (const auto& event : m_node_events) {
@@ -261,7 +260,7 @@ void Folded::fold(events::Event&& event) {
     m_with_open.reset();
     if (event.xid.empty()) {
         m_view.fold(event);
-        if (!node_state(event)) return;
+        if (!is_node_state(event)) return;
         m_node_events.push_back(std::move(event));
         if (m_node_events.size() >= m_thin_at) thin_node_events();
         return;
@@ -312,7 +311,7 @@ std::vector<events::Event> Folded::restate() const {
 void Folded::restate_accounts(const Take& take) const {
     base::NodeId node;
     std::shared_ptr<events::Record> lines;
-    std::vector<std::shared_ptr<events::Record>> banks;  // of this node, told behind its accounts
+    std::vector<std::shared_ptr<events::Record>> banks;  // of this node, restated after its accounts
     const auto tell = [&](events::EventKind kind, std::shared_ptr<events::Record> record) {
         const view::NodeRow* known = m_view.node(node);
         events::Event event;

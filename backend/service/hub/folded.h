@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the hub no longer keeps event by event, folded into a base from which the state is re-stated: node events, account lines, and the
 // events of payments that are still open. Of what those try again and again a few times are kept (view/fold/retries.h), so a payment that
-// is stuck for days takes no more memory than one that is stuck for a minute. A value that is cheap to copy: a late subscriber is told the
+// is stuck for days takes no more memory than one that is stuck for a minute. A value that is cheap to copy: a late subscriber gets the
 // state from a copy, while the hub goes on. Not thread-safe.
 #pragma once
 #include <cstdint>
@@ -24,6 +24,8 @@ namespace indoubt::operators {
 // It says how a node or a fault stands and no log tells it again: crash, restart, suspend, resume, fault on and off, who leads; or that
 // nobody knows how it stands (view/fold/history_gaps.h).
 bool only_delivered_once(const events::Event& event);
+// Those events, and the records that describe a node and not a payment.
+bool is_node_state(const events::Event& event);
 
 class Folded {
   public:

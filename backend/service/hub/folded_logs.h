@@ -10,7 +10,7 @@
 
 namespace indoubt::operators {
 
-// Which lives of nodes were told by more than their records: whoever kept that heard of their beginning. Of the others nobody knows whether
+// Which lives of nodes are known by more than their records: whoever kept that heard of their beginning. Of the others nobody knows whether
 // the node was up later, and which faults there were.
 class DeliveredIncarnations {
   public:
@@ -26,7 +26,7 @@ class FoldedLogs {
     using Lsns = std::unordered_map<base::NodeId, std::uint64_t, base::IdHash>;
 
     FoldedLogs() = default;
-    explicit FoldedLogs(std::vector<events::Event>&& state);  // as another one told it
+    explicit FoldedLogs(std::vector<events::Event>&& state);  // as another one restated it
     void fold(events::Event&& event);                         // a record, or what happened to a node
     // Events that bring an empty view to this state. `until`: so far each log is known to be on disk.
     std::vector<events::Event> restate(const Lsns& until = {});

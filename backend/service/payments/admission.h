@@ -75,7 +75,7 @@ class PaymentAdmission::Session {
     Result<> submit(PaymentRequest&& request, ProgressCallback progress);
     void flush();
 
-    // Collects the rows of a whole file. After end_preview(), each row is told what submitting it would do, and nothing is paid. A
+    // Collects the rows of a whole file. After end_preview(), each row learns what submitting it would do, and nothing is paid. A
     // session previews at most one file, before it submits any row.
     Result<> preview(PaymentRequest&& request, ProgressCallback progress);
     void end_preview();

@@ -22,7 +22,7 @@ std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& 
                                    events::Day today) {
     std::vector<Text> words(file.size());
     std::unordered_multimap<std::string, std::size_t> rows;  // that are new, by purpose
-    std::unordered_set<std::string_view> names;              // most payments are told apart by these, without a copy
+    std::unordered_set<std::string_view> names;              // these rule out most payments without a copy
     std::unordered_set<std::string> repeated;                // by key
     for (std::size_t i = 0; i < file.size(); ++i) {
         if (judged[i].earlier) repeated.insert(judged[i].earlier->like.key);

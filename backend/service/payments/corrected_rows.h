@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A row whose amount or day was corrected repeats no payment (duplicates.h): it is paid, and so was the one that it corrects. Whoever
-// imports the file is told so beside the row, for only a person knows whether both are due. Internal to operator.
+// imports the file sees a remark beside the row, for only a person knows whether both are due. Internal to operator.
 #pragma once
 #include <span>
 #include <string>

@@ -48,7 +48,7 @@ class DuplicateDetector::Import {
     std::deque<Job> jobs;
     bool working = false, gone = false;
     bool alone = true;  // so far no other import has paid anything
-    Earlier inbox;      // what others have paid, still to be told
+    Earlier inbox;      // what others have paid, not yet passed on
 
     FileImport rows;  // of whoever works on its jobs
 };
@@ -186,7 +186,7 @@ bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::
 
 // ---- one money, one import at a time ----
 
-// The rows whose turn it is. What others have paid of their money is among the news, for who leaves a group has told it before.
+// The rows whose turn it is. What others have paid of their money is among the news, because an import reports it before it leaves a group.
 std::vector<FileRow> DuplicateDetector::take_groups(const std::shared_ptr<Import>& import, std::vector<FileRow> rows, Earlier& news) {
     std::vector<FileRow> taken;
     std::lock_guard lock(m_mutex);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one import has been told of earlier payments: it judges its rows, the whole file at once or some at a time, and never holds one
+// What one import knows of earlier payments: it judges its rows, the whole file at once or some at a time, and never holds one
 // payment against two of them. One thread at a time.
 #pragma once
 #include <memory>
@@ -18,7 +18,7 @@ struct Judged {
     std::shared_ptr<const events::EarlierPayment> earlier;  // that it repeats
     const char* why = "";                                   // of a suspicion, in words
 };
-// What whoever sent the row is told. Of a row that may be paid: `applied`, and no outcome.
+// The answer to the sender of the row. Of a row that may be paid: `applied`, and no outcome.
 Progress answer_of(const Judged& judged);
 Text withdrawn_words(const events::Record& over);  // "withdrawn by ana on 2026-12-20: paid in cash"
 
@@ -34,7 +34,7 @@ class FileImport {
     void heard_of(Earlier&& paid);  // found now, or paid by other imports meanwhile
     // `allowed`: beside the rows, whether a suspicion is to be overlooked.
     std::vector<Judged> judge(const std::vector<events::Likeness>& rows, const std::vector<bool>& allowed, events::Day today);
-    // By what the whole file told: it may be paid, whatever others do meanwhile.
+    // The comparison of the whole file found that it may be paid, whatever others do meanwhile.
     bool may_be_paid(const std::string& key, bool allowed) const;
 
   private:

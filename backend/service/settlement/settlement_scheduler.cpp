@@ -289,33 +289,30 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     return done;
 }
 
-Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& order) {
-    SettlementPayments made;
-    Result<> done = base::Ok{};
+Result<> SettlementScheduler::dispatch(const SettlementOrder& order, SettlementPayments& made) {
     switch (order.action) {
         case SettlementOrder::Action::set_agent:
-            done = make_agent(order.bank, order.note);
-            break;
+            return make_agent(order.bank, order.note);
         case SettlementOrder::Action::fund:
-            done = fund(order, made);
-            break;
+            return fund(order, made);
         case SettlementOrder::Action::set_cap:
         case SettlementOrder::Action::set_credit_line:
-            done = set_bound(order);
-            break;
+            return set_bound(order);
         case SettlementOrder::Action::close_window:
-            done = carry_out(Step::close, order, made);
-            break;
+            return carry_out(Step::close, order, made);
         case SettlementOrder::Action::settle:
-            done = carry_out(Step::settle, order, made);
-            break;
+            return carry_out(Step::settle, order, made);
         case SettlementOrder::Action::pay_guarantee:
-            done = pay_to_guarantee({}, order, made);
-            break;
+            return pay_to_guarantee({}, order, made);
         case SettlementOrder::Action::repay_guarantee:
-            done = pay_to_guarantee(order.bank, order, made);
-            break;
+            return pay_to_guarantee(order.bank, order, made);
     }
+    return base::Ok{};
+}
+
+Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& order) {
+    SettlementPayments made;
+    const Result<> done = dispatch(order, made);
     // A payment that ended or timed out without an XID or an error leaves the code `ok`. The caller gets the other payments.
     if (!done && done.error().code != base::ErrorCode::ok) return done.error();
     return made;
@@ -353,7 +350,7 @@ void SettlementScheduler::by_itself() {
     (void)carry_out(Step::settle, {}, ignored);
 }
 
-// Nobody waits for the answer, so the audit is told where it fails. m_turn
+// No caller waits for the answer, so a failure is written to the audit log. m_turn
 void SettlementScheduler::close_by_itself(bool first_try) {
     m_close_at_ns = m_host.now_ns() + again_after_ns;
     const auto view = view_to_act_on();

@@ -58,6 +58,7 @@ class SettlementScheduler {
     enum class Step : std::uint8_t { close, settle };
 
     static base::Error not_set_up();
+    Result<> dispatch(const SettlementOrder& order, SettlementPayments& made);
 
     void by_itself();
     void open_missing();
@@ -69,7 +70,7 @@ class SettlementScheduler {
     Result<clearing::Guarantee> guarantee(NodeId agent, Currency currency, const std::vector<NodeId>& banks);  // opens what is missing
     // Returns false if the fund has not paid; its payment in `made` says why.
     Result<bool> cover_lack(const clearing::Standing& standing, const SettlementOrder& order, SettlementPayments& made);
-    // Of every currency that has something to be done. What goes wrong in one holds up no other; the first error is told.
+    // Of every currency that has something to be done. What goes wrong in one holds up no other; the first error is returned.
     Result<> carry_out(Step step, const SettlementOrder& order, SettlementPayments& made);
     Result<view::View> view_to_act_on();
     Result<> carry_out_in(const view::View& view, Currency currency, Step step, const SettlementOrder& order, SettlementPayments& made);

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The handlers of OperatorService beside those in queries.h, acts.h and reactors.h. They block, so they run on a worker. A stream queues
+// its own work on the worker that it is given.
+#pragma once
+#include <grpcpp/support/server_callback.h>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "indoubt/v1/causes.pb.h"
+#include "indoubt/v1/operator.pb.h"
+#include "indoubt/v1/rules.pb.h"
+#include "indoubt/v1/settlement.pb.h"
+#include "indoubt/v1/types.pb.h"
+#include "service/access/users.h"
+#include "service/alerts/alert_evaluator.h"
+#include "service/history/keyframes.h"
+#include "service/settlement/settlement_scheduler.h"
+
+namespace indoubt::operators {
+
+grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply);
+grpc::Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::ListParkedReply& reply);
+Result<> withdraw_scheduled(Host& host, const v1::WithdrawParkedRequest& request, v1::WithdrawParkedReply& reply);
+
+grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply);
+grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply);
+
+grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListTypesRequest& request, v1::ListTypesReply& reply);
+grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply);
+grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply);
+
+// A webhook's address may hold a secret: who may only look sees its server.
+grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& caller, v1::ListRulesReply& reply);
+grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply);
+grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply);
+grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply);
+grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, const Keyframes& keyframes, Worker& worker,
+                                                              const v1::TryRuleRequest& request);
+
+// The causes come from the view. Their evidence is only the events of their payments and of the nodes.
+grpc::ServerWriteReactor<v1::ListCausesReply>* make_causes_stream(Host& host, Worker& worker, const v1::ListCausesRequest& request);
+// Hands over EventBatches, encoded, in the order in which they are to be folded.
+void tell_evidence(const History& history, const view::View& view, const std::vector<view::Cause>& causes,
+                   const std::function<void(std::string&&)>& take);
+
+// One page of an account's history from its participant's log: the last bookings before that time. No booking is on two pages.
+grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_t before_hlc, v1::GetAccountHistoryReply& reply);
+// What the view has of an account, which may not reach back to its opening, and as much before that as one answer may hold; each booking
+// with the balance after it. `row` says from when on nothing is missing.
+void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings);
+
+}  // namespace indoubt::operators
