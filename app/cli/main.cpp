@@ -17,7 +17,6 @@
 #include "base/utf8.h"
 #include "cli/common/context.h"
 #include "cli/help/examples.h"
-#include "cli/help/manual_commands.h"
 #include "cli/common/output.h"
 #include "cli/help/standard_names.h"
 #include "cli/common/usage.h"

@@ -15,7 +15,7 @@ namespace indoubt::cli {
 class AccountBookings {
   public:
     // The last `most` that were booked before that time, from the cluster, page by page, and a look whether there is another one;
-    // `balance_minor`: what the account held then. Where it ends too early, `trouble` says why. `takes_long` is told once, if there are
+    // `balance_minor`: what the account held then. Where it ends too early, `trouble` says why. `takes_long` is called once, if there are
     // very many.
     void read(client::OperatorClient& client, const view::AccountRow& row, std::int64_t before_hlc, std::int64_t balance_minor,
               std::size_t most = everything, const std::function<void()>& takes_long = {});

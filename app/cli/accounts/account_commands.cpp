@@ -10,7 +10,6 @@
 
 #include "cli/accounts/account_bookings.h"
 #include "cli/accounts/account_changes.h"
-#include "cli/accounts/account_locks.h"
 #include "cli/accounts/account_past.h"
 #include "cli/common/csv_lists.h"
 #include "cli/common/json.h"
@@ -19,7 +18,6 @@
 #include "cli/accounts/open_account.h"
 #include "cli/common/payments_at.h"
 #include "cli/common/render.h"
-#include "cli/common/sum_json.h"
 #include "cli/common/time_given.h"
 #include "view/fold/account_choice.h"
 #include "view/fold/balance_at.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/accounts/account_locks.h"
-
+// account locks: who waits behind whose lock.
 #include <unordered_map>
 
 #include "base/duration_text.h"
+#include "cli/common/context.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "view/queries/lock_waits.h"

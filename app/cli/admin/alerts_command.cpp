@@ -9,7 +9,6 @@
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "cli/common/sum_json.h"
 #include "client/api/rule_calls.h"
 #include "client/batch/prospects.h"
 #include "engine/commit/declared.h"

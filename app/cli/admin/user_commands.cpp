@@ -75,7 +75,7 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
     return person;
 }
 
-// Before the token is made: it is told once.
+// Before the token is made: it is shown only once.
 base::Result<> can_be_written(const std::filesystem::path& file) {
     std::error_code code;
     if (std::filesystem::exists(std::filesystem::symlink_status(file, code)))

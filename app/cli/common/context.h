@@ -114,5 +114,9 @@ void add_cost_command(CLI::App& app, Context& context);          // cost
 void add_ready_command(CLI::App& app, Context& context);         // ready
 void add_explore_command(CLI::App& app, Context& context);       // explore
 void add_bench_commands(CLI::App& app, Context& context);        // bench ...
+void add_import(CLI::App& app, Context& context);                // import
+void add_compensate(CLI::App* tx, Context& context);             // tx compensate
+void add_account_locks(CLI::App& account, Context& context);     // account locks
+void add_manual_commands(CLI::App& program, Context& context);   // manual, completion; after all others
 
 }  // namespace indoubt::cli

@@ -42,6 +42,12 @@ Json nullable(const std::string& value) { return value.empty() ? Json() : Json(v
 Json nullable(const base::Xid& xid) { return xid.empty() ? Json() : Json(xid.text()); }
 Json nullable(events::Outcome outcome) { return outcome == events::Outcome::none ? Json() : Json(events::word(outcome)); }
 
+Json total_json(std::int64_t total) { return base::is_saturated(total) ? Json() : Json(total); }
+Json wide_sum_json(base::WideSum sum) {
+    const auto minor = base::narrowed(sum);
+    return minor ? Json(*minor) : Json();
+}
+
 Json with_coverage(Json document, const client::Coverages& coverage) {
     document["coverage"] = to_json(coverage);
     return document;

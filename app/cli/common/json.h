@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The JSON shapes that scripts rely on. Keys are only ever added.
 #pragma once
+#include "base/wide_sum.h"
 #include "verify/checks/check.h"
 #include "cli/common/context.h"
 #include "view/fold/why.h"
@@ -27,6 +28,9 @@ Json nullable(std::int64_t value);
 Json nullable(const std::string& text);
 Json nullable(const base::Xid& xid);
 Json nullable(events::Outcome outcome);
+// A sum of money that does not fit in 64 bits is null, so that no script reads a wrong number.
+Json wide_sum_json(base::WideSum sum);
+Json total_json(std::int64_t total);
 
 // What `json_of` makes of each.
 template <class List, class JsonOf>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/help/manual_commands.h"
-
+// manual, completion: what man(1) and the shells know of the programs.
 #include <unistd.h>
 
 #include "base/bounded_read.h"
+#include "cli/common/context.h"
 #include "cli/common/say.h"
 #include "cli/help/completion.h"
 #include "cli/help/man_page.h"

@@ -4,8 +4,8 @@
 
 #include <unistd.h>
 
+#include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "cli/common/sum_json.h"
 #include "cli/payments/import_command.h"
 #include "client/import/account_places.h"
 #include "client/import/preview.h"

@@ -10,7 +10,6 @@
 
 #include "cli/common/json.h"
 #include "cli/payments/import_progress.h"
-#include "cli/payments/payments.h"
 #include "cli/common/render.h"
 #include "payments/files/csv_names.h"
 #include "client/import/status_report.h"

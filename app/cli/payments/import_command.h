@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What `import` shares with its check: the words given, and how a file that is refused is told.
+// What `import` shares with its check: the words given, and how a file that is refused is reported.
 #pragma once
 #include "cli/common/context.h"
 #include "cli/common/report_file.h"
@@ -17,7 +17,7 @@ struct ImportWords {
     workload::ImportOptions options(const Context& context) const;
 };
 
-// The file, or null: the user was told why, also in the report.
+// The file, or null: the reason was printed, also in the report.
 std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report);
 // Where accounts are kept, with the rules of --mapping.
 base::Result<workload::Mapping> mapping_for(client::OperatorClient& client, const ImportWords& words);

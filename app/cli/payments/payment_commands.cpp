@@ -9,7 +9,6 @@
 #include <thread>
 
 #include "cli/common/json.h"
-#include "cli/payments/payments.h"
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "cli/common/render.h"

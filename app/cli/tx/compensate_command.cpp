@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/tx/compensate_command.h"
-
+// tx compensate: what would make good a branch that was forced against the decision, and the order to book it.
 #include <algorithm>
 #include <memory>
 
 #include "cli/common/compensation.h"
+#include "cli/common/context.h"
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"

@@ -13,7 +13,6 @@
 #include "base/bounded_read.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "cli/common/sum_json.h"
 #include "cli/payments/import_progress.h"
 #include "client/batch/run.h"
 

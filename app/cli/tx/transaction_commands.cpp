@@ -11,7 +11,6 @@
 #include "client/batch/surroundings.h"
 #include "verify/checks/summary.h"
 #include "engine/commit/cost.h"
-#include "cli/tx/compensate_command.h"
 #include "cli/common/compensation.h"
 #include "cli/common/consequence.h"
 #include "cli/common/csv_lists.h"

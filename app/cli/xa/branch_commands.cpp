@@ -240,7 +240,7 @@ void show_place(const databases::Place& place, const databases::Surveyed& at, co
             say("  {}\n", at.server->command(branch, resolution));
 }
 
-// The one that the options name; null: the user was told.
+// The one that the options name; null: the error was printed.
 const Global* find(Context& context, const AllPrepared& all, const std::string& typed) {
     auto meant = listed_id(context, typed);
     if (!context.take(meant)) return nullptr;

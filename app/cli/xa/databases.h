@@ -9,7 +9,7 @@
 
 namespace indoubt::cli {
 
-// All attached servers, looked at once. Nothing: none is attached, or their file cannot be read; the user was told.
+// All attached servers, looked at once. Nothing: none is attached, or their file cannot be read; the error was printed.
 std::optional<std::vector<databases::Surveyed>> surveyed(Context& context);
 Json server_json(const databases::Surveyed& one);
 

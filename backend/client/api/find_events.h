@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every event that matches, over the whole history: all records of the nodes' logs, what befell the nodes, and what whoever asks has been
-// told besides, in the one order. It reads every log from its first record on, page by page: for a worker, and for a table that somebody
+// sent besides, in the one order. It reads every log from its first record on, page by page: for a worker, and for a table that somebody
 // saves.
 #pragma once
 #include <cstdint>

@@ -11,7 +11,7 @@
 namespace indoubt::client {
 namespace {
 
-// Pages go on at each service by itself: `next` holds a line for each that has more, "1 TOKEN". Nothing: this one has told all.
+// Pages go on at each service by itself: `next` holds a line for each that has more, "1 TOKEN". Nothing: this one has no more.
 std::optional<std::string> token_of(std::string_view joined, std::size_t service) {
     if (joined.empty()) return std::string();
     const std::string begin = std::to_string(service) + " ";

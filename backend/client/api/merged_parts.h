@@ -25,13 +25,13 @@ void append(std::vector<T>& to, std::vector<T>&& more) {
 
 // Of one or more answers; past.h has those of the history.
 ClusterInfo merged(std::vector<ClusterInfo>&& parts);
-TransactionList merged(std::vector<TransactionList>&& parts);  // a payment that several know is told once
+TransactionList merged(std::vector<TransactionList>&& parts);  // a payment that several know is listed once
 OrderReply merged(std::vector<OrderReply>&& parts);            // only the texts: what one service has missed is another's to do
 OrderList merged(std::vector<OrderList>&& parts);              // the caller adds `missing`: which logs could not be read
 AccountList merged(std::vector<AccountList>&& parts);
 
 // One sink for the streams of several services. It is not called from two threads at once, and what it has is whole when each service has
-// told all, except for those that cannot be waited for: they do not answer, or are older and do not say.
+// delivered its state, except for those that cannot be waited for: they do not answer, or are older and do not say.
 class Several : public Subscription {
   public:
     Several(EventSink& sink, const std::vector<std::unique_ptr<OperatorClient>>& services, std::uint64_t tail)
@@ -70,14 +70,14 @@ class Several : public Subscription {
             if (m_all.m_waiting == 0 && !std::exchange(m_all.m_whole, true)) m_all.m_sink.whole(true);
         }
         Several& m_all;
-        bool m_waits = true;  // this service has not told all yet, so not everything is told
-        bool m_says = false;  // it tells when it has told all; older ones do not
+        bool m_waits = true;  // this service has not delivered its whole state yet
+        bool m_says = false;  // it signals when its state is complete; older ones do not
     };
 
     std::mutex m_mutex;  // all of these; they outlive the parts
     EventSink& m_sink;
     std::size_t m_waiting;
-    bool m_whole = true;  // as the sink was told; nothing yet
+    bool m_whole = true;  // as last reported to the sink
     std::vector<std::unique_ptr<End>> m_ends;
     std::vector<std::unique_ptr<Subscription>> m_parts;
 };

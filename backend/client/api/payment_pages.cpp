@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/api/payment_pages.h"
-
+// Pages of payments, each a call of its own that can be given up.
 #include <algorithm>
 #include <chrono>
 
+#include "client/api/channel.h"
 #include "client/api/convert.h"
+#include "client/api/sources.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::client {

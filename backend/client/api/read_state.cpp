@@ -52,7 +52,7 @@ class StateReader final : public EventSink {
             return base::unavailable(m_trouble.empty() ? msg("the cluster has not told all of its state")
                                                        : msg("the cluster has not told all of its state: %1", m_trouble));
         if (m_says) return base::Ok{};
-        // An older service does not say: it has told all when events are younger than the question, or none come any more.
+        // An older service does not say: its state is complete when events are younger than the question, or none come any more.
         while (m_newest_hlc <= asked_ns)
             if (!m_came.wait_for(lock, 1s, [this, known = m_seen] { return m_seen > known; })) break;
         return base::Ok{};

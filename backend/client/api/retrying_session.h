@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A payment that was refused only because it waited too long for an account is not lost: whoever submits many (an import, the morning's
 // traffic) does so through this session, which submits it again, under its own idempotency key, ever more rarely, until an end. Whoever
-// submits one is told at once and decides what to do: asking again with the same key is as safe.
+// submits one is answered at once and decides what to do: asking again with the same key is as safe.
 #pragma once
 #include <memory>
 

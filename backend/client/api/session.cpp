@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/api/session.h"
-
+// Many payments in flight on one Pay stream: what is submitted while a write runs goes in the next request.
 #include <grpcpp/support/client_callback.h>
 
 #include <chrono>
@@ -10,7 +9,9 @@
 #include <unordered_map>
 
 #include "base/reason_code.h"
+#include "client/api/channel.h"
 #include "client/api/convert.h"
+#include "client/api/sources.h"
 #include "wire/codec.h"
 
 namespace indoubt::client {

@@ -42,8 +42,8 @@ struct Outcome {
 // Nothing is left of what the order was for.
 bool is_settled(const Outcome& outcome, client::Action order);
 
-// One for each payment of the group, in its order. `told` hears of each when it is over, one at a time, on any thread; `go_on` is asked
-// before each: false, and no other begins. Nor is a refusal looked into then: it is told as the service gave it.
+// One for each payment of the group, in its order. `on_progress` gets each when it is over, one at a time, on any thread; `go_on` is asked
+// before each: false, and no other begins. Nor is a refusal looked into then: it is reported as the service gave it.
 std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group,
                          const Intent& intent, const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
                          const std::function<bool()>& go_on);

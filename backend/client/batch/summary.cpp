@@ -156,7 +156,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     const auto parsed = view::Filter::parse(filter);
     if (!parsed) return parsed.error();
     if (parsed->empty()) return base::invalid_argument(msg("filter: say which payments are meant, for example state:in-doubt"));
-    // Of those that are over only a note says anything; all others are counted, and not told one by one.
+    // Of those that are over only a note says anything; all others are counted, and not listed one by one.
     const bool all = wanted.order == Action::note;
     client::PageRequest request;
     const std::string named = view::filter_naming(filter, wanted.actor);

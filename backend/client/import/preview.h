@@ -20,7 +20,7 @@ namespace indoubt::workload {
 
 enum class Fate : std::uint8_t {  // exceptions first: rows are shown in this order
     refused,                      // nothing will move: `code` and `reason` say why
-    unknown,                      // cannot be told now (`reason`), such as while a bank is down
+    unknown,                      // cannot be predicted now (`reason`), such as while a bank is down
     suspected,                    // may have been paid before: paid only with ImportOptions::allow_duplicates
     paid_before,
     ahead,  // kept by the cluster and paid on its day

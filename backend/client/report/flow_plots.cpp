@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::int64_t second_ns = 1'000'000'000, minute_s = 60, hour_s = 3600, day_s = 86'400;
 
-// As fine as a state tells the seconds before it (view/fold/flow_summary.cpp), and never so many bars that none can be told from the next.
+// As fine as a state tells the seconds before it (view/fold/flow_summary.cpp), and never so many bars that they run together.
 std::int64_t bucket_of_span(std::int64_t seconds) {
     if (seconds <= 4'800) return seconds <= 120 ? 1 : seconds <= 1'200 ? 6 : 24;
     constexpr std::int64_t most = 300;

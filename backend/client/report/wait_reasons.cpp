@@ -16,7 +16,7 @@ using Kind = view::Cause::Kind;
 
 constexpr std::int64_t late_ns = base::limits::stuck_after_ms * 1'000'000;
 constexpr std::int64_t quiet_ns = 15'000'000'000;  // as a view counts what is slow: with less between them it is one cause
-// Whoever misses a decision is told it again and again: with so much between them it was not slow, it did not get through.
+// A missed decision is sent again and again: with so much between them it was not slow, it did not get through.
 constexpr std::int64_t redelivery_ns = (base::limits::backoff_most_ms + 2 * base::limits::stuck_after_ms) * 1'000'000;
 
 // Nobody heard the decision in time: what is slow is where it comes from.
@@ -98,7 +98,7 @@ void KeptWaiting::add(const view::TransactionPtr& payment, std::int64_t now_hlc)
 
 void KeptWaiting::put(One one) {
     const Kept& kept = one.kept;
-    const bool slow = kept.kind == Kind::not_delivered || kept.kind == Kind::no_answer;  // with votes or with what it is told
+    const bool slow = kept.kind == Kind::not_delivered || kept.kind == Kind::no_answer;  // with votes or with decisions
     std::string who = std::string(view::word(slow ? Kind::no_answer : kept.kind)) + "." + kept.node.name();
     Text reason = kept.reason;
     m_all[{std::move(who), std::move(reason)}].push_back(std::move(one));

@@ -65,7 +65,7 @@ class Search {
     }
 
     base::Result<view::View> state_at(std::int64_t at) {
-        constexpr std::size_t events_around = 2;  // the state is told before them
+        constexpr std::size_t events_around = 2;  // the state comes before them
         const auto moment = m_client.moment(at, events_around);
         if (!moment) return moment.error();
         add_missing(moment->missing);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What was wrong in a stretch of time, and which payments waited for it. What broke has its times in the history, and everything else is
-// told by payments and orders: so a cause has the same begin and end in every report that it is in, and only payments are counted for the
-// stretch alone: each beside all that held it up in that time.
+// derived from payments and orders: so a cause has the same begin and end in every report that it is in, and only payments are counted for
+// the stretch alone: each beside all that held it up in that time.
 #pragma once
 #include "base/text.h"
 #include "client/report/paid.h"

@@ -79,7 +79,7 @@ class OlderServiceTest : public QObject {
     }
 
     // `indoubtctl alerts` then asks for all events, as it always did.
-    void a_service_that_does_not_say_what_is_wrong_is_told_apart_from_one_that_fails() {
+    void a_service_that_does_not_say_what_is_wrong_is_distinguished_from_one_that_fails() {
         OlderService service;
         const auto delivered = service.client->rules().what_is_wrong();
         QVERIFY(!delivered.ok() && delivered.error().code == base::ErrorCode::unimplemented);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// What is wrong is told without the history: as much as waits, and the same that all events together would tell.
+// What is wrong is reported without the history: as much as waits, and the same that all events together would tell.
 #include "client/api/read_state.h"
 #include "client/api/rule_calls.h"
 #include "support/live_cluster.h"

@@ -206,7 +206,7 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().size(), 400u);
     }
 
-    void whoever_was_settled_since_gets_no_order_and_is_told_by_whom() {
+    void a_payment_resolved_since_gets_no_order_and_names_the_operator() {
         StuckCluster cluster;
         std::vector<base::Xid> payments;
         for (int i = 1; i <= 3; ++i) payments.push_back(cluster.add(i, Known::commit));
@@ -263,7 +263,7 @@ class RunTest : public QObject {
                  1);
     }
 
-    void whoever_was_quicker_is_told_however_late_the_view_is() {
+    void the_quicker_operator_is_named_however_late_the_view_is() {
         LateCluster cluster;
         for (int i = 1; i <= 3; ++i) cluster.add(i, Known::commit);
         cluster.refuses = [&](const client::OrderRequest& order) -> std::optional<base::Error> {
@@ -326,7 +326,7 @@ class RunTest : public QObject {
         for (const auto& one : ran.outcomes) QVERIFY(one.error == base::failed_precondition("A does not take it"));
     }
 
-    void two_people_at_once_one_wins_and_the_other_is_told() {
+    void two_people_at_once_one_wins_and_the_other_is_notified() {
         StuckCluster cluster;
         for (int i = 1; i <= 300; ++i) cluster.add(i, Known::commit);
         const auto anas = summary_of(cluster, Action::deliver, "ana"), bens = summary_of(cluster, Action::deliver, "ben");

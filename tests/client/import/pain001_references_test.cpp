@@ -49,7 +49,7 @@ class Pain001ReferencesTest : public QObject {
                  std::string("A, B"));
     }
 
-    void a_number_that_the_text_has_too_is_told_once() {
+    void a_number_that_the_text_has_too_appears_once() {
         QCOMPARE(reference_read("<Ustrd>Invoice INV-1, thanks</Ustrd>" + invoice("INV-1")), std::string("Invoice INV-1, thanks"));
         QCOMPARE(reference_read("<Ustrd>2026-101</Ustrd>" + invoice("101")), std::string("2026-101, 101"));
         QCOMPARE(reference_read("<Ustrd>same</Ustrd><Ustrd>same</Ustrd>"),

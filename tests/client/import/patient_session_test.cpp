@@ -64,11 +64,11 @@ class PatientSessionTest : public QObject {
         cluster.locked = 1'000'000;
         events::Payment payment;
         payment.idempotency_key = "KEY";
-        int told = 0;
+        int errors = 0;
         client::patient(cluster.submit_session(), {5'000, 5'000, 60'000})->submit(payment, client::Wait::decided, [&](const auto& reply) {
-            told += !reply.ok();
+            errors += !reply.ok();
         });
-        QCOMPARE(told, 1);
+        QCOMPARE(errors, 1);
     }
 };
 INDOUBT_TEST(PatientSessionTest);

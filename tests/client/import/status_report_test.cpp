@@ -238,7 +238,7 @@ class StatusReportTest : public QObject {
         QVERIFY(reference == events::xid_reference(report.results[0].xid));
     }
 
-    void a_long_reason_is_told_whole_in_several_lines() {
+    void a_long_reason_is_written_in_full_in_several_lines() {
         ImportReport report;
         report.results = {kinds()[4].result};
         pugi::xml_document document;

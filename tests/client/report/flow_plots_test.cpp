@@ -74,7 +74,7 @@ class FlowPlotsTest : public QObject {
                  qPrintable(words(plots.at(0))));
     }
 
-    void a_month_has_bars_that_can_be_told_apart() {
+    void a_month_has_bars_that_do_not_run_together() {
         const auto plots = report::flow_plots(paused_flow(), {(at_s - 30 * 86'400) * second, (at_s + 60) * second}, 0, {}, nullptr);
         QVERIFY2(plots.at(0).series[0].values.size() <= 400, qPrintable(QString::number(plots.at(0).series[0].values.size())));
         QVERIFY2(words(plots.at(0)).startsWith("Committed: 200, aborted: 1, "), qPrintable(words(plots.at(0))));
