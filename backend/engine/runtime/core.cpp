@@ -96,9 +96,7 @@ base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& prot
 // What became of this idempotency key. Answered: `answer` says it; under way: whoever asks is told with the others.
 Core::KeyState Core::look_up(const Submit& submit, const base::Digest128& digest, OutAnswer& answer) {
     const auto another = [&](const Xid& xid) {
-        base::Error used = key_used_by(submit.payment->idempotency_key, xid);
-        answer.code = used.code;
-        answer.text = std::move(used.message);
+        answer.reject(key_used_by(submit.payment->idempotency_key, xid));
         return KeyState::answered;
     };
     auto known = m_keys.find(digest);
@@ -138,8 +136,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     };
     const commit::Protocol* protocol = nullptr;
     if (auto accepted = accepts(submit, protocol); !accepted) {
-        answer.code = accepted.error().code;
-        answer.text = accepted.error().message;
+        answer.reject(accepted.error());
         const bool wonders = protocol && protocol->make_group && answer.code == base::ErrorCode::unavailable;
         if (wonders) answer.refusal = Refusal::not_leader;
         tell(std::move(answer));
@@ -361,10 +358,7 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     record.xid = order.xid;
     record.coordinator = at_coordinator;
     record.order = note;
-    events::Note seen;
-    seen.order = note;
-    seen.text = note->action;
-    observe(order.xid, events::EventKind::order, std::move(seen), 0, token, outputs);
+    observe_order(order.xid, note, token, outputs);
 
     Instance& instance = found->second;
     instance.held.emplace_back(commit::Append{std::move(record), {}}, token);
@@ -383,8 +377,7 @@ void Core::on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outpu
     auto unopened = m_books.unopened(open.lines);
     if (const auto agree = can_open(*this, open.lines); unopened && !agree) unopened = agree.error();
     if (const auto opened = unopened ? m_books.open(*unopened) : base::Result<>(unopened.error()); !opened) {
-        answer.code = opened.error().code;
-        answer.text = opened.error().message;
+        answer.reject(opened.error());
         outputs.push_back({std::move(answer), 0, token});
         return;
     }
@@ -402,8 +395,7 @@ void Core::on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outpu
         last = append(std::move(record), {}, token, 0, outputs);
     }
     answer.text = base::verbatim(std::to_string(fresh.size()));
-    if (last == 0) outputs.push_back({std::move(answer), 0, token});
-    else m_answers.push_back({last, std::move(answer), token});
+    answer_when_durable(last, std::move(answer), token, outputs);
 }
 
 void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) {
@@ -412,11 +404,9 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     const auto line = m_books.line(set.account);
     const events::AccountLine after = line ? events::with_settings(*line, set.settings) : events::AccountLine{};
     if (!line) {
-        answer.code = base::ErrorCode::not_found;
-        answer.text = msg("there is no account %1 at %2", set.account, m_config.self.name());
+        answer.reject(base::not_found(msg("there is no account %1 at %2", set.account, m_config.self.name())));
     } else if (auto can = can_set(*this, set.account, after); !can) {
-        answer.code = can.error().code;
-        answer.text = can.error().message;
+        answer.reject(can.error());
     }
     if (answer.code != base::ErrorCode::ok || after == *line) {  // nothing to write down
         outputs.push_back({std::move(answer), 0, token});
@@ -433,11 +423,7 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     record.accounts.front().spent_day.clear();
     record.order = std::move(note);
     chain(record);
-    events::Note seen;
-    seen.order = record.order;
-    seen.text = seen.order->action;
-    seen.account = set.account;
-    observe({}, events::EventKind::order, std::move(seen), 0, token, outputs);
+    observe_order({}, record.order, token, outputs, set.account);
     const std::uint64_t lsn = append(std::make_shared<const events::Record>(std::move(record)), {}, token, 0, outputs);
     m_answers.push_back({lsn, std::move(answer), token});
     std::vector<ledger::Granted> list;
@@ -455,10 +441,7 @@ void Core::on_audit(const AuditOrder& audit, std::uint64_t token, Outputs& outpu
     record->coordinator = m_config.manages();
     record->order = note;
     m_order_hash = events::hash_value(*record);
-    events::Note seen;
-    seen.order = note;
-    seen.text = note->action;
-    observe(audit.xid, events::EventKind::order, std::move(seen), 0, token, outputs);
+    observe_order(audit.xid, note, token, outputs);
     OutAnswer answer;
     answer.request = audit.request;
     answer.xid = audit.xid;
@@ -479,6 +462,13 @@ commit::Context Core::context(NodeId coordinator) const {
     context.raft_compact_entries = m_config.raft_compact_entries;
     context.raft_keep_entries = m_config.raft_keep_entries;
     return context;
+}
+
+std::vector<Core::Key> Core::sorted_keys() const {
+    std::vector<Key> keys;
+    for (const auto& [key, instance] : m_instances) keys.push_back(key);
+    std::sort(keys.begin(), keys.end());
+    return keys;
 }
 
 std::vector<Xid> Core::open() const {

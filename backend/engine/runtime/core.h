@@ -117,6 +117,10 @@ struct OutAnswer {  // to a client or operator
     bool duplicate = false;  // the idempotency key was known: first outcome
     bool applied = false;    // false: decided and durable; true: the last ACK is in
     std::string parked_until = {};  // it is kept, and begins on this day
+    void reject(const base::Error& error) {
+        code = error.code;
+        text = error.message;
+    }
 };
 struct OutFinished { Xid xid; bool coordinator; };  // the instance is gone: forget what was kept beside it
 struct OutBegin { events::RecordPtr scheduled; };      // the day of this payment has come: it is to be submitted like any other
@@ -279,7 +283,7 @@ class Core {
     void end_scheduled(const events::RecordPtr& scheduled, events::ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
     void write_scheduled(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
     std::uint64_t keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
-    void agreed(const commit::Told& told, std::uint64_t token, Outputs& outputs);
+    void agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs);
     void not_agreed(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
     void make_group();
     void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
@@ -287,6 +291,9 @@ class Core {
     void on_peer_up(const PeerUp& peer, std::uint64_t token, Outputs& outputs);
     bool order_for_manager(const OperatorOrder& order) const;
     void send(events::Message&& message, std::uint64_t after, std::uint64_t token, Outputs& outputs);
+    std::vector<Key> sorted_keys() const;  // of all instances: the order of a hash table is no order to act in
+    void answer_when_durable(std::uint64_t lsn, OutAnswer&& answer, std::uint64_t token, Outputs& outputs);
+    void observe_order(const Xid& xid, const std::shared_ptr<const events::OperatorNote>& order, std::uint64_t token, Outputs& outputs, const std::string& account = {});
     void observe(const Xid& xid, events::EventKind kind, events::Note note, std::uint64_t after, std::uint64_t token, Outputs& outputs, std::vector<NodeId> quorum = {});
     void observe_wait(const Xid& xid, const ledger::Verdict& verdict, std::uint64_t after, std::uint64_t token, Outputs& outputs);
     void on_vote(const ExternalVote& vote, std::uint64_t token, Outputs& outputs);

@@ -397,6 +397,19 @@ void Core::observe(const Xid& xid, events::EventKind kind, events::Note note, st
     outputs.push_back({OutObserve{xid, kind, std::make_shared<const events::Note>(std::move(note)), std::move(quorum)}, after, token});
 }
 
+void Core::observe_order(const Xid& xid, const std::shared_ptr<const events::OperatorNote>& order, std::uint64_t token, Outputs& outputs, const std::string& account) {
+    events::Note note;
+    note.order = order;
+    note.text = order->action;
+    note.account = account;
+    observe(xid, events::EventKind::order, std::move(note), 0, token, outputs);
+}
+
+void Core::answer_when_durable(std::uint64_t lsn, OutAnswer&& answer, std::uint64_t token, Outputs& outputs) {
+    if (lsn > m_synced_lsn) m_answers.push_back({lsn, std::move(answer), token});
+    else outputs.push_back({std::move(answer), 0, token});
+}
+
 std::uint64_t Core::low_water() const { return m_open_counters.empty() ? m_next_counter : *m_open_counters.begin(); }
 
 }  // namespace indoubt::runtime

@@ -84,10 +84,8 @@ bool Core::answer_paid(Instance& instance, OutAnswer& out) const {
     const base::Digest128 paid{instance.paid->payment_high, instance.paid->payment_low};
     const bool committed = instance.paid->outcome == Outcome::commit;
     if (committed && instance.payment && !is_payment(paid, *instance.payment)) {
-        base::Error used = key_used_by(instance.payment->idempotency_key, instance.paid->xid);
         out = {};
-        out.code = used.code;
-        out.text = std::move(used.message);
+        out.reject(key_used_by(instance.payment->idempotency_key, instance.paid->xid));
     } else if (committed) {
         out.xid = instance.paid->xid;
         out.outcome = Outcome::commit;

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "engine/commit/identity.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
 #include "engine/runtime/lost_branch.h"
@@ -43,7 +44,7 @@ bool Core::may_have_known(const events::Message& message, const Key& key, std::u
     const bool asks_outcome = key.coordinator && (message.kind == MessageKind::inquiry || message.kind == MessageKind::vote_yes);
     const bool here = m_losses.cover(message.xid, m_config.self) && !(key.coordinator ? m_ended : m_finished).contains(message.xid);
     if (!here && !(message.lost && asks_outcome)) {
-        // A whole log remembers every branch that was ready: one that is told to commit what it never heard of has lost it unnoticed.
+        // A whole log remembers every branch that was ready: one that receives COMMIT for what it never heard of has lost it unnoticed.
         const bool unnoticed =
             !key.coordinator && message.kind == MessageKind::commit && m_config.notices_lost_branches && !m_finished.contains(message.xid);
         if (unnoticed) m_unbooked.insert(message.xid);
@@ -51,13 +52,8 @@ bool Core::may_have_known(const events::Message& message, const Key& key, std::u
     }
     if (key.coordinator) {
         if (!asks_outcome) return true;
-        events::Message answer;
-        answer.kind = MessageKind::undecided;
-        answer.xid = message.xid;
-        answer.from = m_config.self;
-        answer.from_incarnation = m_incarnation;
-        answer.to = message.from;
-        answer.protocol = message.protocol;
+        const commit::Identity self{context(message.xid.coordinator), message.xid, message.protocol};
+        events::Message answer = self.to(message.from, MessageKind::undecided);
         answer.presumed = true;
         answer.lost = here;  // else it is the branch that has lost records, and they are being looked for
         if (const auto known = m_ended.knowledge(message.xid); known == events::Knowledge::committed || known == events::Knowledge::aborted)
@@ -96,14 +92,8 @@ void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusa
         m_finished.finish(prepare.xid, events::Knowledge::refused);
         m_lazy_refusals.emplace(append(std::move(refused), {}, token, 0, outputs), prepare.xid);
     }
-    events::Message no;
+    events::Message no = commit::Identity{context(prepare.from), prepare.xid, prepare.protocol}.to(prepare.from, MessageKind::vote_no);
     no.agreement = std::move(says);
-    no.kind = MessageKind::vote_no;
-    no.xid = prepare.xid;
-    no.from = m_config.self;
-    no.from_incarnation = m_incarnation;
-    no.to = prepare.from;
-    no.protocol = prepare.protocol;
     no.refusal = refusal;
     no.text = std::move(text);
     send(std::move(no), 0, token, outputs);
@@ -293,10 +283,7 @@ void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, O
     OutAnswer answer;
     answer.request = repair.request;
     answer.text = base::verbatim(std::to_string(done));
-    if (m_next_lsn == before)
-        outputs.push_back({std::move(answer), 0, token});
-    else
-        m_answers.push_back({m_next_lsn - 1, std::move(answer), token});
+    answer_when_durable(m_next_lsn == before ? 0 : m_next_lsn - 1, std::move(answer), token, outputs);
 }
 
 }  // namespace indoubt::runtime

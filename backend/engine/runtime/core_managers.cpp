@@ -55,11 +55,8 @@ void Core::tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs)
     if (entry.record && tell.told.kind != ToldKind::propose) return tell.told.kind == ToldKind::known ? agreed(tell.told, token, outputs) : not_agreed(entry.record, token, outputs);
     if (tell.told.kind == ToldKind::known) return learn_key(entry, m_now_ns);
     if (tell.told.kind == ToldKind::deposed && tell.xid.empty()) {
-        std::vector<Key> halves;
-        for (const auto& [other, instance] : m_instances)
-            if (other.coordinator && !other.xid.empty()) halves.push_back(other);
-        std::sort(halves.begin(), halves.end());
-        for (const Key& half : halves) {
+        for (const Key& half : sorted_keys()) {
+            if (!half.coordinator || half.xid.empty()) continue;
             silence(m_instances.at(half));
             run(half, tell.told, token, outputs);
         }
@@ -118,10 +115,7 @@ void Core::make_group() {
 
 void Core::on_peer_down(NodeId node, std::uint64_t token, Outputs& outputs) {
     m_away.insert(node);
-    std::vector<Key> keys;
-    for (const auto& [key, instance] : m_instances) keys.push_back(key);
-    std::sort(keys.begin(), keys.end());
-    for (const Key& key : keys) run(key, commit::Suspect{node}, token, outputs);
+    for (const Key& key : sorted_keys()) run(key, commit::Suspect{node}, token, outputs);
 }
 
 // A peer that has lived before is back. What was sent to it meanwhile is lost, and a coordinator here that waits for its vote or its ACK
@@ -140,14 +134,11 @@ void Core::on_peer_up(const PeerUp& peer, std::uint64_t token, Outputs& outputs)
         try_scheduled_again(token, outputs);
     }
     if (!back) return;
-    std::vector<Key> keys;
-    for (const auto& [key, instance] : m_instances)
-        if (key.coordinator && key.xid.coordinator == m_config.self) keys.push_back(key);
-    std::sort(keys.begin(), keys.end());
     commit::Order again{};
     again.kind = commit::OrderKind::retry;
     again.only = peer.node;
-    for (const Key& key : keys) run(key, again, token, outputs);
+    for (const Key& key : sorted_keys())
+        if (key.coordinator && key.xid.coordinator == m_config.self) run(key, again, token, outputs);
 }
 
 // A node may host both halves of one transaction; what is ordered says which is meant.

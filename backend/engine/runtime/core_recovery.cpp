@@ -236,10 +236,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
 
 void Core::resume_instances(Outputs& outputs) {
     make_group();
-    std::vector<Key> keys;
-    for (const auto& [key, instance] : m_instances) keys.push_back(key);
-    std::sort(keys.begin(), keys.end());  // the order of a hash table is no order to act in
-    for (const Key& key : keys) {
+    for (const Key& key : sorted_keys()) {
         Instance& instance = m_instances.at(key);
         if (outdated(key, instance)) {
             m_instances.erase(key);
@@ -301,10 +298,7 @@ std::vector<events::RecordPtr> Core::snapshot() const {
     }
     for (auto& record : m_keys.records()) list.push_back(std::move(record));
     for (auto& record : m_scheduled.records()) list.push_back(std::move(record));
-    std::vector<Key> open;
-    for (const auto& [key, instance] : m_instances) open.push_back(key);
-    std::sort(open.begin(), open.end());
-    for (const Key& key : open)
+    for (const Key& key : sorted_keys())
         for (const auto& record : m_instances.at(key).records) list.push_back(with_own_lsn(key.coordinator, record, m_instances.at(key).proof_lsn));
     return list;
 }

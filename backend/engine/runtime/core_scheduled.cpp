@@ -53,11 +53,9 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     const bool waits = known && known->waits();
     if (const RecordPtr before = waits ? known->scheduled : asked != m_scheduled_asks.end() ? asked->record : nullptr) {
         if (!is_payment(payment_digest(*before->payment), *submit.payment)) {
-            base::Error used = key_scheduled_for(submit.payment->idempotency_key, before->parking->due);
             OutAnswer another;
             another.request = submit.request;
-            another.code = used.code;
-            another.text = std::move(used.message);
+            another.reject(key_scheduled_for(submit.payment->idempotency_key, before->parking->due));
             outputs.push_back({std::move(another), 0, token});
             return true;
         }
@@ -66,10 +64,8 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
         again.duplicate = true;
         if (!waits)
             m_scheduled_asks.push_back({before, std::move(again), token});
-        else if (known->lsn <= m_synced_lsn)
-            outputs.push_back({std::move(again), 0, token});
         else
-            m_answers.push_back({known->lsn, std::move(again), token});
+            answer_when_durable(known->lsn, std::move(again), token, outputs);
         return true;
     }
     const auto due = events::day_of(submit.payment->execution_date);
@@ -242,11 +238,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
                              msg("this payment waits no more: it is %1, and nothing was paid", base::term(events::word(end))));
         answer.duplicate = true;
         answer.text = msg("withdrawn before");
-        if (entry->lsn > m_synced_lsn)
-            m_answers.push_back({entry->lsn, std::move(answer), token});
-        else
-            outputs.push_back({std::move(answer), 0, token});
-        return;
+        return answer_when_durable(entry->lsn, std::move(answer), token, outputs);
     }
     const auto asked = std::find_if(m_scheduled_asks.begin(), m_scheduled_asks.end(), [&](const ScheduledAsk& ask) {
         return ask.record->kind == RecordKind::scheduled_over && ask.record->idempotency_key == withdraw.idempotency_key;
@@ -265,10 +257,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
                          msg("its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it"));
     auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
     if (note->action.empty()) note->action = msg("withdraw parked");
-    events::Note seen;
-    seen.order = note;
-    seen.text = note->action;
-    observe({}, events::EventKind::order, std::move(seen), 0, token, outputs);
+    observe_order({}, note, token, outputs);
     events::Record over;
     over.text = note->reason;
     over.order = std::move(note);
@@ -318,16 +307,16 @@ std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::
 }
 
 // The group has agreed to a record: each replica writes it down. Its log keeps it until then, so nobody waits for this disk.
-void Core::agreed(const commit::Told& told, std::uint64_t token, Outputs& outputs) {
-    if (told.index <= m_scheduled.applied()) return;  // told again after a restart
-    auto record = std::make_shared<events::Record>(*told.entry.record);
+void Core::agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs) {
+    if (agreement.index <= m_scheduled.applied()) return;  // delivered again after a restart
+    auto record = std::make_shared<events::Record>(*agreement.entry.record);
     record->forced = false;
-    record->proof_lsn = told.index;
-    m_scheduled.applied(told.index);
-    if (record->kind == RecordKind::scheduled) record->low_water = told.index;
+    record->proof_lsn = agreement.index;
+    m_scheduled.applied(agreement.index);
+    if (record->kind == RecordKind::scheduled) record->low_water = agreement.index;
     keep_scheduled(std::move(record), token, outputs);
     for (auto ask = m_scheduled_asks.begin(); ask != m_scheduled_asks.end();) {
-        if (ask->record->kind != told.entry.record->kind || ask->record->idempotency_key != told.entry.record->idempotency_key) {
+        if (ask->record->kind != agreement.entry.record->kind || ask->record->idempotency_key != agreement.entry.record->idempotency_key) {
             ++ask;
             continue;
         }

@@ -54,7 +54,7 @@ void Driver::hand_over(bool all) {
     KeyTable& keys = m_core.keys();
     if (keys.has_older() && m_ports.log.knows_all()) {
         m_paid_lookup.note(keys);
-        // The index has read them in the log, but for those whose record could not be read there: so it is told all of them.
+        // The index has read them in the log, but for those whose record could not be read there: so it is given all of them.
         for (const ports::Paid& paid : keys.sorted()) keys.put(paid.key, {paid.xid, paid.ended_s, paid.payment});
         keys.drop_older();
     }

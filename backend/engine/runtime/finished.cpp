@@ -10,8 +10,7 @@ namespace indoubt::runtime {
 namespace {
 
 std::uint64_t take_u64(std::string_view& from) {
-    std::uint64_t value = 0;
-    for (std::size_t i = 8; i-- > 0;) value = value << 8 | static_cast<unsigned char>(from[i]);
+    const std::uint64_t value = get_u64(from.data());
     from.remove_prefix(8);
     return value;
 }

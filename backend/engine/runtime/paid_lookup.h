@@ -62,7 +62,7 @@ class PaidLookup {
         base::Digest128 from, next;
         std::vector<ports::Paid> recent;
         base::Digest128 scheduled_from, scheduled_next;
-        std::uint64_t scheduled_end = 0;  // the first page behind them; 0: they are not all told
+        std::uint64_t scheduled_end = 0;  // the first page behind them; 0: they are not all sent
     };
     struct Snapshot {
         Output output;

@@ -47,7 +47,7 @@ class ScheduledPayments {
     std::vector<Key> waiting_keys() const;
     std::size_t size() const { return m_entries.size(); }
 
-    // The log of the group up to here is in these records: what a restart is told again is known.
+    // The log of the group up to here is in these records: what is delivered again after a restart is known.
     std::uint64_t applied() const { return m_applied; }
     void applied(std::uint64_t index) { m_applied = std::max(index, m_applied); }
 

@@ -105,10 +105,10 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
             finding.untraced();
         if (!trace.whole()) continue;
         const Currency currency = story->payment->amount.currency;
-        Sums told;
+        Sums stated;
         for (const Leg& leg : story->payment->legs)
-            if (const NodeId bank = events::due_from(leg); !bank.empty()) told[{bank, currency}] += leg.signed_minor();
-        for (const auto& [bank, minor] : told) due[bank] += minor;
+            if (const NodeId bank = events::due_from(leg); !bank.empty()) stated[{bank, currency}] += leg.signed_minor();
+        for (const auto& [bank, minor] : stated) due[bank] += minor;
         if (story->payment->type == events::settlement_type) {
             if (!judged) std::erase_if(due, [currency](const auto& one) { return one.first.second == currency; });
             for (const auto& [bank, minor] : due)
@@ -125,7 +125,7 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
                     if (events::keeps_position(leg) && leg.amount.currency == currency) owed[{leg.node, currency}] += leg.signed_minor();
             }
             std::erase_if(owed, [](const auto& one) { return one.second == 0; });
-            if (judged && owed != told)
+            if (judged && owed != stated)
                 finding.broken(at, msg("%1 is not what the payments up to its cut come to, each counted once", named(*story)));
             cut[currency] = until;
         }

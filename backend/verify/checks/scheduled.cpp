@@ -32,7 +32,7 @@ struct Waiting {
 bool committed(const Trace& trace, const Xid& xid) {
     const Story* story = trace.story(xid);
     if (!story || !story->heuristics.empty())
-        return true;  // before what the trace tells; or forced, which counts as paid, and its damage is told
+        return true;  // before what the trace tells; or forced, which counts as paid, and its damage is reported
     return committed_at(*story) != never || commit_announced(trace, *story);
 }
 

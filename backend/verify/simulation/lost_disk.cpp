@@ -47,8 +47,8 @@ void World::put_back_disk(NodeId id, std::size_t records) {
     node.lost = runtime::record_of(loss, node.disk.recover());
 }
 
-// Until all witnesses were read; again when it is told to commit what it has lost (`again`). What a witness has written down lazily may be
-// what proves it: it is read once that is on its disk.
+// Until all witnesses were read; again when it receives COMMIT for what it has lost (`again`). What a witness has written down lazily may
+// be what proves it: it is read once that is on its disk.
 void World::repair_log(Node& node, std::uint64_t life, bool again) {
     if (node.life != life || !node.driver) return;
     const std::set<NodeId> unread = node.driver->core().losses().unread();

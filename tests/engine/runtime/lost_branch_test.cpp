@@ -228,7 +228,7 @@ class LostBranchTest : public QObject {
         QCOMPARE(said.front().knowledge, events::Knowledge::committed);
     }
 
-    // Its payment is aborted then, and where COMMIT is presumed a later YES would be told COMMIT.
+    // Its payment is aborted then, and where COMMIT is presumed a later YES would be answered with COMMIT.
     void who_refuses_because_it_still_asks_the_others_refuses_a_late_copy_too() {
         Loser b({A});
         (void)b.step(PeerUp{T, 2});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for their day: kept on disk before anybody is told so, paid once on their day, whatever crashes.
+// Payments that wait for their day: kept on disk before the client is answered, paid once on their day, whatever crashes.
 #include "engine/runtime/digest.h"
 #include "support/hand_cluster.h"
 #include "support/test_main.h"
@@ -80,7 +80,7 @@ class ScheduledTest : public QObject {
     void it_is_paid_on_its_day_and_once() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "RENT", 2));
-        QVERIFY2(cluster.answers.empty() || last_answer(cluster).parked_until.empty(), "told before it was on disk");
+        QVERIFY2(cluster.answers.empty() || last_answer(cluster).parked_until.empty(), "answered before it was on disk");
         cluster.settle();
         QCOMPARE(last_answer(cluster).parked_until, events::date_text(cluster.today + 2));
         QCOMPARE(last_answer(cluster).outcome, Outcome::none);

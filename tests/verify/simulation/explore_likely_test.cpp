@@ -24,7 +24,7 @@ class ExploreLikelyTest : public QObject {
         options.setup.participants = 3;
         options.setup.faults = (*indoubt::commit::find_protocol(protocol))->refuted.faults;
         options.setup.crashes = options.setup.restarts = 1;
-        options.near_states_max = 0;  // the likely way is told
+        options.near_states_max = 0;  // the likely way is reported
         return options;
     }
 
@@ -69,7 +69,7 @@ class ExploreLikelyTest : public QObject {
         QCOMPARE(first->reductions, second->reductions);
     }
 
-    void a_shortest_way_that_is_near_or_asked_for_is_told_instead() {
+    void a_shortest_way_that_is_near_or_asked_for_is_reported_instead() {
         ExploreOptions options = three_and_a_crash("x-premature-end");
         options.setup.participants = 2;
         const auto likely = explored(options);

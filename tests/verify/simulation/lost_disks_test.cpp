@@ -25,7 +25,7 @@ class LostDisksTest : public QObject {
 
     // Money came to an account that only a payment in doubt had named, or in another currency. A participant that had refused a payment
     // took a late copy of it; one that had said YES refused, when somebody asked it to, or never asked what had been decided since. And
-    // a branch that had committed told others ABORT, as it had been told long after.
+    // a branch that had committed sent ABORT to others, because it had received ABORT long after.
     void lives_that_once_went_wrong_go_well_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("disks");

@@ -120,7 +120,7 @@ class ScheduledRunsTest : public QObject {
         }
     }
 
-    // What it lacks is no longer in anybody's log entry by entry: it is told what waits, and what waits no more.
+    // What it lacks is no longer in anybody's log entry by entry: it is sent what waits, and what waits no more.
     void a_replica_that_was_away_for_long_gets_them() {
         DatedLife life("raft-2pc", 1);
         for (int number = 1; number <= 3; ++number) life.submit(number);

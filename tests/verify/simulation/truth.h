@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What really happened in a simulated life, as the checkers read its whole trace: whatever is told of a payment is held against it.
+// What really happened in a simulated life, as the checkers read its whole trace: whatever is reported of a payment is held against it.
 #pragma once
 #include <algorithm>
 #include <cstdint>

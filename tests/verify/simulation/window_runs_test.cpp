@@ -162,7 +162,7 @@ class WindowRunsTest : public QObject {
         QVERIFY(capped >= 10 && coverage.faults["covered"] >= 10 && coverage.faults["settled"] >= 10);
     }
 
-    void no_window_is_cut_while_a_coordinator_has_not_told_what_it_found() {
+    void no_window_is_cut_while_a_coordinator_has_not_reported_what_it_found() {
         const auto report = simulation::run_seed(1060467, {});
         QVERIFY2(report.good(), report.failure().c_str());
     }

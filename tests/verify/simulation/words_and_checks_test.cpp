@@ -307,8 +307,8 @@ class WordsAndChecksTest : public QObject {
     }
 
   private slots:
-    void nothing_that_is_told_contradicts_the_checkers_data() { tests::family_rows(true); }
-    void nothing_that_is_told_contradicts_the_checkers() { read_lives(40, 0); }
+    void no_report_contradicts_the_checkers_data() { tests::family_rows(true); }
+    void no_report_contradicts_the_checkers() { read_lives(40, 0); }
     void no_step_is_called_safe_that_makes_a_forced_outcome_damage_data() { tests::family_rows(true); }
     void no_step_is_called_safe_that_makes_a_forced_outcome_damage() {
         QFETCH(QByteArray, protocol);

@@ -198,12 +198,6 @@ bool ClusterModel::busy(const LocalState& local, const Action& action) const {
     }
 }
 
-std::uint32_t ClusterModel::numbered_set(std::vector<std::uint32_t>&& set) {
-    base::Hasher hasher;
-    for (const std::uint32_t number : set) hasher.add(number);
-    return m_sets.number(std::move(set), hasher.value());
-}
-
 std::uint32_t ClusterModel::add(std::uint32_t set, const std::vector<std::uint32_t>& sent) {
     for (const std::uint32_t message : sent) {
         const auto [known, fresh] = m_added.try_emplace(std::uint64_t{set} << 32 | message);
@@ -211,7 +205,7 @@ std::uint32_t ClusterModel::add(std::uint32_t set, const std::vector<std::uint32
             std::vector<std::uint32_t> grown = m_sets[set];
             const auto at = std::lower_bound(grown.begin(), grown.end(), message);
             if (at == grown.end() || *at != message) grown.insert(at, message);
-            known->second = numbered_set(std::move(grown));
+            known->second = intern(m_sets, std::move(grown));
         }
         set = known->second;
     }
@@ -229,7 +223,7 @@ std::uint32_t ClusterModel::queue(const std::uint32_t* state, const Action& acti
         if (to != action.node && !m_locals[state[2 + to]].core) continue;
         links.insert(std::upper_bound(links.begin(), links.end(), message, [&](std::uint32_t a, std::uint32_t b) { return link(a) < link(b); }), message);
     }
-    return numbered_set(std::move(links));
+    return intern(m_sets, std::move(links));
 }
 
 bool ClusterModel::agrees(std::uint32_t node) const {
@@ -309,7 +303,7 @@ void ClusterModel::initial(Successors& out) {
     }
     m_first_sent = sent;
     if (m_setup.accurate_detector) std::stable_sort(sent.begin(), sent.end(), [&](std::uint32_t a, std::uint32_t b) { return m_sender[a] * 16 + m_addressee[a] < m_sender[b] * 16 + m_addressee[b]; });
-    state[0] = m_setup.accurate_detector ? numbered_set(std::move(sent)) : add(set, sent);
+    state[0] = m_setup.accurate_detector ? intern(m_sets, std::move(sent)) : add(set, sent);
 }
 
 void ClusterModel::move(const std::uint32_t* state, const Action& action, std::uint32_t budget, Successors& out) {

@@ -123,7 +123,6 @@ class ClusterModel final : public Model {
     const Taken& take(std::uint32_t local, const Action& action);
     std::uint32_t add(std::uint32_t set, const std::vector<std::uint32_t>& sent);
     std::uint32_t queue(const std::uint32_t* state, const Action& action, const std::vector<std::uint32_t>& sent);
-    std::uint32_t numbered_set(std::vector<std::uint32_t>&& set);
     bool agrees(std::uint32_t node) const;
     bool arrived(const std::uint32_t* state, std::uint32_t from, std::uint32_t to) const;
     bool reported(const std::uint32_t* state, const Action& action) const;

@@ -44,12 +44,6 @@ HeardModel::HeardModel(ClusterModel& model, Quotient&& quotient, const Reduction
     m_renamed_members.resize(m_symmetry.renamings.size());
 }
 
-std::uint32_t HeardModel::intern(Numbered<Set>& sets, Set&& set) {
-    base::Hasher hasher;
-    for (const std::uint32_t one : set) hasher.add(one);
-    return sets.number(std::move(set), hasher.value());
-}
-
 // Of two ways to one state the one that has spent no more stands for both.
 std::uint32_t HeardModel::member_set(Members&& members) {
     std::sort(members.begin(), members.end());

@@ -73,7 +73,6 @@ class HeardModel final : public Model {
         std::uint32_t& doing(std::uint32_t node) { return words[2 * node + 1]; }
     };
 
-    static std::uint32_t intern(Numbered<Set>& sets, Set&& set);
     std::uint32_t message_set(Set&& set) { return intern(m_sets, std::move(set)); }
     std::uint32_t member_set(Members&& members);
     std::uint32_t live(std::uint32_t members, const Spent& spare);

@@ -28,7 +28,6 @@ std::uint32_t deed_of(const events::Record& record) {
 class Stepping {
   public:
     explicit Stepping(const LocalState& from) : m_step{from, {}, 0} {}
-    explicit Stepping(LocalState&& from) : m_step{std::move(from), {}, 0} {}
     LocalState& state() { return m_step.next; }
     runtime::Core& core() { return *m_step.next.core; }
     runtime::Outputs outputs;
@@ -96,10 +95,6 @@ bool makes_void(const events::Record& later, const events::Record& record) {
 
 bool LocalState::awaited() const {
     return std::any_of(unsynced.begin(), unsynced.end(), [](const RecordPtr& record) { return record->forced || record->kind == RecordKind::refused; });
-}
-
-bool LocalState::forces() const {
-    return std::any_of(unsynced.begin(), unsynced.end(), [](const RecordPtr& record) { return record->forced; });
 }
 
 bool operator==(const LocalState& a, const LocalState& b) {

@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/hash.h"
 #include "engine/runtime/core.h"
 
 namespace indoubt::simulation::explore {
@@ -46,7 +47,6 @@ struct LocalState {
     std::uint32_t deeds = 0;
 
     bool awaited() const;                            // something unsynced is a forced record, or a refusal
-    bool forces() const;                             // something unsynced is a forced record
     // Both take records for equal only where they are the same object: ClusterModel keeps each once.
     friend bool operator==(const LocalState& a, const LocalState& b);
     std::uint64_t hash() const;
@@ -71,6 +71,12 @@ class Numbered {
     std::vector<std::unique_ptr<const Value>> m_values;
     std::unordered_multimap<std::uint64_t, std::uint32_t> m_by_hash;
 };
+
+inline std::uint32_t intern(Numbered<std::vector<std::uint32_t>>& lists, std::vector<std::uint32_t>&& list) {
+    base::Hasher hasher;
+    for (const std::uint32_t one : list) hasher.add(one);
+    return lists.number(std::move(list), hasher.value());
+}
 
 // What a node does with an input: its next state, and the messages it lets go.
 struct LocalStep {

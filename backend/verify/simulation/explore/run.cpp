@@ -65,7 +65,7 @@ void search_exactly(ClusterModel& model, const ExploreOptions& options, const Sc
     bounds.known_broken = [&](std::uint64_t states) { return states >= options.near_states_max && scout.finding(); };
     result.report = search(model, bounds, seen, progress);
     for (const Found& found : result.report.violations) {
-        result.violations.push_back(told(model, base::term(found.invariant), found.actions));
+        result.violations.push_back(violation_of(model, base::term(found.invariant), found.actions));
         result.violations.back().shortest = result.violations.size() == 1;
     }
     if (result.violations.empty() && !result.report.complete && !result.report.cancelled && scout.finding()) {
@@ -196,7 +196,7 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
 
 }  // namespace
 
-Violation told(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {
+Violation violation_of(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {
     return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is broken")};
 }
 
@@ -224,11 +224,11 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
     if (options.walks.walks > 0 && result.violations.empty() && !result.report.cancelled) {
         result.walks = walk(*model, options.walks);
         if (!result.walks.invariant.empty()) {
-            result.violations.push_back(told(*model, base::term(result.walks.invariant), result.walks.way));
+            result.violations.push_back(violation_of(*model, base::term(result.walks.invariant), result.walks.way));
         } else if (!setup.read_only_votes || setup.participants > 1) {  // else an update is taken for a read, which no ledger does
             const Judged judged = judge(*model, std::exchange(result.walks.kept, {}));
             result.walks.judged = judged.walks;
-            if (!judged.invariant.empty()) result.violations.push_back(told(*model, msg("%1: %2", judged.invariant, judged.why), judged.way));
+            if (!judged.invariant.empty()) result.violations.push_back(violation_of(*model, msg("%1: %2", judged.invariant, judged.why), judged.way));
         }
     }
     model.reset();  // its tables make room

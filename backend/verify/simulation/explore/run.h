@@ -34,7 +34,7 @@ struct Violation {
     std::string scenario;            // that `indoubtctl simulate` takes; empty: the way was not found
     bool shortest = false;           // no way to any violation is shorter; else that is not known
 };
-Violation told(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way);
+Violation violation_of(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way);
 
 struct Exploration {
     Report report;

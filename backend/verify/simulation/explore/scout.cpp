@@ -27,7 +27,7 @@ std::optional<Scout::Finding> Scout::look(ClusterSetup setup, const Bounds& boun
     const LikelyTrace found = search_likely_traces(model, bounds, [this] { return !m_called_off; });
     if (found.invariant.empty()) return {};
     m_has_found = true;
-    return Finding{told(model, base::term(found.invariant), found.trace_steps), found.states};
+    return Finding{violation_of(model, base::term(found.invariant), found.trace_steps), found.states};
 }
 
 }  // namespace indoubt::simulation::explore

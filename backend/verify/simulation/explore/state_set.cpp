@@ -20,7 +20,6 @@ std::size_t StateSet::slot_of(const std::uint32_t* words) const {
 }
 
 std::uint32_t StateSet::find(const std::uint32_t* words) const {
-    if (m_table.empty()) return none;
     const std::uint32_t entry = m_table[slot_of(words)];
     return entry == 0 ? none : entry - 1;
 }
