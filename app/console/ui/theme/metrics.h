@@ -22,7 +22,7 @@ inline constexpr int pad = 12, cellPad = 8;
 inline constexpr int radius = 4, cardRadius = 6;
 inline constexpr int band = 32, rail = 72, railItem = 56, timeBar = 40, alert = 36;
 inline constexpr int paneHead = 32, filterRow = 40, tableHead = 24;
-inline constexpr int row = 24;
+inline constexpr int row = 24, rowCompact = 20;
 inline constexpr int button = 28, buttonCompact = 24, field = 28, chip = 20, popupRow = 26;
 inline constexpr int minimumTarget = 24;
 inline constexpr int glyph = 16, railIcon = 20, plate = 16;
