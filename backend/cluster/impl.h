@@ -124,7 +124,7 @@ class Cluster::Impl : public operators::Host {
     HistoryReplay m_history_replay{m_members, m_hub, m_clock, m_options.retold_events_max, m_directory.orders_file(), m_options.index_wait_ms};
     const LogQueries m_queries{m_members, m_clock, m_options.index_wait_ms};
     FaultControl m_fault_control{m_members, m_faults, m_audit};
-    NodeControl m_node_control{{m_members, m_links, m_lost_records, m_history_replay, m_audit}, m_options, m_log};
+    NodeControl m_node_control{m_members, m_links, m_lost_records, m_history_replay, m_audit, m_options, m_log};
     GivenOrders m_given_orders{m_members, m_directory.orders_file()};
     std::unique_ptr<LogRepairer> m_repairer;    // of nodes that have lost records
     std::unique_ptr<LeaderDesk> m_desk;  // where any of several managers may lead

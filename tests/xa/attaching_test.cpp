@@ -57,7 +57,8 @@ class AttachingTest : public QObject {
         if (!server) qFatal("%s", server.error().message.c_str());
         return std::move(*server);
     }
-    static bool says(const std::vector<Text>& texts, const std::string& part) {
+    template <class Texts>
+    static bool says(const Texts& texts, const std::string& part) {
         for (const auto& text : texts)
             if (text.find(part) != std::string::npos) return true;
         for (const auto& text : texts) qWarning("%s", text.c_str());

@@ -85,16 +85,7 @@ std::string as_mail(const Message& message, const std::vector<std::string>& to) 
 
 std::string as_markup(const Message& message) {
     std::string markup;
-    for (const char c : body(message)) {
-        if (c == '&')
-            markup += "&amp;";
-        else if (c == '<')
-            markup += "&lt;";
-        else if (c == '>')
-            markup += "&gt;";
-        else
-            markup += c;
-    }
+    for (const char c : body(message)) markup += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
     return markup;
 }
 

@@ -2,7 +2,6 @@
 #include "alerts/rules/gauge.h"
 
 #include <algorithm>
-#include <limits>
 
 #include "base/check.h"
 #include "base/duration_text.h"
@@ -12,7 +11,7 @@ namespace indoubt::rules {
 
 namespace {
 
-constexpr std::int64_t ns_of_second = 1'000'000'000, billion = 1'000'000'000;
+constexpr std::int64_t ns_of_second = 1'000'000'000;
 
 std::string count_text(std::uint64_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
 
@@ -33,30 +32,12 @@ std::string more_than_text(const Limit& limit) { return limit.text().substr(word
 
 }  // namespace
 
-void Gauge::Money::add(std::int64_t minor, int sign) {
-    billions += sign * (minor / billion);
-    rest += sign * (minor % billion);
-    billions += rest / billion;
-    rest %= billion;
-    if (rest >= 0) return;
-    rest += billion;
-    --billions;
-}
-
-bool Gauge::Money::more_than(std::int64_t minor) const { return std::pair(billions, rest) > std::pair(minor / billion, minor % billion); }
-
-std::int64_t Gauge::Money::minor() const {
-    constexpr std::int64_t most = std::numeric_limits<std::int64_t>::max() / billion - 1;
-    return std::min(billions, most) * billion + rest;
-}
-
 void Gauge::Sums::add(const Sums& other, int sign) {
     const auto signed_one = static_cast<std::uint64_t>(sign);  // wraps back: what is taken off was added
     payments += signed_one * other.payments;
     hits += signed_one * other.hits;
     away += signed_one * other.away;
-    money.billions += sign * other.money.billions;
-    money.add(other.money.rest, sign);
+    money += sign * other.money;
 }
 
 Gauge::Gauge(const Rule& rule, std::int64_t from_ns)
@@ -117,7 +98,7 @@ void Gauge::over(const view::Transaction& payment) {
             break;
         case Measure::amount:
             if (!payment.payment || payment.payment->amount.currency != m_limit.currency) return;
-            one.money.add(payment.payment->amount.minor, 1);
+            one.money = payment.payment->amount.minor;
             break;
         case Measure::age:
             return;
@@ -155,7 +136,7 @@ bool Gauge::passes() const {
         case Measure::age:
             return !m_open.empty() && (m_judged + 1) * ns_of_second - m_open.begin()->first > m_limit.more_than;
         case Measure::amount:
-            return m_span.money.more_than(m_limit.more_than);
+            return m_span.money > m_limit.more_than;
         case Measure::count:
             return payments > static_cast<std::uint64_t>(m_limit.more_than);
     }
@@ -172,7 +153,7 @@ std::uint64_t Gauge::excess() const {
                        ? 0
                        : static_cast<std::uint64_t>(std::max<std::int64_t>(0, (m_judged + 1) * ns_of_second - m_open.begin()->first));
         case Measure::amount:
-            return static_cast<std::uint64_t>(m_span.money.minor());
+            return static_cast<std::uint64_t>(base::saturated(m_span.money));
         case Measure::count:
             return m_span.payments;
     }
@@ -198,7 +179,7 @@ Text Gauge::reading() const {
             return msg("the oldest open payment began %1 ago", age);
         }
         case Measure::amount:
-            return msg("%1 in %2 payments within %3", base::text({m_span.money.minor(), m_limit.currency}, true), payments, span);
+            return msg("%1 in %2 payments within %3", base::wide_sum_text(m_span.money, m_limit.currency), payments, span);
         case Measure::count:
             return msg("%1 payments ended within %2", payments, span);
     }

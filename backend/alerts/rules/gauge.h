@@ -12,6 +12,7 @@
 
 #include "alerts/rules/rule.h"
 #include "base/text.h"
+#include "base/wide_sum.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::rules {
@@ -56,17 +57,10 @@ class Gauge {
     std::uint64_t counted() const { return m_counted; }          // payments that matched and ended since it judges
 
   private:
-    // Of money, too much for 64 bits: many payments, each of what a payment may have at most.
-    struct Money {
-        std::int64_t billions = 0, rest = 0;
-        void add(std::int64_t minor, int sign);
-        bool more_than(std::int64_t minor) const;
-        std::int64_t minor() const;  // at most what fits
-    };
     struct Sums {
         std::uint64_t payments = 0, hits = 0;  // hits: refused, or slow
         std::uint64_t away = 0;                // of those refused: before they began, so no list has them
-        Money money;
+        base::WideSum money = 0;               // many large payments exceed 64 bits
         void add(const Sums& other, int sign);
     };
     struct Second {

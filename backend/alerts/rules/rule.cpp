@@ -9,6 +9,7 @@
 
 #include "base/duration_text.h"
 #include "base/limits.h"
+#include "base/money.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "view/filter/filter.h"
@@ -46,11 +47,8 @@ std::optional<std::int64_t> read_hundredths(std::string_view text) {
 }
 
 std::string hundredths_text(std::int64_t value) {
-    std::string text = std::to_string(value / 100);
-    if (value % 100 == 0) return text;
-    text += '.';
-    text += static_cast<char>('0' + value % 100 / 10);
-    if (value % 10 != 0) text += static_cast<char>('0' + value % 10);
+    std::string text = base::decimal_text(value, 2);
+    if (text.ends_with('0')) text.resize(text.size() - (text.ends_with(".00") ? 3 : 1));
     return text;
 }
 

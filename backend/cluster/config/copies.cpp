@@ -2,21 +2,18 @@
 #include "cluster/config/copies.h"
 
 #include <cstdlib>
-#include <ctime>
 
 #include "base/text.h"
 #include "storage/disk/directory_files.h"
+#include "view/fold/written_time.h"
 
 namespace indoubt::cluster {
 
 namespace {
 
 std::string utc(std::int64_t ns) {
-    const auto time = static_cast<std::time_t>(ns / 1'000'000'000);
-    std::tm parts{};
-    char text[40];
-    std::strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S UTC", ::gmtime_r(&time, &parts));
-    return text;
+    const std::string iso = view::utc_text(ns);
+    return iso.substr(0, 10) + " " + iso.substr(11, 8) + " UTC";
 }
 
 }  // namespace

@@ -32,11 +32,6 @@ void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::O
     tell_one({rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order});
 }
 
-// A message that was held back for a node that is down is lost now, as on any network; the sender's node tells it, else another.
-void FaultControl::lose(const events::Envelope& envelope, std::uint64_t rule) const {
-    tell_one({envelope.message->from}, runtime::Lost{envelope, rule});
-}
-
 base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, const events::OperatorNote& note) {
     auto rule = runtime::parse_fault(text);
     if (!rule) return rule.error();
@@ -73,7 +68,8 @@ base::Result<std::size_t> FaultControl::clear(std::optional<std::uint64_t> id, c
         for (const auto& envelope : m_faults.release(rule.id)) {
             Node* node = m_members.find(envelope.message->to);
             auto life = node ? node->life() : nullptr;
-            if (!life || !life->post(runtime::Released{envelope})) lose(envelope, rule.id);
+            // A message for a node that is down is lost, as on any network. The sender reports that, or else another node.
+            if (!life || !life->post(runtime::Released{envelope})) tell_one({envelope.message->from}, runtime::Lost{envelope, rule.id});
         }
     }
     return rules.size();

@@ -23,7 +23,6 @@ class FaultControl {
   private:
     void tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const;
     void tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const;
-    void lose(const events::Envelope& envelope, std::uint64_t rule) const;
 
     const Members& m_members;
     runtime::FaultBox& m_faults;

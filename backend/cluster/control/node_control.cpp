@@ -17,12 +17,13 @@ constexpr int silent_most_ms = 100;
 constexpr auto promote_most = 100ms;
 }  // namespace
 
-NodeControl::NodeControl(Parts parts, const ClusterOptions& options, ProgramLog log)
-    : m_members(parts.members),
-      m_links(parts.links),
-      m_lost_records(parts.lost_records),
-      m_history_replay(parts.history_replay),
-      m_audit(parts.audit),
+NodeControl::NodeControl(Members& members, Links& links, LostRecords& lost_records, HistoryReplay& history_replay, const Audit& audit,
+                         const ClusterOptions& options, ProgramLog log)
+    : m_members(members),
+      m_links(links),
+      m_lost_records(lost_records),
+      m_history_replay(history_replay),
+      m_audit(audit),
       m_options(options),
       m_log(std::move(log)) {}
 

@@ -25,14 +25,8 @@ namespace indoubt::cluster {
 
 class NodeControl {
   public:
-    struct Parts {
-        Members& members;
-        Links& links;
-        LostRecords& lost_records;
-        HistoryReplay& history_replay;
-        const Audit& audit;
-    };
-    NodeControl(Parts parts, const ClusterOptions& options, ProgramLog log);
+    NodeControl(Members& members, Links& links, LostRecords& lost_records, HistoryReplay& history_replay, const Audit& audit,
+                const ClusterOptions& options, ProgramLog log);
 
     // Every log is opened and read, and every node that can begins; none runs yet: opening.cpp.
     base::Result<> open();

@@ -85,11 +85,10 @@ std::vector<operators::Host::Past> LogQueries::payments(std::span<const base::Xi
     std::vector<Past> all(xids.size());
     std::int64_t indexed_hlc = INT64_MAX;
     std::vector<std::shared_ptr<Life>> lives;
-    std::vector<base::NodeId> ids;
+    const std::vector<Node*> nodes = m_members.all();
     for (const auto& node : m_members) {
         const auto life = node->reach();
         lives.push_back(life ? *life : nullptr);
-        ids.push_back(node->id());
         if (!life) continue;
         const auto stats = (*life)->log().stats();  // before the question: what is indexed meanwhile may not be in its answer
         if (stats.indexed_lsn < stats.synced_lsn) indexed_hlc = std::min(indexed_hlc, stats.indexed_hlc);
@@ -101,7 +100,7 @@ std::vector<operators::Host::Past> LogQueries::payments(std::span<const base::Xi
             if (found) add(all[i], base::Result<storage::FoundRecords>(std::move((*found)[i])), true);
             if (found) continue;
             all[i].complete = false;
-            all[i].missing.push_back(ids[at]);
+            all[i].missing.push_back(nodes[at]->id());
         }
     }
     for (Past& past : all) {

@@ -46,19 +46,13 @@ std::string base64(std::string_view bytes) {
     return text;
 }
 
-int digit(char letter) {
-    if (letter >= '0' && letter <= '9') return letter - '0';
-    if (letter >= 'a' && letter <= 'f') return letter - 'a' + 10;
-    return letter >= 'A' && letter <= 'F' ? letter - 'A' + 10 : -1;
-}
-
 std::optional<std::string> from_hex(std::string_view text) {
     if (text.size() % 2 != 0) return std::nullopt;
     std::string bytes;
     for (std::size_t at = 0; at < text.size(); at += 2) {
-        const int high = digit(text[at]), low = digit(text[at + 1]);
-        if (high < 0 || low < 0) return std::nullopt;
-        bytes += static_cast<char>(high * 16 + low);
+        unsigned char byte = 0;
+        if (std::from_chars(&text[at], text.data() + at + 2, byte, 16).ptr != text.data() + at + 2) return std::nullopt;
+        bytes += static_cast<char>(byte);
     }
     return bytes;
 }
