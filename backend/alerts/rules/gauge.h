@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One rule over the payments of a cluster: what it reads now, when it begins to ring, and when that is over. It keeps sums of each second
 // and looks at no payment twice, so its cost does not grow with the span. The same code judges what happens now and what is read out of the
-// logs, and time is only what it is told. One thread at a time.
+// logs, and the caller supplies the time. One thread at a time.
 #pragma once
 #include <cstdint>
 #include <deque>

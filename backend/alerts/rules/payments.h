@@ -23,11 +23,11 @@ class PaymentEnds {
     void advance(std::int64_t watermark_ns);
 
   private:
-    static constexpr std::int64_t remembered_ns = 120'000'000'000;  // so late an end may be told of a payment that was never seen open
+    static constexpr std::int64_t remembered_ns = 120'000'000'000;  // how late the end of a payment never seen open may arrive
     std::unordered_set<base::Xid, base::IdHash> m_open, m_over;
     std::unordered_set<base::Xid, base::IdHash> m_reopened;  // of m_open: they were over
     std::deque<std::pair<std::int64_t, base::Xid>> m_ended;  // those of m_over
-    std::int64_t m_forgotten_ns = 0;                         // whatever ended before was told
+    std::int64_t m_forgotten_ns = 0;                         // every earlier end has been reported
     std::int64_t m_first_ns = 0;                             // whatever began since was looked at soon
 };
 

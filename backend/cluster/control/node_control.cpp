@@ -64,8 +64,8 @@ void NodeControl::take_down(Node& node, const Text& why, bool gently, Text probl
 }
 
 // The failure detector: this process hosts every node and knows which of them has ended, so nobody guesses by time-outs, a node that is
-// suspended or cut off is never taken for a dead one, and it is told before that node can be back. What it had sent is read first. It is
-// not perfect: frames that were on their way when the streams were cut are lost, and a death of the whole process is told to nobody.
+// suspended or cut off is never taken for a dead one, and the report comes before that node can be back. What it had sent is read first. It
+// is not perfect: frames that were on their way when the streams were cut are lost, and a death of the whole process is never reported.
 void NodeControl::report_failure(base::NodeId id) {
     for (const auto& other : m_members) {
         auto life = other->life();

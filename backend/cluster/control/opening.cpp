@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The start's first half: every node's log is opened and read, and what cannot be read is told apart by whom it concerns. A file that is
+// The start's first half: every node's log is opened and read, and what cannot be read is classified by what it affects. A file that is
 // damaged, gone or somebody else's concerns its node, which stays down with the reason while the others serve. What an option or another
 // version of this program would mend concerns the cluster, and so does a directory in which no log can say whose it is.
 #include <algorithm>

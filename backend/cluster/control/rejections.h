@@ -33,7 +33,7 @@ class Rejections {
     operators::HubSource& m_source;
     const HostClock& m_clock;
     std::mutex m_mutex;                                               // what follows
-    std::map<std::pair<base::NodeId, Text>, std::uint64_t> m_counts;  // not told yet: by who was away, and why
+    std::map<std::pair<base::NodeId, Text>, std::uint64_t> m_counts;  // not reported yet, by node and reason
     RecentKeys m_keys;                                                // of payments that were counted
     Time m_since, m_latest;                                           // the first one turned away, and the last
     std::int64_t m_latest_hlc = 0;

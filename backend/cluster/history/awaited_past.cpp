@@ -116,13 +116,13 @@ std::vector<events::Event> records_before(const Life& life, const std::vector<ba
     return records;
 }
 
-// Whoever told a customer after the payment's END has nothing left to do: its coordinator's log alone shows that.
+// Nothing is left to do if the customer was informed after the payment's END, which only its coordinator's log shows.
 void leave_out_delivered(const Members& members, std::map<base::Xid, std::int64_t>& awaited) {
     for (const auto& node : members) {
         const auto life = node->life();
         std::vector<base::Xid> delivered;
-        for (const auto& [xid, told_hlc] : awaited)
-            if (told_hlc != 0 && xid.coordinator == node->id()) delivered.push_back(xid);
+        for (const auto& [xid, informed_hlc] : awaited)
+            if (informed_hlc != 0 && xid.coordinator == node->id()) delivered.push_back(xid);
         if (!life || delivered.empty()) continue;
         const auto look = [&](const events::Event& event) {
             if (!event.record() || event.record()->kind != events::RecordKind::end) return;
@@ -146,7 +146,7 @@ std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders) 
     std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     struct Said {
         bool claimed = false, again = false, handed_over = false;
-        std::int64_t told_hlc = 0;
+        std::int64_t informed_hlc = 0;
     };
     std::map<base::Xid, Said> said;
     for (const auto& event : orders) {
@@ -158,11 +158,11 @@ std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders) 
         if (claims || releases)
             now.handed_over = releases && !order.facts.comment.empty() && order.look_again_ns == 0;  // or it was over by then
         if (order.look_again_ns != 0) now.again = order.look_again_ns != events::OperatorNote::look_no_more;
-        if (!order.facts.informed.empty()) now.told_hlc = event.hlc;
+        if (!order.facts.informed.empty()) now.informed_hlc = event.hlc;
     }
     std::map<base::Xid, std::int64_t> awaited;
     for (const auto& [xid, last] : said)
-        if (last.claimed || last.again || last.handed_over || last.told_hlc != 0) awaited[xid] = last.again ? 0 : last.told_hlc;
+        if (last.claimed || last.again || last.handed_over || last.informed_hlc != 0) awaited[xid] = last.again ? 0 : last.informed_hlc;
     return awaited;
 }
 
@@ -186,7 +186,7 @@ AwaitedPast awaited_past(const Members& members, const std::string& orders_file,
     auto awaited = awaited_by(std::move(last.orders));
     std::erase_if(awaited, [&](const auto& one) { return open.contains(one.first); });
     leave_out_delivered(members, awaited);
-    for (const auto& [xid, told_hlc] : awaited) past.xids.insert(xid);
+    for (const auto& [xid, informed_hlc] : awaited) past.xids.insert(xid);
     if (past.xids.empty()) {
         keep_these();
         return past;
@@ -225,10 +225,10 @@ LateClaims late_claims(const Members& members, const SaidPlaces& said, const vie
     late.all = last.asked_all && last.unread.empty();
     for (const auto& node : members) late.all = late.all && node->reach().ok();  // else nobody reads on in its log
     std::vector<base::Xid> xids;
-    for (const auto& [xid, told_hlc] : awaited_by(std::move(last.orders))) {
+    for (const auto& [xid, informed_hlc] : awaited_by(std::move(last.orders))) {
         const auto known = delivered.find(xid);
         if (!known || (!known->open() && !view::waits_for_a_person(*known))) xids.push_back(xid);
-        // Try again later: its claim can only be told when the payment has ended.
+        // Try again later: its claim can only be replayed when the payment has ended.
         const bool released = known && known->order && known->order->facts.kind == events::NoteKind::release;
         if (known && known->open() && known->claimed_by.empty() && known->look_again_ns == 0 && known->told_hlc == 0 && !released)
             late.all = false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments that were over before a start, and of which people have something left to do (view/fold/awaited.h): whoever has claimed one has
-// it until its customer knows, and a customer who was told before its end that it is not settled waits for word. No machine needs them, so
-// no snapshot holds them. The index of people's orders names them: no log is searched.
+// it until its customer knows, and a customer who was informed before its end that it is not settled waits for word. No machine needs them,
+// so no snapshot holds them. The index of people's orders names them: no log is searched.
 #pragma once
 #include <chrono>
 #include <map>
@@ -25,7 +25,7 @@ struct AwaitedPast {
 };
 
 // The payments that somebody has claimed, has handed over, has spoken of with the customer or wants to look at again, as far as these
-// orders tell. The value is when the customer was last told, or 0. The orders come from all logs, in any order.
+// orders tell. The value is when the customer was last informed, or 0. The orders come from all logs, in any order.
 std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders);
 
 // However old the orders are; but for those that are still `open`. Of the nodes that have begun and do not run yet. It costs as much as
@@ -33,10 +33,10 @@ std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders);
 AwaitedPast awaited_past(const Members& members, const std::string& orders_file, const std::set<base::Xid>& open,
                          std::chrono::milliseconds most);
 
-// Those that a start did not find, while the nodes run, once the index has all orders: what waits in `told` is left out. The accounts hold
-// by now what these payments have moved, and whoever folds their records would book it again. So their branches come first and name no
+// Those that a start did not find, while the nodes run, once the index has all orders: what waits in `delivered` is left out. The accounts
+// hold by now what these payments have moved, and whoever folds their records would book it again. So their branches come first and name no
 // account, and behind them, when they have been folded, what the coordinator and people have written down, with the whole payment. Of one
-// that `told` knows, though not what a node that was down has written of it, the branches are there already.
+// that `delivered` knows, though not what a node that was down has written of it, the branches are there already.
 struct LateClaims {
     std::vector<events::Event> branches, others;
     bool all = true;  // false: a log cannot be read now, or has not all records of some yet

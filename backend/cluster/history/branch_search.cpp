@@ -15,7 +15,7 @@ constexpr auto asked_again = std::chrono::seconds(3);
 constexpr std::int64_t wait_ms = 10;
 constexpr std::uint64_t soon_records = 100'000;  // are indexed within a second or so
 
-// After an upgrade the indexes take minutes: whoever searches then is told at once what there is, and that it may not be all.
+// After an upgrade the indexes take minutes: a search then returns at once, marked as incomplete.
 bool is_ready_soon(const storage::SqliteLog& log) {
     const auto stats = log.stats();
     return stats.synced_lsn - std::min(stats.synced_lsn, stats.indexed_lsn) < soon_records;

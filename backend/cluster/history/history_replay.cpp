@@ -14,7 +14,7 @@
 
 namespace indoubt::cluster {
 
-static constexpr std::size_t last_records = 5'000;  // of long logs so many are told with their payments
+static constexpr std::size_t last_records = 5'000;  // of long logs this many are replayed with their payments
 
 // What it has written of people's orders for payments that the others know to be open.
 static std::vector<events::Event> late_orders(const Life& late, const operators::Hub& hub) {
@@ -101,7 +101,7 @@ void HistoryReplay::tell_history() {
             if (!event->record() || !wanted(*event->record(), whole)) continue;
             delivered.push_back(*event);
             delivered.back().durable = false;                                      // it is on disk: no sync will come that makes it so
-            if (!whole && event->record()->kind == events::RecordKind::account) {  // what was posted since is not told with it
+            if (!whole && event->record()->kind == events::RecordKind::account) {  // what was posted since is not replayed with it
                 delivered.back().kind = events::EventKind::balance;
                 delivered.back().incarnation = 0;
             }
@@ -110,7 +110,7 @@ void HistoryReplay::tell_history() {
             auto accounts = accounts_before(*life, node->id(), delivered);
             std::erase_if(delivered, [](const auto& event) { return event.kind == events::EventKind::balance; });
             delivered.insert(delivered.begin(), std::make_move_iterator(accounts.begin()), std::make_move_iterator(accounts.end()));
-            std::int64_t place = 0;  // what has none in the log is told by its place here
+            std::int64_t place = 0;  // what has none in the log is ordered by its place here
             for (auto& event : delivered) {
                 if (event.incarnation != 0) continue;
                 event.seq = static_cast<std::uint64_t>(++place);
@@ -127,8 +127,8 @@ bool HistoryReplay::tell_late_claims(const SaidPlaces& said) {
     return tell_in_turn(m_late, m_hub, *m_past) && m_late.all;
 }
 
-// What its accounts were opened with, or their balances of today would count as that. Its payments are told by the others' records, but for
-// what people have said of them.
+// What its accounts were opened with, or their balances of today would count as that. Its payments are replayed from the others' records,
+// but for what people have said of them.
 void HistoryReplay::tell_books(const Node& late) {
     const auto life = late.life();
     if (m_not_delivered.erase(late.id()) == 0 || !life) return;

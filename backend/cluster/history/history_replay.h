@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the nodes' logs tell of their earlier lives. The view is a fold over events, and those of former runs of this program are only in
-// the logs: they are told again before the nodes' first events of today.
+// the logs: they are replayed before the nodes' first events of today.
 #pragma once
 #include <chrono>
 #include <set>
@@ -18,7 +18,7 @@ bool tell_in_turn(LateClaims& late, operators::Hub& hub, operators::HubSource& p
 
 class HistoryReplay {
   public:
-    // `events_max`: of logs that hold more together, only the last stretch is told, and what is still open or waits for a person.
+    // `events_max`: of logs that hold more together, only the last part is replayed, and what is still open or waits for a person.
     // `orders_file`: the index of people's orders, for which a start waits `index_wait_ms` where it is behind.
     HistoryReplay(const Members& members, operators::Hub& hub, const HostClock& clock, std::size_t events_max, std::string orders_file,
                   std::int64_t index_wait_ms)
@@ -32,8 +32,8 @@ class HistoryReplay {
     void tell_history();                  // of all that have begun; before the hub starts
     void tell_refused(const Node& node);  // it did not start, and why
     void tell_books(const Node& late);    // and what people said; it has begun now, and did not with the others; before it runs
-    // A node was down, or the index did not have all orders in time: tell_late_claims() is due once it has. False: some cannot be told yet.
-    // Any thread.
+    // A node was down, or the index did not have all orders in time: tell_late_claims() is due once it has. False: some cannot be replayed
+    // yet. Any thread.
     bool lacks_claims() const { return m_lacks_claims; }
     bool tell_late_claims(const SaidPlaces& said);
 

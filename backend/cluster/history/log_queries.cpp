@@ -139,7 +139,7 @@ operators::Host::PastPayments LogQueries::search(const events::SearchTerms& term
         add(log.search(terms, before, most, stop));
     }
     add(m_branch_search.search(terms, before, most, until, stop));
-    // Below where one of them ended, it may have some that are newer than what the others told.
+    // Below where one of them ended, it may have some that are newer than what the others returned.
     std::sort(past.xids.begin(), past.xids.end(), std::greater<>());
     past.xids.erase(std::unique(past.xids.begin(), past.xids.end()), past.xids.end());
     if (!past.more_below.empty()) std::erase_if(past.xids, [&](const base::Xid& xid) { return xid < past.more_below; });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What people said of payments that are still open, before a node's snapshot: claims, notes, and what a second person was asked for. No
-// machine needs it, so no snapshot holds it. Whoever starts a cluster needs it before anybody acts: a claim that is told late is a payment
-// that two people have.
+// machine needs it, so no snapshot holds it. Whoever starts a cluster needs it before anybody acts: a claim that is replayed late is a
+// payment that two people have.
 #pragma once
 #include <cstdint>
 #include <map>

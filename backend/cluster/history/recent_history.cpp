@@ -54,7 +54,7 @@ Xids last_payments(const Members& members, std::size_t records) {
     return xids;
 }
 
-// Today's balances less what the payments that are told have moved. What that is the view itself says: it will book them again.
+// Today's balances less what the replayed payments have moved. What that is the view itself says: it will book them again.
 std::vector<events::Event> accounts_before(const Life& life, base::NodeId node, const std::vector<events::Event>& delivered) {
     std::vector<events::AccountLine> lines = life.core().books().lines();
     view::View booked;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the logs tell of the time before a start, so that whoever connects sees the last stretch as if nothing had happened: the payments
 // that have begun among the last so many records, and the accounts as they were before those were booked. For logs that are too long to be
-// told whole.
+// replayed in full.
 #pragma once
 #include <unordered_set>
 #include <vector>
@@ -15,7 +15,7 @@ using Xids = std::unordered_set<base::Xid, base::IdHash>;
 // Of the nodes that have begun and do not run yet.
 Xids last_payments(const Members& members, std::size_t records);
 
-// `told`: what is told of payments at this node. The lines come as balances.
+// `delivered`: the replayed events of payments at this node. The lines come as balances.
 std::vector<events::Event> accounts_before(const Life& life, base::NodeId node, const std::vector<events::Event>& delivered);
 
 }  // namespace indoubt::cluster

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which nodes the cluster has, and what each is there for. All of them live in this process, up or down, from before the cluster starts
-// until it is gone. The shape is final once their logs have told whose they are (NodeControl::open); from then on any thread may ask.
+// until it is gone. The shape is final once their logs have identified their cluster (NodeControl::open); from then on any thread may ask.
 #pragma once
 #include <future>
 #include <memory>

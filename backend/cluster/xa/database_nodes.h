@@ -48,7 +48,7 @@ class DatabaseNode {
         bool alone = false;  // the id of its branch cannot match one on another server
     };
     std::future<Checked> check(const base::Xid& xid, commit::OrderKind kind, bool listed);
-    // Somebody reads of this transaction: what it has locked, and who waits for it, is told as events. Quick.
+    // An operator has opened this transaction, so its locks and waiters are published as events. Quick.
     void look_at(const base::Xid& xid);
 
   private:

@@ -148,7 +148,7 @@ base::Result<ForeignTransactions::Decision> ForeignTransactions::decide(const ba
         std::lock_guard also(m_mutex);
         auto& whole = m_whole[xid];
         whole.erase(at.ended);
-        if (!stands || known.outcome == outcome) whole.erase(at.to_tell);  // else it is not told
+        if (!stands || known.outcome == outcome) whole.erase(at.to_tell);  // else nothing is sent to it
     }
     if (stands && !(at.by_word && known.outcome == outcome)) return known;
     auto record = std::make_shared<events::Record>();

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Transactions of other managers, at databases of the user's own. How one is to end stands in the log of this program's own node, before
-// any server is told: a person said so, its manager has written it down, or one of its branches has ended. From then on it is a decision
-// like any other, and is only delivered. What a person has said can be said anew for as long as every server surely has its branches still.
+// any server is instructed: a person said so, its manager has written it down, or one of its branches has ended. From then on it is a
+// decision like any other, and is only delivered. What a person has said can be said anew for as long as every server surely has its
+// branches still.
 #pragma once
 #include <functional>
 #include <map>
@@ -18,7 +19,7 @@ namespace indoubt::cluster {
 
 struct DecidedAt {
     base::NodeId ended = {};    // a branch has ended so at this server, which has carried out nothing else
-    base::NodeId to_tell = {};  // this server is told next: it no longer surely has its branches
+    base::NodeId to_tell = {};  // this server gets the outcome next: it no longer surely has its branches
     bool stays = false;         // an order to carry out what is decided, whatever that was when it was given: it changes nothing
     bool by_word = false;       // no server knows it: it is written down again who has said so, if it was decided already
 };

@@ -19,7 +19,7 @@ struct HeldBranches {
     std::vector<databases::Branch> hidden = {};       // said to be settled, and not: they are listed again after the server's next restart
     std::chrono::steady_clock::time_point seen = {};  // first
     bool stands = false;                              // in the node's log
-    bool begun = false;                               // a branch has ended, or may have: the server was told to settle it
+    bool begun = false;                               // a branch has ended, or may have: the server was asked to resolve it
     bool known_end = false;                           // how one of them has ended is known
     bool against = false;                             // a branch has ended against the decision
     bool unclear = false;                             // a branch is gone, and nobody knows how it ended...

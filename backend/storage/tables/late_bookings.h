@@ -22,7 +22,7 @@ class LateBookings {
     bool add(const events::Event& event);
 
     bool unread() const { return m_last != 0; }  // records that the others know are still to be read
-    // Reads at most `most` of them, inside the caller's transaction. Damaged ones are passed over: whoever asks for their payment is told.
+    // Reads at most `most` of them, inside the caller's transaction. Damaged ones are passed over: a query for their payment reports that.
     base::Result<> fill(Connection& connection, std::size_t most);
 
   private:

@@ -65,7 +65,7 @@ class PaidIndex {
     RecordReader m_records;
     KeyFilter m_filter;
     std::atomic<bool> m_filled{false};
-    std::atomic<std::uint64_t> m_unread{0};  // old records up to there are not read, or what they told is not written
+    std::atomic<std::uint64_t> m_unread{0};  // old records up to there are not read, or their entries are not written
 
     std::mutex m_mutex;
     std::condition_variable m_wake;

@@ -290,7 +290,8 @@ Settled PostgresServer::settle(const Branch& branch, Resolution resolution) {
     return read_back(branch, resolution, unknown_id ? Text() : answer.error().message, unknown_id ? 0 : session);
 }
 
-// What the server holds of the branch now. `lost`: why no answer came; empty: one came. `session`: that was told to settle it; 0: none was.
+// What the server holds of the branch now. `lost`: why no answer came; empty: one came. `session`: that was asked to resolve it; 0: none
+// was.
 Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, const Text& lost, int session) {
     using End = Settled::End;
     const bool sent = session != 0;

@@ -71,7 +71,7 @@ struct Held {
     std::vector<Table> tables;
     std::vector<Waiter> waiters;
     std::vector<Session> connected;
-    std::vector<Text> missing;  // in words: what could not be told, and the grant that would help
+    std::vector<Text> missing;  // in words: what could not be determined, and the grant that would help
 };
 
 struct Settled {

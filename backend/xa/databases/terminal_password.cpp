@@ -14,7 +14,7 @@ namespace {
 constexpr char interrupt = 3;  // Ctrl+C
 
 void say(int terminal, const std::string& text) {
-    if (::write(terminal, text.data(), text.size()) < 0) return;  // whoever cannot be asked cannot be told
+    if (::write(terminal, text.data(), text.size()) < 0) return;  // there is no other place to report this
 }
 
 }  // namespace

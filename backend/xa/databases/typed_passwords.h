@@ -21,7 +21,7 @@ class TypedPasswords {
 
     struct Wanted {
         std::string uri, whose;  // "ana at db1"
-        Text refused;            // what the server said to the one that it was told; empty: none was known
+        Text refused;            // the server's answer to the password that was sent; empty: none was known
     };
     std::vector<Wanted> wanted() const;
     void give(const std::string& uri, const std::string& password);

@@ -133,7 +133,7 @@ Result<> PrivateServer::restart() {
             "--bind-address=127.0.0.1",     "--socket=s",    "--skip-name-resolve", "--init-file=" + (m_directory / "first.sql").string(),
             "--innodb-buffer-pool-size=32M"};
         command.push_back(own_temporary_tables(m_directory));
-        if (::geteuid() == 0) command.emplace_back("--user=root");  // it refuses to run as root unless told to
+        if (::geteuid() == 0) command.emplace_back("--user=root");  // it refuses to run as root without this option
     }
     // PostgreSQL leaves its shared memory behind if it is killed.
     auto process = Process::start(command, m_directory / "log", m_engine == Engine::postgresql ? "postgres" : "",

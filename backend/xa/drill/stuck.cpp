@@ -137,7 +137,7 @@ Result<> Stuck::leave_behind() {
         const auto done = here(databases::gid_of(id(1)));
         return done ? there(id(2)) : done;
     };
-    // Decided: the manager ended before it had told anybody.
+    // Decided: the manager ended before it had notified any branch.
     const XaId decided = atomikos(1, 1);
     if (const auto done = both([&](int branch) { return XaId{decided.format, decided.global, "shop-1" + std::to_string(branch)}; }); !done)
         return done;
