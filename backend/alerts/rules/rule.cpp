@@ -5,7 +5,6 @@
 #include <charconv>
 #include <iterator>
 #include <optional>
-#include <utility>
 
 #include "base/duration_text.h"
 #include "base/limits.h"

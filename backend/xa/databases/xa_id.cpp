@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <vector>
 
 #include "base/utf8.h"
 
