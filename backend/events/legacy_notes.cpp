@@ -8,7 +8,6 @@
 
 #include "base/limits.h"
 #include "events/likeness.h"
-#include "events/note_phrases.h"
 #include "events/notes.h"
 
 namespace indoubt::events {
@@ -75,13 +74,11 @@ std::optional<std::int64_t> time_in(std::string_view key) {
 
 std::optional<ApprovalRequest> request_in(std::string_view action) {
     if (!consume(action, "ask to ")) return std::nullopt;
-    for (const auto kind : {OrderKind::force_commit, OrderKind::force_rollback}) {
-        if (!consume(action, word(kind))) continue;
-        if (action.empty()) return ApprovalRequest{kind, {}};
-        if (!consume(action, " at ")) break;
-        if (const auto node = NodeId::parse(action)) return ApprovalRequest{kind, *node};
-        break;
-    }
+    const bool names_branch = action.find(" at ") != std::string_view::npos;
+    const std::string_view wanted = cut(action, " at ");
+    const base::Result<NodeId> node = names_branch ? NodeId::parse(action) : NodeId();
+    for (const auto kind : {OrderKind::force_commit, OrderKind::force_rollback})
+        if (node && wanted == word(kind)) return ApprovalRequest{kind, *node};
     return std::nullopt;
 }
 

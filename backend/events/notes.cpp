@@ -8,7 +8,6 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "events/legacy_notes.h"
-#include "events/note_phrases.h"
 
 namespace indoubt::events {
 
@@ -114,7 +113,9 @@ bool is_fixed_reason(std::string_view reason) {
                                [reason](const char* fixed) { return reason == fixed; });
 }
 
-static bool has_fixed_reason(const OperatorNote& note) { return note.facts.kind <= NoteKind::action && is_fixed_reason(note.reason.english()); }
+static bool has_fixed_reason(const OperatorNote& note) {
+    return note.facts.kind <= NoteKind::action && is_fixed_reason(note.reason.english());
+}
 
 OperatorNote as_given(const OperatorNote& written) {
     OperatorNote given = written;
@@ -129,7 +130,8 @@ OperatorNote as_given(const OperatorNote& written) {
 }
 
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written) {
-    const bool differs = written && (written->facts.kind == NoteKind::release || written->facts.kind == NoteKind::withdrawal || has_fixed_reason(*written));
+    const bool differs =
+        written && (written->facts.kind == NoteKind::release || written->facts.kind == NoteKind::withdrawal || has_fixed_reason(*written));
     return differs ? std::make_shared<const OperatorNote>(as_given(*written)) : written;
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "events/record.h"
@@ -20,6 +21,16 @@ bool facts_match_sentences(const OperatorNote& note);
 
 inline bool is_refused(const OperatorNote& note) { return note.facts.kind == NoteKind::rejection; }
 inline const Alert* alert_of(const OperatorNote& note) { return note.facts.kind == NoteKind::alert ? &note.facts.alert : nullptr; }
+
+// The fixed words in notes, shared with the legacy reader. Logs contain them, so they must not change.
+namespace phrase {
+inline constexpr std::string_view alert_fires = translatable("alert"), alert_resolves = translatable("alert is over");
+inline constexpr std::string_view expired = translatable("request lapsed"), the_cluster = translatable("the cluster");
+inline constexpr std::string_view withdraws = translatable("withdraw request");
+inline constexpr std::string_view withdrawn = "withdrawn";  // it stands in place of the evidence, and is not shown
+inline constexpr std::string_view rule = "rule ";
+inline constexpr std::string_view between_sentences = "\u00a0";  // operators do not type no-break spaces
+}  // namespace phrase
 
 // The reasons that the console gives where it does not ask the operator for one. The API carries them as plain strings.
 namespace fixed_reason {

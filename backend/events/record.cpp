@@ -42,9 +42,7 @@ void add(base::Hasher& hasher, const AccountLine& line) {
 }  // namespace
 
 bool ClusterShape::manages(NodeId node) const {
-    const auto member = std::find_if(members.begin(), members.end(), [&](const Member& m) { return m.node == node; });
-    if (node == coordinator) return true;
-    return member != members.end() && (member->role & manager) != 0;
+    return node == coordinator || std::ranges::any_of(members, [&](const Member& m) { return m.node == node && (m.role & manager) != 0; });
 }
 
 bool ClusterShape::participates(NodeId node) const {

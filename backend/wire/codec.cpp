@@ -80,44 +80,21 @@ Result<std::vector<T>> decode_batch(std::string_view bytes, Origin origin) {
     return std::move(decoded->items);
 }
 
-template <class T>
-Result<T> decode_bounded(std::string_view bytes, const char* what) {
-    if (bytes.size() > base::limits::message_bytes_max)
-        return base::invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", what, bytes.size(), base::limits::message_bytes_max));
-    return decode<T>(bytes, what, Origin::stranger);
-}
-
 }  // namespace
 
 std::string encode_event(const events::Event& event) { return encode(event); }
 void append_event(std::string& out, const events::Event& event) { append(out, event); }
 Result<events::Event> decode_event(std::string_view bytes, Origin origin) { return decode<events::Event>(bytes, "event", origin); }
 
-std::string encode_record(const events::Record& record) { return encode(record); }
-Result<events::Record> decode_record(std::string_view bytes, Origin origin) { return decode<events::Record>(bytes, "record", origin); }
-
-std::string encode_message(const events::Message& message) { return encode(message); }
-Result<events::Message> decode_message(std::string_view bytes) { return decode_bounded<events::Message>(bytes, "message"); }
-
-std::string encode_envelope(const events::Envelope& envelope) { return encode(envelope); }
-
 std::string encode_payment(const events::Payment& payment) { return encode(payment); }
 void append_payment(std::string& out, const events::Payment& payment) { append(out, payment); }
-Result<events::Payment> decode_payment(std::string_view bytes) { return decode_bounded<events::Payment>(bytes, "payment"); }
-
-std::string encode_note(const events::OperatorNote& note) { return encode(note); }
-Result<events::OperatorNote> decode_note(std::string_view bytes, Origin origin) { return decode<events::OperatorNote>(bytes, "order", origin); }
+Result<events::Payment> decode_payment(std::string_view bytes) {
+    if (bytes.size() > base::limits::message_bytes_max)
+        return base::invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", "payment", bytes.size(), base::limits::message_bytes_max));
+    return decode<events::Payment>(bytes, "payment", Origin::stranger);
+}
 
 void add_event_to_batch(std::string& batch, const events::Event& event) { add(batch, event); }
-
-void add_encoded_event_to_batch(std::string& batch, std::string_view event) {
-    batch += '\x0a';  // field 1, length-delimited
-    for (std::size_t rest = event.size();; rest >>= 7) {
-        batch += static_cast<char>(rest >= 0x80 ? rest | 0x80 : rest);
-        if (rest < 0x80) break;
-    }
-    batch += event;
-}
 
 Result<std::vector<events::Event>> decode_events(std::string_view batch, Origin origin) { return decode_batch<events::Event>(batch, origin); }
 
@@ -186,12 +163,6 @@ void add_envelope_to_batch(std::string& batch, const events::Envelope& envelope)
 Result<std::vector<events::Envelope>> decode_envelopes(std::string_view batch) { return decode_batch<events::Envelope>(batch, Origin::stranger); }
 
 void add_record_to_batch(std::string& batch, const events::Record& record) { add(batch, record); }
-
-std::string encode_records(std::span<const events::RecordPtr> records) {
-    std::string batch;
-    for (const events::RecordPtr& record : records) add(batch, *record);
-    return batch;
-}
 
 Result<std::vector<events::RecordPtr>> decode_records(std::string_view batch, Origin origin) {
     auto decoded = decode_batch<events::Record>(batch, origin);

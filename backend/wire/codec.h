@@ -5,7 +5,6 @@
 // Encoding cannot fail. Decoding takes bytes from anyone: anything wrong is INVALID_ARGUMENT with the path of the field
 // ("record.payment.legs[2].amount.currency is no ..."), bounded by base/limits.h. Pure functions: any thread.
 #pragma once
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,25 +23,13 @@ std::string encode_event(const events::Event& event);
 void append_event(std::string& out, const events::Event& event);
 Result<events::Event> decode_event(std::string_view bytes, Origin origin = Origin::stranger);
 
-std::string encode_record(const events::Record& record);
-Result<events::Record> decode_record(std::string_view bytes, Origin origin = Origin::stranger);
-
-std::string encode_message(const events::Message& message);
-Result<events::Message> decode_message(std::string_view bytes);  // at most message_bytes_max
-
-std::string encode_envelope(const events::Envelope& envelope);
-
 std::string encode_payment(const events::Payment& payment);
 void append_payment(std::string& out, const events::Payment& payment);
-Result<events::Payment> decode_payment(std::string_view bytes);
-
-std::string encode_note(const events::OperatorNote& note);
-Result<events::OperatorNote> decode_note(std::string_view bytes, Origin origin = Origin::stranger);
+Result<events::Payment> decode_payment(std::string_view bytes);  // at most message_bytes_max
 
 // Batches grow one by one in a reused buffer: `clear()` it, add, send. The bytes are those of EventBatch, EnvelopeBatch and
 // RecordBatch; batches joined end to end are one batch.
 void add_event_to_batch(std::string& batch, const events::Event& event);
-void add_encoded_event_to_batch(std::string& batch, std::string_view event);  // bytes of encode_event
 Result<std::vector<events::Event>> decode_events(std::string_view batch, Origin origin = Origin::stranger);
 // For a viewer: where an event cannot be read stands one of kind gap instead, at its place, that says why; the others are told all
 // the same. An error only where nobody can see where one event ends and the next begins.
@@ -52,7 +39,6 @@ void add_envelope_to_batch(std::string& batch, const events::Envelope& envelope)
 Result<std::vector<events::Envelope>> decode_envelopes(std::string_view batch);  // at most batch_messages_max
 
 void add_record_to_batch(std::string& batch, const events::Record& record);
-std::string encode_records(std::span<const events::RecordPtr> records);
 Result<std::vector<events::RecordPtr>> decode_records(std::string_view batch, Origin origin = Origin::own);
 
 }  // namespace indoubt::wire

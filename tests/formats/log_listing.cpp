@@ -8,7 +8,7 @@
 
 #include "engine/runtime/core.h"
 #include "storage/log/sqlite_log.h"
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 
 namespace indoubt::tests {
 namespace {
@@ -78,7 +78,7 @@ base::Result<std::string> list_log(const std::string& database) {
     std::ostringstream out;
     if (auto listed = list_records(database, out); !listed) return listed.error();
     if (opened->recovered.snapshot_lsn > 0) out << "snapshot of " << opened->recovered.snapshot_lsn << "\n";
-    for (const auto& record : opened->recovered.snapshot) list(out << fingerprint(wire::encode_record(*record)) << " ", *record);
+    for (const auto& record : opened->recovered.snapshot) list(out << fingerprint(wire::encode_part(*record)) << " ", *record);
     if (auto listed = list_state(opened->recovered, out); !listed) return listed.error();
     return out.str();
 }

@@ -7,7 +7,7 @@
 #include "formats/unpack.h"
 #include "storage/tables/log_reader.h"
 #include "support/test_main.h"
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 
 using namespace indoubt;
 
@@ -56,7 +56,7 @@ class OlderNotesTest : public QObject {
                 rendered.reason.clear();
                 rendered = events::with_facts(rendered, facts);
                 rendered.facts = facts;  // inferred, so neither they nor the ids are encoded
-                QCOMPARE(wire::encode_note(rendered), wire::encode_note(note));
+                QCOMPARE(wire::encode_part(rendered), wire::encode_part(note));
             }
         }
         QStringList found;

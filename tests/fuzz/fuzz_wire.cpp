@@ -2,7 +2,7 @@
 // Any bytes: decoding never crashes, an error names what is wrong, and what is accepted is a value that survives another trip.
 #include <cstdlib>
 
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 #include "wire/inspect.h"
 
 using namespace indoubt;
@@ -33,10 +33,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     (void)wire::decode_event(bytes, wire::Origin::own);
 
-    const auto message = wire::decode_message(bytes);
+    const auto message = wire::decode_part<events::Message>(bytes);
     error_is_told(message);
     if (message.ok()) {
-        const auto again = wire::decode_message(wire::encode_message(*message));
+        const auto again = wire::decode_part<events::Message>(wire::encode_part(*message));
         must(again.ok() && *again == *message);
     }
     const auto payment = wire::decode_payment(bytes);
@@ -45,10 +45,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const auto again = wire::decode_payment(wire::encode_payment(*payment));
         must(again.ok() && *again == *payment);
     }
-    const auto record = wire::decode_record(bytes);
+    const auto record = wire::decode_part<events::Record>(bytes);
     error_is_told(record);
     if (record.ok()) {
-        const auto again = wire::decode_record(wire::encode_record(*record));
+        const auto again = wire::decode_part<events::Record>(wire::encode_part(*record));
         must(again.ok() && *again == *record);
     }
     error_is_told(wire::decode_envelopes(bytes));

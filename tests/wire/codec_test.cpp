@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The codec against itself and against the generated classes, which read the same schema by another road.
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 
 #include <google/protobuf/util/message_differencer.h>
 
@@ -121,7 +121,7 @@ class CodecTest : public QObject {
             auto record = std::make_shared<events::Record>();
             record->kind = events::RecordKind::account;
             record->accounts.push_back({"A-1", "Mara", base::Currency::of(code), 100, -1});
-            auto back = wire::decode_record(wire::encode_record(*record));
+            auto back = wire::decode_part<events::Record>(wire::encode_part(*record));
             QVERIFY2(back.ok(), back.ok() ? "" : back.error().message.c_str());
             QCOMPARE(back->accounts[0].currency.code(), std::string(code));
             QVERIFY(!base::Currency::parse(code).ok());
@@ -139,7 +139,7 @@ class CodecTest : public QObject {
             QVERIFY(unknown.empty());
         }
         for (int round = 0; round < 500; ++round) {
-            const std::string bytes = wire::encode_envelope(make.envelope());
+            const std::string bytes = wire::encode_part(make.envelope());
             v1::Envelope generated;
             QVERIFY(generated.ParseFromString(bytes));
             QCOMPARE(generated.SerializeAsString(), bytes);

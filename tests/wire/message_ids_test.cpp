@@ -5,7 +5,7 @@
 #include "events/notes.h"
 #include "indoubt/v1/event.pb.h"
 #include "support/test_main.h"
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 
 using namespace indoubt;
 
@@ -71,19 +71,19 @@ class MessageIdsTest : public QObject {
 
         events::Message message;
         message.text = text;
-        QCOMPARE(wire::decode_message(wire::encode_message(message)).value().text.ids(), text.ids());
+        QCOMPARE(wire::decode_part<events::Message>(wire::encode_part(message)).value().text.ids(), text.ids());
     }
 
     void other_clients_read_the_ids_by_the_schema() {
         events::Record record;
         record.kind = events::RecordKind::refused;
         record.text = late_vote();
-        QCOMPARE(wire::encode_record(record), refusal_with_ids(late_vote().ids()).SerializeAsString());
+        QCOMPARE(wire::encode_part(record), refusal_with_ids(late_vote().ids()).SerializeAsString());
     }
 
     void ids_change_neither_equality_nor_the_hash() {
-        const auto with = wire::decode_record(refusal_with_ids(late_vote().ids()).SerializeAsString());
-        const auto without = wire::decode_record(refusal_with_ids("").SerializeAsString());
+        const auto with = wire::decode_part<events::Record>(refusal_with_ids(late_vote().ids()).SerializeAsString());
+        const auto without = wire::decode_part<events::Record>(refusal_with_ids("").SerializeAsString());
         QVERIFY(with.ok() && without.ok());
         QCOMPARE(in_brackets(with->text), std::string("[5 s|B]"));
         QCOMPARE(in_brackets(without->text), std::string("no vote from B within 5 s"));
@@ -97,7 +97,7 @@ class MessageIdsTest : public QObject {
             std::string ids = late_vote().ids();
             ids[random.below(ids.size())] = static_cast<char>(random.next());
             ids.resize(random.below(2 * ids.size()), static_cast<char>(random.next()));
-            const auto record = wire::decode_record(refusal_with_ids(ids).SerializeAsString());
+            const auto record = wire::decode_part<events::Record>(refusal_with_ids(ids).SerializeAsString());
             QVERIFY(record.ok());
             QCOMPARE(record->text.english(), late_vote().english());
             QVERIFY(!in_brackets(record->text).empty());
@@ -108,9 +108,9 @@ class MessageIdsTest : public QObject {
         const std::string as_a_number = "\xc8\x01\x05";  // field 25, varint
         for (const std::string& bytes :
              {refusal_with_ids(std::string(4097, 'x')).SerializeAsString(), refusal_with_ids("").SerializeAsString() + as_a_number}) {
-            const auto record = wire::decode_record(bytes);
+            const auto record = wire::decode_part<events::Record>(bytes);
             QVERIFY(record.ok());
-            QCOMPARE(wire::encode_record(*record), refusal_with_ids("").SerializeAsString());
+            QCOMPARE(wire::encode_part(*record), refusal_with_ids("").SerializeAsString());
         }
     }
 
@@ -118,19 +118,19 @@ class MessageIdsTest : public QObject {
         v1::OperatorNote older;
         older.set_reason("approved by ben:\u00a0it waits");
         older.set_action("restart node B");
-        const auto note = wire::decode_note(older.SerializeAsString());
+        const auto note = wire::decode_part<events::OperatorNote>(older.SerializeAsString());
         QVERIFY(note.ok());
         QCOMPARE(in_brackets(note->reason), std::string("[ben approves] it waits"));
         QCOMPARE(in_brackets(note->action), std::string("[B restarts]"));
-        QCOMPARE(wire::encode_note(*note), older.SerializeAsString());
+        QCOMPARE(wire::encode_part(*note), older.SerializeAsString());
     }
 
     void a_note_without_facts_keeps_its_own_ids() {
-        const std::string bytes = wire::encode_note({"T", late_vote(), "", base::verbatim("abort"), ""});
-        const auto note = wire::decode_note(bytes);
+        const std::string bytes = wire::encode_part(events::OperatorNote{"T", late_vote(), "", base::verbatim("abort"), ""});
+        const auto note = wire::decode_part<events::OperatorNote>(bytes);
         QVERIFY(note.ok());
         QCOMPARE(in_brackets(note->reason), std::string("[5 s|B]"));
-        QCOMPARE(wire::encode_note(*note), bytes);
+        QCOMPARE(wire::encode_part(*note), bytes);
     }
 };
 

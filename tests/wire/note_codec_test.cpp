@@ -4,7 +4,7 @@
 #include "events/notes.h"
 #include "indoubt/v1/event.pb.h"
 #include "support/test_main.h"
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 
 using namespace indoubt;
 
@@ -16,30 +16,30 @@ class NoteCodecTest : public QObject {
         older.set_actor("ana");
         older.set_reason("approved by ben:\u00a0it waits");
         older.set_action("force ROLLBACK");
-        const auto note = wire::decode_note(older.SerializeAsString());
+        const auto note = wire::decode_part<events::OperatorNote>(older.SerializeAsString());
         QVERIFY(note.ok());
         QCOMPARE(note->facts.approved_by, std::string("ben"));
         QCOMPARE(note->facts.comment, std::string("it waits"));
-        QCOMPARE(wire::encode_note(*note), older.SerializeAsString());
+        QCOMPARE(wire::encode_part(*note), older.SerializeAsString());
     }
 
     void text_that_imitates_a_sentence_stays_text() {
         const std::string imitation = "approved by ben:\u00a0it waits";
         const auto forced =
             events::with_facts({"ana", "", "", "force ROLLBACK", ""}, {.kind = events::NoteKind::action, .comment = imitation});
-        const auto note = wire::decode_note(wire::encode_note(forced));
+        const auto note = wire::decode_part<events::OperatorNote>(wire::encode_part(forced));
         QVERIFY(note.ok());
         QCOMPARE(note->facts.approved_by, std::string());
         QCOMPARE(note->facts.comment, imitation);
 
         const std::string name = "ana:\u00a0ben";
         const auto release = events::with_facts({}, {.kind = events::NoteKind::release, .previous_owner = name});
-        QCOMPARE(events::as_given(wire::decode_note(wire::encode_note(release)).value()).actor, name);
+        QCOMPARE(events::as_given(wire::decode_part<events::OperatorNote>(wire::encode_part(release)).value()).actor, name);
     }
 
     void other_clients_read_the_facts_by_the_schema() {
         v1::OperatorNote message;
-        QVERIFY(message.ParseFromString(wire::encode_note(events::note_of(events::Alert{"slow", 17, true, "9 were slow", "bank:A"}))));
+        QVERIFY(message.ParseFromString(wire::encode_part(events::note_of(events::Alert{"slow", 17, true, "9 were slow", "bank:A"}))));
         QCOMPARE(message.facts().kind(), v1::NOTE_KIND_ALERT);
         QCOMPARE(message.facts().alert().rule(), std::string("slow"));
         QCOMPARE(message.facts().alert().since_ns(), std::int64_t{17});
@@ -50,7 +50,7 @@ class NoteCodecTest : public QObject {
         v1::OperatorNote newer;
         newer.set_action("claim");
         newer.mutable_facts()->set_kind(static_cast<v1::NoteKind>(15));
-        QCOMPARE(static_cast<int>(wire::decode_note(newer.SerializeAsString()).value().facts.kind), 15);
+        QCOMPARE(static_cast<int>(wire::decode_part<events::OperatorNote>(newer.SerializeAsString()).value().facts.kind), 15);
     }
 
     void an_older_server_report_gets_its_fields_and_keeps_its_bytes() {

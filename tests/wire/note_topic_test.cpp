@@ -2,7 +2,7 @@
 // Topics of notes and findings in a manager's log: newer versions send them as fields, and the decoder infers them for older ones.
 #include "events/notes.h"
 #include "support/test_main.h"
-#include "wire/codec.h"
+#include "wire/codec_parts.h"
 
 using namespace indoubt;
 using events::NoteTopic;
@@ -62,7 +62,7 @@ class NoteTopicTest : public QObject {
             events::OperatorNote note;
             note.actor = "narayana";
             note.reason = reason;
-            QVERIFY2(wire::decode_note(wire::encode_note(note))->facts.manager_log == finding, reason);
+            QVERIFY2(wire::decode_part<events::OperatorNote>(wire::encode_part(note))->facts.manager_log == finding, reason);
         }
     }
 

@@ -3,7 +3,7 @@
 
 #include <QCoreApplication>
 
-#include "events/note_phrases.h"
+#include "events/notes.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
