@@ -67,22 +67,6 @@ Positions net(const std::vector<Flow>& flows) {
     return positions;
 }
 
-std::vector<Flow> net_in_pairs(const std::vector<Flow>& flows) {
-    std::map<std::pair<NodeId, NodeId>, std::int64_t> pairs;  // what the first owes the second
-    for (const Flow& flow : flows) {
-        if (flow.from < flow.to)
-            pairs[{flow.from, flow.to}] += flow.minor;
-        else
-            pairs[{flow.to, flow.from}] -= flow.minor;
-    }
-    std::vector<Flow> netted;
-    for (const auto& [pair, minor] : pairs) {
-        if (minor > 0) add(netted, {{pair.first, pair.second, minor}});
-        if (minor < 0) add(netted, {{pair.second, pair.first, -minor}});
-    }
-    return netted;
-}
-
 std::int64_t total(const std::vector<Flow>& flows) {
     std::int64_t sum = 0;
     for (const Flow& flow : flows) sum += flow.minor;

@@ -30,8 +30,7 @@ std::vector<Flow> flows_of(const events::Payment& payment, Currency currency);
 void add(Positions& sum, const Positions& more);
 void add(std::vector<Flow>& sum, const std::vector<Flow>& more);  // one flow for each direction, sorted
 
-Positions net(const std::vector<Flow>& flows);                   // all against all
-std::vector<Flow> net_in_pairs(const std::vector<Flow>& flows);  // each two against each other
+Positions net(const std::vector<Flow>& flows);  // all against all
 std::int64_t total(const std::vector<Flow>& flows);
 std::int64_t to_pay(const Positions& positions);  // by all who owe, together: as much as the others are owed
 

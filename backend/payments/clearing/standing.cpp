@@ -2,6 +2,7 @@
 #include "payments/clearing/standing.h"
 
 #include <algorithm>
+#include <functional>
 #include <string>
 
 #include "events/clearing_leg.h"
@@ -54,6 +55,14 @@ std::set<base::Xid> forced(const view::View& view) {
     return all;
 }
 
+template <class Minor>
+Positions nonzero_positions(const std::vector<BankStanding>& banks, Minor minor_of) {
+    Positions positions;
+    for (const BankStanding& one : banks)
+        if (const std::int64_t minor = std::invoke(minor_of, one); minor != 0) positions[one.bank] = minor;
+    return positions;
+}
+
 std::int64_t sum_of(const Standing& standing) {
     std::int64_t sum = 0;
     for (const BankStanding& bank : standing.banks) sum += bank.owes_minor;
@@ -93,18 +102,10 @@ const BankStanding* Standing::bank(NodeId id) const {
     return found == banks.end() ? nullptr : &*found;
 }
 
-Positions Standing::due() const {
-    Positions positions;
-    for (const BankStanding& one : banks)
-        if (one.due_minor != 0) positions[one.bank] = one.due_minor;
-    return positions;
-}
+Positions Standing::due() const { return nonzero_positions(banks, &BankStanding::due_minor); }
 
 Positions Standing::not_yet_due() const {
-    Positions positions;
-    for (const BankStanding& one : banks)
-        if (one.owes_minor != one.due_minor) positions[one.bank] = one.owes_minor - one.due_minor;
-    return positions;
+    return nonzero_positions(banks, [](const BankStanding& one) { return one.owes_minor - one.due_minor; });
 }
 
 std::vector<NodeId> Standing::short_of_money() const {
@@ -114,12 +115,7 @@ std::vector<NodeId> Standing::short_of_money() const {
     return list;
 }
 
-Positions Standing::lacking() const {
-    Positions positions;
-    for (const BankStanding& one : banks)
-        if (one.lacks_minor() > 0) positions[one.bank] = one.lacks_minor();
-    return positions;
-}
+Positions Standing::lacking() const { return nonzero_positions(banks, &BankStanding::lacks_minor); }
 
 std::vector<NodeId> banks_of(const view::View& view) {
     std::vector<NodeId> banks;

@@ -16,6 +16,7 @@
 
 #include "base/utf8.h"
 #include "payments/files/encoding_guess.h"
+#include "payments/files/letters.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -26,79 +27,53 @@ using base::invalid_argument;
 using base::Result;
 
 struct Encoding {
-    std::string_view label;  // lower case, letters and digits only
+    std::string_view labels;  // lower case, letters and digits only, each between blanks
     const char* iconv;
     const char* name;
 };
 // What files declare, and whose letters are meant: names that are often given to text of a larger set stand for that set, as in browsers
 // (encoding.spec.whatwg.org). A list, because the names come from files and iconv would load whatever they ask for.
 constexpr Encoding encodings[] = {
-    {"utf8", "UTF-8", "UTF-8"},
-    {"ascii", "UTF-8", "UTF-8"},
-    {"usascii", "UTF-8", "UTF-8"},
-    {"utf16", "UTF-16LE", "UTF-16"},
-    {"utf16le", "UTF-16LE", "UTF-16"},
-    {"utf16be", "UTF-16BE", "UTF-16"},
-    {"ucs2", "UTF-16LE", "UTF-16"},
-    {"iso106461", "UTF-16LE", "UTF-16"},
-    {"utf32", "UTF-32LE", "UTF-32"},
-    {"utf32le", "UTF-32LE", "UTF-32"},
-    {"utf32be", "UTF-32BE", "UTF-32"},
-    {"iso88591", "ISO-8859-1", "ISO-8859-1"},
-    {"latin1", "ISO-8859-1", "ISO-8859-1"},
-    {"iso88592", "ISO-8859-2", "ISO-8859-2"},
-    {"latin2", "ISO-8859-2", "ISO-8859-2"},
-    {"iso88593", "ISO-8859-3", "ISO-8859-3"},
-    {"iso88594", "ISO-8859-4", "ISO-8859-4"},
-    {"iso88595", "ISO-8859-5", "ISO-8859-5"},
-    {"iso88596", "ISO-8859-6", "ISO-8859-6"},
-    {"iso88597", "ISO-8859-7", "ISO-8859-7"},
-    {"iso88598", "ISO-8859-8", "ISO-8859-8"},
-    {"iso88599", "ISO-8859-9", "ISO-8859-9"},
-    {"latin5", "ISO-8859-9", "ISO-8859-9"},
-    {"iso885910", "ISO-8859-10", "ISO-8859-10"},
-    {"iso885913", "ISO-8859-13", "ISO-8859-13"},
-    {"iso885914", "ISO-8859-14", "ISO-8859-14"},
-    {"iso885915", "ISO-8859-15", "ISO-8859-15"},
-    {"latin9", "ISO-8859-15", "ISO-8859-15"},
-    {"iso885916", "ISO-8859-16", "ISO-8859-16"},
-    {"windows1250", "CP1250", "windows-1250"},
-    {"windows1251", "CP1251", "windows-1251"},
-    {"windows1252", "CP1252", "windows-1252"},
-    {"windows1253", "CP1253", "windows-1253"},
-    {"windows1254", "CP1254", "windows-1254"},
-    {"windows1255", "CP1255", "windows-1255"},
-    {"windows1256", "CP1256", "windows-1256"},
-    {"windows1257", "CP1257", "windows-1257"},
-    {"windows1258", "CP1258", "windows-1258"},
-    {"cp1250", "CP1250", "windows-1250"},
-    {"cp1251", "CP1251", "windows-1251"},
-    {"cp1252", "CP1252", "windows-1252"},
-    {"ansi", "CP1252", "windows-1252"},
-    {"cp437", "CP437", "DOS (437)"},
-    {"ibm437", "CP437", "DOS (437)"},
-    {"cp850", "CP850", "DOS (850)"},
-    {"ibm850", "CP850", "DOS (850)"},
-    {"cp852", "CP852", "DOS (852)"},
-    {"ibm852", "CP852", "DOS (852)"},
-    {"cp866", "CP866", "DOS (866)"},
-    {"ibm866", "CP866", "DOS (866)"},
-    {"macintosh", "MACINTOSH", "Mac Roman"},
-    {"macroman", "MACINTOSH", "Mac Roman"},
-    {"xmacroman", "MACINTOSH", "Mac Roman"},
-    {"koi8r", "KOI8-R", "KOI8-R"},
-    {"koi8u", "KOI8-U", "KOI8-U"},
-    {"gb2312", "GB18030", "GB18030"},
-    {"gbk", "GB18030", "GB18030"},
-    {"cp936", "GB18030", "GB18030"},
-    {"gb18030", "GB18030", "GB18030"},
-    {"big5", "BIG5-HKSCS", "Big5"},
-    {"big5hkscs", "BIG5-HKSCS", "Big5"},
-    {"shiftjis", "CP932", "Shift_JIS"},
-    {"windows31j", "CP932", "Shift_JIS"},
-    {"eucjp", "EUC-JP", "EUC-JP"},
-    {"euckr", "CP949", "EUC-KR"},
-    {"ksc56011987", "CP949", "EUC-KR"},
+    {" utf8 ascii usascii ", "UTF-8", "UTF-8"},
+    {" utf16 utf16le ucs2 iso106461 ", "UTF-16LE", "UTF-16"},
+    {" utf16be ", "UTF-16BE", "UTF-16"},
+    {" utf32 utf32le ", "UTF-32LE", "UTF-32"},
+    {" utf32be ", "UTF-32BE", "UTF-32"},
+    {" iso88591 latin1 ", "ISO-8859-1", "ISO-8859-1"},
+    {" iso88592 latin2 ", "ISO-8859-2", "ISO-8859-2"},
+    {" iso88593 ", "ISO-8859-3", "ISO-8859-3"},
+    {" iso88594 ", "ISO-8859-4", "ISO-8859-4"},
+    {" iso88595 ", "ISO-8859-5", "ISO-8859-5"},
+    {" iso88596 ", "ISO-8859-6", "ISO-8859-6"},
+    {" iso88597 ", "ISO-8859-7", "ISO-8859-7"},
+    {" iso88598 ", "ISO-8859-8", "ISO-8859-8"},
+    {" iso88599 latin5 ", "ISO-8859-9", "ISO-8859-9"},
+    {" iso885910 ", "ISO-8859-10", "ISO-8859-10"},
+    {" iso885913 ", "ISO-8859-13", "ISO-8859-13"},
+    {" iso885914 ", "ISO-8859-14", "ISO-8859-14"},
+    {" iso885915 latin9 ", "ISO-8859-15", "ISO-8859-15"},
+    {" iso885916 ", "ISO-8859-16", "ISO-8859-16"},
+    {" windows1250 cp1250 ", "CP1250", "windows-1250"},
+    {" windows1251 cp1251 ", "CP1251", "windows-1251"},
+    {" windows1252 cp1252 ansi ", "CP1252", "windows-1252"},
+    {" windows1253 ", "CP1253", "windows-1253"},
+    {" windows1254 ", "CP1254", "windows-1254"},
+    {" windows1255 ", "CP1255", "windows-1255"},
+    {" windows1256 ", "CP1256", "windows-1256"},
+    {" windows1257 ", "CP1257", "windows-1257"},
+    {" windows1258 ", "CP1258", "windows-1258"},
+    {" cp437 ibm437 ", "CP437", "DOS (437)"},
+    {" cp850 ibm850 ", "CP850", "DOS (850)"},
+    {" cp852 ibm852 ", "CP852", "DOS (852)"},
+    {" cp866 ibm866 ", "CP866", "DOS (866)"},
+    {" macintosh macroman xmacroman ", "MACINTOSH", "Mac Roman"},
+    {" koi8r ", "KOI8-R", "KOI8-R"},
+    {" koi8u ", "KOI8-U", "KOI8-U"},
+    {" gb2312 gbk cp936 gb18030 ", "GB18030", "GB18030"},
+    {" big5 big5hkscs ", "BIG5-HKSCS", "Big5"},
+    {" shiftjis windows31j ", "CP932", "Shift_JIS"},
+    {" eucjp ", "EUC-JP", "EUC-JP"},
+    {" euckr ksc56011987 ", "CP949", "EUC-KR"},
 };
 
 const Encoding* find_encoding(std::string_view name) {
@@ -108,7 +83,7 @@ const Encoding* find_encoding(std::string_view name) {
             label += c;
         else if (c >= 'A' && c <= 'Z')
             label += static_cast<char>(c - 'A' + 'a');
-    const auto found = std::find_if(std::begin(encodings), std::end(encodings), [&](const Encoding& one) { return one.label == label; });
+    const auto found = std::ranges::find_if(encodings, [&](const Encoding& one) { return lists_word(one.labels, label); });
     return found == std::end(encodings) ? nullptr : found;
 }
 
@@ -238,7 +213,7 @@ Result<DecodedText> decode_guessed(std::string_view bytes) {
         DecodedText text{"", encoding->name, ""};
         std::size_t bad_at = 0;
         if (!converted(bytes, encoding->iconv, text.utf8, bad_at)) continue;
-        text.guessed_by = first_word_beyond_ascii(text.utf8);
+        text.guessed_by = first_word_beyond_ascii(text.utf8, " ,;\t\r\n\"|", 40);
         return text;
     }
     const Text where = as_utf8(bytes).error().message;  // "line 3: not valid UTF-8"

@@ -11,7 +11,7 @@ namespace indoubt::workload {
 
 namespace {
 
-constexpr std::size_t sample_bytes = 1 << 16, word_bytes_max = 40;
+constexpr std::size_t sample_bytes = 1 << 16;
 
 unsigned char byte_at(std::string_view bytes, std::size_t at) { return at < bytes.size() ? static_cast<unsigned char>(bytes[at]) : 0; }
 bool beyond_ascii(char c) { return (c & 0x80) != 0; }
@@ -122,13 +122,12 @@ std::int64_t likeness_to_words(std::string_view text) {
     return sum;
 }
 
-std::string first_word_beyond_ascii(std::string_view text) {
+std::string first_word_beyond_ascii(std::string_view text, std::string_view around, std::size_t bytes_max) {
     const auto found = std::find_if(text.begin(), text.end(), beyond_ascii);
     if (found == text.end()) return "";
-    constexpr std::string_view around = " ,;\t\r\n\"|";
     const auto hit = static_cast<std::size_t>(found - text.begin());
     const std::size_t before = text.find_last_of(around, hit), from = before == text.npos ? 0 : before + 1;
-    return fitted(text.substr(from, std::min(text.find_first_of(around, hit), text.size()) - from), word_bytes_max);
+    return fitted(text.substr(from, std::min(text.find_first_of(around, hit), text.size()) - from), bytes_max);
 }
 
 }  // namespace indoubt::workload

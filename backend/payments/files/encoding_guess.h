@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the letters of a text are written, judged by whether words come of it. Only charset.cpp asks.
+// How the letters of a text are written, judged by whether words come of it. For the readers of this folder.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -17,6 +17,7 @@ bool partly_utf8(std::string_view lines, bool chinese);
 // The higher, the more the accented letters and signs of a UTF-8 text stand where Western European languages have them, or Cyrillic
 // ones in words. Below zero: they make none.
 std::int64_t likeness_to_words(std::string_view text);
-std::string first_word_beyond_ascii(std::string_view text);
+// `around`: the characters that end a word.
+std::string first_word_beyond_ascii(std::string_view text, std::string_view around, std::size_t bytes_max);
 
 }  // namespace indoubt::workload

@@ -44,17 +44,8 @@ Result<PaymentFile> with_payer(Result<PaymentFile> file, const std::string& from
 }  // namespace
 
 std::string_view word(Readings::Dates order) {
-    switch (order) {
-        case Readings::Dates::day_first:
-            return "day-first";
-        case Readings::Dates::month_first:
-            return "month-first";
-        case Readings::Dates::year_first:
-            return "year-first";
-        case Readings::Dates::unsaid:
-            break;
-    }
-    return {};
+    constexpr std::string_view words[] = {"", "day-first", "month-first", "year-first"};
+    return words[static_cast<std::size_t>(order)];
 }
 
 Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refusal, const Readings& readings) {

@@ -7,6 +7,7 @@
 
 #include "base/utf8.h"
 #include "payments/files/charset.h"
+#include "payments/files/encoding_guess.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -42,15 +43,6 @@ bool is_utf8_for_certain(std::string_view bytes, std::string declared) {
     return has(0xe0, 0xf0) && !has(0xc0, 0xe0);
 }
 
-// Between elements and blanks.
-std::string first_word(std::string_view text) {
-    constexpr std::string_view ends = "<> \t\r\n\"'";
-    const auto letter = std::find_if(text.begin(), text.end(), [](char c) { return (c & 0x80) != 0; });
-    const auto at = static_cast<std::size_t>(letter - text.begin());
-    const std::size_t before = text.find_last_of(ends, at), from = before == text.npos ? 0 : before + 1;
-    return fitted(text.substr(from, text.find_first_of(ends, at) - from), 60);
-}
-
 Result<std::string> decoded(std::string_view bytes) {
     const std::string declared = declared_encoding(bytes);
     auto text = decode_declared(bytes, is_utf8_for_certain(bytes, declared) ? "" : declared);
@@ -58,7 +50,8 @@ Result<std::string> decoded(std::string_view bytes) {
     // Not what it says, or says nothing and is no UTF-8. Names of people depend on what it is instead, so nobody guesses; a hint helps.
     const auto likely = decode_guessed(bytes);
     if (!likely || likely->guessed_by.empty()) return text.error();
-    return invalid_argument(msg("%1. It was probably saved as %2, and has the word \"%3\" then: save it as UTF-8, or name that encoding in its first line", text.error().message, likely->encoding, first_word(likely->utf8)));
+    const std::string word = first_word_beyond_ascii(likely->utf8, "<> \t\r\n\"'", 60);
+    return invalid_argument(msg("%1. It was probably saved as %2, and has the word \"%3\" then: save it as UTF-8, or name that encoding in its first line", text.error().message, likely->encoding, word));
 }
 
 // "#233", "#xe9": a character that XML allows. pugixml decodes any number, also halves of surrogate pairs and zero, and what it

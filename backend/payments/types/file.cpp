@@ -76,7 +76,7 @@ std::string in_quotes(std::string_view text) { return "\"" + std::string(text) +
 
 bool is_name(std::string_view text) {  // in any script
     const auto letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || (c & 0x80) != 0; };
-    return !text.empty() && text.size() <= name_bytes_max && text.front() != '-' && std::all_of(text.begin(), text.end(), letter) &&
+    return !text.empty() && text.size() <= name_bytes_max && text.front() != '-' && std::ranges::all_of(text, letter) &&
            !base::steers_screen(text);
 }
 
@@ -193,7 +193,7 @@ base::Result<> balances(const Type& type) {
         return bad_types(checks && !gives ? "a type moves money: it needs a debit and a credit" : "nobody pays: a type needs a debit");
     if (!gives) return bad_types("nobody is paid: a type needs a credit or a fee");
     if (rests > 1) return bad_types("only one leg can take the rest");
-    const bool zero = std::all_of(sums.begin(), sums.end(), [](const auto& one) { return one.second == 0; });
+    const bool zero = std::ranges::all_of(sums, [](const auto& one) { return one.second == 0; });
     if (rests == 0 && !zero) return bad_types("the legs do not sum to zero; let one of them take the \"rest\"");
     return base::Ok{};
 }

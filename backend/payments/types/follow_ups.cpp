@@ -49,7 +49,7 @@ bool is_numbered_key(std::string_view key) {
 }
 
 bool reverses(const events::Payment& follow_up, const events::Payment& continued) {
-    return std::any_of(follow_up.legs.begin(), follow_up.legs.end(), [&](const events::Leg& leg) {
+    return std::ranges::any_of(follow_up.legs, [&](const events::Leg& leg) {
         return leg.kind == events::LegKind::debit && leg.account == continued.creditor.account;
     });
 }

@@ -29,7 +29,7 @@ bool was_asked_with(const Type& type, events::Amount amount, const events::Payme
     };
     if (makes_it(amount.minor)) return true;
     const auto explains = [&](const events::Leg& leg) { return makes_it(leg.amount.minor); };
-    return amount.minor == made.amount.minor && std::none_of(made.legs.begin(), made.legs.end(), explains);
+    return amount.minor == made.amount.minor && std::ranges::none_of(made.legs, explains);
 }
 
 }  // namespace indoubt::types

@@ -14,20 +14,20 @@ namespace {
 using Of = Place::Of;
 
 bool names_one_of(const Type& type, std::initializer_list<Of> places) {
-    return std::any_of(type.legs.begin(), type.legs.end(),
-                       [&](const LegRule& leg) { return std::find(places.begin(), places.end(), leg.place.of) != places.end(); });
+    return std::ranges::any_of(type.legs,
+                               [&](const LegRule& leg) { return std::find(places.begin(), places.end(), leg.place.of) != places.end(); });
 }
 
 // An authorisation has reserved money, and a release has given it back: neither has paid anybody.
 bool paid_its_payee(const events::Payment& payment) {
-    return std::any_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) {
+    return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
         return leg.kind == events::LegKind::credit && leg.moves_money() && leg.account == payment.creditor.account;
     });
 }
 
 // Cash, a fee, a window, a settlement: a return would take from the bank's own books.
 bool paid_a_bank(const events::Payment& payment) {
-    return std::any_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) {
+    return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
         return leg.account == payment.creditor.account && !purpose_of(leg.node, leg.account).empty();
     });
 }
@@ -38,22 +38,20 @@ bool Type::asks_payer() const { return begins() && names_one_of(*this, {Of::paye
 bool Type::asks_payee() const { return begins() && names_one_of(*this, {Of::payee, Of::payee_bank}); }
 
 bool Type::asks_amount() const {
-    return std::any_of(legs.begin(), legs.end(), [](const LegRule& leg) { return leg.share.is == Share::Is::amount; });
+    return std::ranges::any_of(legs, [](const LegRule& leg) { return leg.share.is == Share::Is::amount; });
 }
 
 bool Type::goes_back() const {
-    return !begins() && std::any_of(legs.begin(), legs.end(),
-                                    [](const LegRule& leg) { return leg.kind == events::LegKind::debit && leg.place.of == Of::payee; });
+    return !begins() &&
+           std::ranges::any_of(legs, [](const LegRule& leg) { return leg.kind == events::LegKind::debit && leg.place.of == Of::payee; });
 }
 
 bool Type::reserves() const {
-    return std::any_of(legs.begin(), legs.end(),
-                       [](const LegRule& leg) { return events::gives(leg.kind) && is_for_authorisations(leg.place.own); });
+    return std::ranges::any_of(legs, [](const LegRule& leg) { return events::gives(leg.kind) && is_for_authorisations(leg.place.own); });
 }
 
 bool Type::takes_reserved() const {
-    return std::any_of(legs.begin(), legs.end(),
-                       [](const LegRule& leg) { return events::takes(leg.kind) && is_for_authorisations(leg.place.own); });
+    return std::ranges::any_of(legs, [](const LegRule& leg) { return events::takes(leg.kind) && is_for_authorisations(leg.place.own); });
 }
 
 bool Type::releases() const {
@@ -62,8 +60,8 @@ bool Type::releases() const {
 
 bool is_reason_code(std::string_view code) {
     constexpr std::size_t letters = 4;
-    return code.empty() || (code.size() == letters &&
-                            std::all_of(code.begin(), code.end(), [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }));
+    return code.empty() ||
+           (code.size() == letters && std::ranges::all_of(code, [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }));
 }
 
 std::string type_name(std::string_view written) {
@@ -93,7 +91,7 @@ bool stays_paid(const events::Payment& first, const events::Payment& one) {
 
 bool continues(const Type& type, const events::Payment& payment) {
     const std::string_view before = type_of(payment);
-    return std::any_of(type.after.begin(), type.after.end(), [&](const std::string& one) {
+    return std::ranges::any_of(type.after, [&](const std::string& one) {
         return one == before || (one == any_type && before != type.name && paid_its_payee(payment) && !paid_a_bank(payment));
     });
 }

@@ -40,9 +40,6 @@ class NettingTest : public QObject {
         for (const Flow& flow : example()) clearing::add(flows, clearing::flows_of(transfer(flow.from, flow.to, flow.minor), eur));
         QVERIFY(flows == example());
         QCOMPARE(clearing::total(flows), std::int64_t{290'000});
-        const auto pairs = clearing::net_in_pairs(flows);
-        QCOMPARE(pairs.size(), std::size_t{3});
-        QCOMPARE(clearing::total(pairs), std::int64_t{130'000});
         const Positions positions = clearing::net(flows);
         QVERIFY((positions == Positions{{a, 30'000}, {b, 10'000}, {c, -40'000}}));
         QCOMPARE(clearing::to_pay(positions), std::int64_t{40'000});
