@@ -39,9 +39,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     setObjectName(QStringLiteral("filePage"));
     makeHead();
     m_tiles = new StandingTiles(this);
-    m_warning = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_warning->setObjectName(QStringLiteral("file.warning"));
-    m_warning->setWordWrap(true);
+    m_warning = widgets::wrappedLabel("file.warning", theme::TextRole::Body, widgets::Ink::Text, this);
     m_warning->setContentsMargins(grid::pad, 6, grid::pad, 6);
     makeTable();
     m_message = new widgets::EmptyState(this);
@@ -49,9 +47,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     m_question = new FileQuestion(context, this);
     m_body = new QStackedWidget(this);
     for (QWidget* one : std::initializer_list<QWidget*>{m_table, m_message, m_question}) m_body->addWidget(one);
-    m_detail = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_detail->setObjectName(QStringLiteral("file.detail"));
-    m_detail->setWordWrap(true);
+    m_detail = widgets::wrappedLabel("file.detail", theme::TextRole::Body, widgets::Ink::Text, this);
     m_detail->setFixedHeight(detail_height);
     m_detail->setContentsMargins(grid::pad, 4, grid::pad, 4);
     m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);

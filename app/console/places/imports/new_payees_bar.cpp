@@ -13,9 +13,7 @@
 namespace indoubt::console::imports {
 
 NewPayeesBar::NewPayeesBar(const feed::Context& context, FileRun& run, QWidget* parent) : QWidget(parent), m_context(context), m_run(run) {
-    m_text = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_text->setObjectName(QStringLiteral("file.payees"));
-    m_text->setWordWrap(true);
+    m_text = widgets::wrappedLabel("file.payees", theme::TextRole::Body, widgets::Ink::Text, this);
     m_button = widgets::secondaryButton({}, this, true);
     m_button->setObjectName(QStringLiteral("file.accounts"));
     m_button->setToolTip(tr("Nothing is opened before you pay"));

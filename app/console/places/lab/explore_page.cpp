@@ -132,9 +132,7 @@ QWidget* ExplorePage::makeBudget() {
     buttons->addWidget(m_cancel);
     buttons->addStretch();
     lines->addLayout(buttons);
-    m_progress = new TextLabel({}, TextRole::Small, Ink::Muted, box);
-    m_progress->setObjectName(QStringLiteral("explore.progress"));
-    m_progress->setWordWrap(true);
+    m_progress = widgets::wrappedLabel("explore.progress", TextRole::Small, Ink::Muted, box);
     m_progress->setContentsMargins(12, 0, 12, 0);
     m_progress->setMinimumHeight(48);
     m_progress->setAlignment(Qt::AlignTop);
@@ -148,9 +146,7 @@ QWidget* ExplorePage::makeResults() {
     auto* lines = theme::tight<QVBoxLayout>(box);
     lines->addWidget(new widgets::PaneHead(tr("Found"), box));
     const auto text = [&](const char* name, TextRole role, Ink ink) {
-        auto* label = new TextLabel({}, role, ink, box);
-        label->setObjectName(QLatin1String(name));
-        label->setWordWrap(true);
+        auto* label = widgets::wrappedLabel(name, role, ink, box);
         label->setContentsMargins(12, 8, 12, 0);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         lines->addWidget(label);

@@ -123,9 +123,7 @@ QWidget* FaultsPane::makeRecipes() {
         grid->addWidget(words, row, 0);
         grid->addWidget(arm, row++, 1, Qt::AlignVCenter);
     }
-    m_otherwise = new TextLabel({}, TextRole::Small, Ink::Muted, box);
-    m_otherwise->setObjectName(QStringLiteral("recipe.otherwise"));
-    m_otherwise->setWordWrap(true);
+    m_otherwise = widgets::wrappedLabel("recipe.otherwise", TextRole::Small, Ink::Muted, box);
     m_otherwise->hide();
     grid->addWidget(m_otherwise, row, 0, 1, 2);
     return box;
@@ -165,9 +163,7 @@ QWidget* FaultsPane::makeComposer() {
     line->addWidget(m_rule, 1);
     line->addWidget(m_add);
     lines->addLayout(line);
-    m_problem = new TextLabel({}, TextRole::Small, Ink::Muted, box);
-    m_problem->setObjectName(QStringLiteral("faultProblem"));
-    m_problem->setWordWrap(true);
+    m_problem = widgets::wrappedLabel("faultProblem", TextRole::Small, Ink::Muted, box);
     m_problem->setText(tr("Any rule may end with: times N, always, for XID."));
     lines->addWidget(m_problem);
     connect(m_add, &QPushButton::clicked, this, [this] { addRule(m_rule->text().trimmed()); });

@@ -165,9 +165,7 @@ QWidget* ProtocolPage::makeWords() {
     m_choice->setMinimumContentsLength(24);
     lines->addWidget(m_choice);
     const auto text = [&](const char* name, TextRole role, Ink ink) {
-        auto* label = new TextLabel({}, role, ink, box);
-        label->setObjectName(QLatin1String(name));
-        label->setWordWrap(true);
+        auto* label = widgets::wrappedLabel(name, role, ink, box);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         lines->addWidget(label);
         return label;

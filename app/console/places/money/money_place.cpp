@@ -59,25 +59,13 @@ QWidget* column(std::initializer_list<QWidget*> parts, QWidget* parent) {
 
 MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("moneyPlace"));
-    auto* left = new QSplitter(Qt::Vertical, this);
-    left->setObjectName(QStringLiteral("moneyLeft"));
-    left->addWidget(makeAccounts());
-    left->addWidget(makeSums());
+    auto* left = widgets::splitter(Qt::Vertical, "moneyLeft", {makeAccounts(), makeSums()}, {560, 156}, this);
     left->setStretchFactor(0, 1);
     left->setCollapsible(0, false);
-    left->setSizes({560, 156});
-    auto* right = new QSplitter(Qt::Vertical, this);
-    right->setObjectName(QStringLiteral("moneyRight"));
-    right->addWidget(makeHolds());
-    right->addWidget(makeHistory());
-    right->setSizes({340, 376});
-    auto* both = new QSplitter(Qt::Horizontal, this);
-    both->setObjectName(QStringLiteral("moneySplitter"));
-    both->addWidget(left);
-    both->addWidget(right);
+    auto* right = widgets::splitter(Qt::Vertical, "moneyRight", {makeHolds(), makeHistory()}, {340, 376}, this);
+    auto* both = widgets::splitter(Qt::Horizontal, "moneySplitter", {left, right}, {812, 556}, this);
     both->setStretchFactor(0, 3);
     both->setStretchFactor(1, 2);
-    both->setSizes({812, 556});
     makePages(both);
 
     connect(context.feed, &feed::Feed::advanced, this, [this](const feed::FeedDelta& delta) {

@@ -84,9 +84,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     });
     makeButtons();
     makeTables();
-    m_state = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_state->setObjectName(QStringLiteral("positions.state"));
-    m_state->setWordWrap(true);
+    m_state = widgets::wrappedLabel("positions.state", theme::TextRole::Body, widgets::Ink::Text, this);
     m_state->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
     auto* right = new QWidget(this);
     auto* pictures = theme::tight<QVBoxLayout>(right);
@@ -104,13 +102,9 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     column->addWidget(makeBankBar());
     column->addWidget(new widgets::PaneHead(tr("Windows"), left));
     column->addWidget(m_windowsTable, 2);
-    auto* both = new QSplitter(Qt::Horizontal, this);
-    both->setObjectName(QStringLiteral("positionsSplitter"));
-    both->addWidget(left);
-    both->addWidget(right);
+    auto* both = widgets::splitter(Qt::Horizontal, "positionsSplitter", {left, right}, {850, 490}, this);
     both->setStretchFactor(0, 3);
     both->setStretchFactor(1, 2);
-    both->setSizes({850, 490});
 
     auto* start = new widgets::Surface(this);
     auto* words = theme::tight<QVBoxLayout>(start, theme::grid::pad);
@@ -181,9 +175,7 @@ QWidget* PositionsPage::makeBankBar() {
     auto* bar = new QWidget(this);
     auto* lines = theme::tight<QVBoxLayout>(bar);
     m_bankHead = new widgets::PaneHead(tr("Bank"), bar);
-    m_bankWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, bar);
-    m_bankWords->setObjectName(QStringLiteral("positions.bank"));
-    m_bankWords->setWordWrap(true);
+    m_bankWords = widgets::wrappedLabel("positions.bank", theme::TextRole::Body, widgets::Ink::Text, bar);
     m_bankWords->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);

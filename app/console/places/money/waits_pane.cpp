@@ -12,6 +12,7 @@
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
+#include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::money {
 
@@ -27,12 +28,8 @@ WaitsPane::WaitsPane(const feed::Context& context, QWidget* parent)
     m_empty->setObjectName(QStringLiteral("noWaits"));
     m_empty->followParent(8, 100);
     m_picture = new LockPicture(this);
-    auto* both = new QSplitter(Qt::Vertical, this);
-    both->setObjectName(QStringLiteral("waitsSplitter"));
+    auto* both = widgets::splitter(Qt::Vertical, "waitsSplitter", {m_table, m_picture}, {100, 100}, this);
     both->setChildrenCollapsible(false);
-    both->addWidget(m_table);
-    both->addWidget(m_picture);
-    both->setSizes({100, 100});
     theme::tight<QVBoxLayout>(this)->addWidget(both);
 
     connect(m_model, &WaitsModel::listed, this, &WaitsPane::showList);

@@ -125,9 +125,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_protocol = new QComboBox(this);
     m_protocol->setObjectName(QStringLiteral("newPayment.protocol"));
     m_protocol->setAccessibleName(tr("Commit protocol"));
-    m_problem = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_problem->setObjectName(QStringLiteral("newPayment.problem"));
-    m_problem->setWordWrap(true);
+    m_problem = widgets::wrappedLabel("newPayment.problem", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_problem->setMinimumHeight(32);
     m_sum = new widgets::TextLabel({}, theme::TextRole::Reference, widgets::Ink::Text, this);
     m_sum->setObjectName(QStringLiteral("newPayment.sum"));

@@ -3,7 +3,6 @@
 
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QPainter>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
@@ -91,9 +90,7 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     auto* column = m_column = theme::tight<QVBoxLayout>(middle, 8);
     auto* head = new QHBoxLayout;
     m_glyph = new widgets::GlyphLabel(theme::Glyph::Clock, 20, this);
-    m_title = new widgets::TextLabel({}, theme::TextRole::Title, widgets::Ink::Text, this);
-    m_title->setObjectName(QStringLiteral("startPage.title"));
-    m_title->setWordWrap(true);
+    m_title = widgets::wrappedLabel("startPage.title", theme::TextRole::Title, widgets::Ink::Text, this);
     head->addWidget(m_glyph, 0, Qt::AlignTop);
     head->addSpacing(8);
     head->addWidget(m_title, 1);

@@ -259,7 +259,7 @@ void FirstRun::pay(const QString& reference, bool bad) {
                                     return;
                                 }
                                 if (answer->outcome == events::Outcome::abort) {
-                                    problem(base::failed_precondition(answer->text + "; choose another data directory to begin the story with fresh accounts"));
+                                    problem(base::failed_precondition(msg("%1; choose another data directory to begin the story with fresh accounts", answer->text)));
                                     return;
                                 }
                                 m_good = answer->xid;

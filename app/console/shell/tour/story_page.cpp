@@ -89,16 +89,8 @@ StoryPage::StoryPage(const feed::Context& context, QWidget* parent) : Place(cont
     m_rightColumn = theme::tight<QVBoxLayout>(right);
     m_rightColumn->addWidget(m_eventsHead);
     m_rightColumn->addWidget(m_eventsTable, 1);
-    auto* below = new QSplitter(Qt::Horizontal, this);
-    below->addWidget(left);
-    below->addWidget(right);
-    below->setObjectName(QStringLiteral("storyBelow"));
-    below->setSizes({584, 432});
-    auto* all = new QSplitter(Qt::Vertical, this);
-    all->setObjectName(QStringLiteral("storySplit"));
-    all->addWidget(m_panel);
-    all->addWidget(below);
-    all->setSizes({396, 368});
+    auto* below = widgets::splitter(Qt::Horizontal, "storyBelow", {left, right}, {584, 432}, this);
+    auto* all = widgets::splitter(Qt::Vertical, "storySplit", {m_panel, below}, {396, 368}, this);
     all->setStretchFactor(0, 1);
     all->setStretchFactor(1, 0);
     auto* outer = theme::tight<QVBoxLayout>(this);

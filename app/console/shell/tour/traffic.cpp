@@ -2,7 +2,6 @@
 #include "shell/tour/traffic.h"
 
 #include <QThreadPool>
-#include <QTimer>
 #include <algorithm>
 
 #include "feed/actions/may_order.h"

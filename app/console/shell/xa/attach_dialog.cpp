@@ -70,9 +70,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     m_form->addRow(tr("Environment"), m_where);
     m_form->addRow(tr("Password"), m_password);
     lines->addLayout(m_form);
-    m_said = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_said->setObjectName(QStringLiteral("attach.said"));
-    m_said->setWordWrap(true);
+    m_said = widgets::wrappedLabel("attach.said", theme::TextRole::Small, widgets::Ink::Muted, this);
     lines->addWidget(m_said);
     auto* row = new QHBoxLayout;
     auto* drill = widgets::secondaryButton(tr("Practise on two private servers"), this);

@@ -194,6 +194,13 @@ QPushButton* button(const QString& text, theme::ButtonKind kind, QWidget* parent
 
 }  // namespace
 
+TextLabel* wrappedLabel(const char* name, theme::TextRole role, Ink ink, QWidget* parent) {
+    auto* label = new TextLabel({}, role, ink, parent);
+    label->setObjectName(QLatin1String(name));
+    label->setWordWrap(true);
+    return label;
+}
+
 QPushButton* primaryButton(const QString& text, QWidget* parent) { return button(text, theme::ButtonKind::Primary, parent); }
 
 QPushButton* secondaryButton(const QString& text, QWidget* parent, bool compact) {

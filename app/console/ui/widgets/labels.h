@@ -33,6 +33,9 @@ class TextLabel : public QLabel {
     bool m_busy = false;
 };
 
+// An empty label with an object name, which wraps its text.
+TextLabel* wrappedLabel(const char* name, theme::TextRole role, Ink ink, QWidget* parent);
+
 // One line that shortens itself with an ellipsis and tells the whole in its tool tip and accessible name. Digits tabular.
 class ElidedLabel : public QWidget {
     Q_OBJECT

@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QSpacerItem>
+#include <QSplitter>
 #include <QVBoxLayout>
 
 #include "ui/theme/fonts.h"
@@ -125,6 +126,14 @@ void Rule::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
     p.fillRect(rect(), m_divider ? t.divider : t.border);
+}
+
+QSplitter* splitter(Qt::Orientation orientation, const char* name, std::initializer_list<QWidget*> parts, const QList<int>& sizes, QWidget* parent) {
+    auto* made = new QSplitter(orientation, parent);
+    made->setObjectName(QLatin1String(name));
+    for (QWidget* part : parts) made->addWidget(part);
+    made->setSizes(sizes);
+    return made;
 }
 
 }  // namespace indoubt::console::widgets

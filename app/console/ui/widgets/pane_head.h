@@ -6,6 +6,8 @@
 class QHBoxLayout;
 class QSpacerItem;
 
+class QSplitter;
+
 namespace indoubt::console::widgets {
 
 class PaneHead : public QWidget {
@@ -67,5 +69,8 @@ class Rule : public QWidget {
   private:
     bool m_divider;
 };
+
+// The name is the key under which the position of its divider is saved.
+QSplitter* splitter(Qt::Orientation orientation, const char* name, std::initializer_list<QWidget*> parts, const QList<int>& sizes, QWidget* parent);
 
 }  // namespace indoubt::console::widgets
