@@ -55,10 +55,10 @@ Text Users::why_gone(const Caller& caller) const {
     if (caller.owner) return {};
     const std::shared_lock lock(m_mutex);
     const auto same_token = [&](const Known& known) { return known.token_hash == caller.token_hash; };
-    if (std::any_of(m_state.people.begin(), m_state.people.end(), same_token)) return {};
+    if (std::ranges::any_of(m_state.people, same_token)) return {};
     const std::string& name = caller.person.name;
     const auto named = [&](const Known& known) { return same_person(known.person.name, name); };
-    if (std::any_of(m_state.people.begin(), m_state.people.end(), named))
+    if (std::ranges::any_of(m_state.people, named))
         return msg("%1 has a new token, and the one before is worth nothing any more; use the file with the new one", name);
     return msg("%1 was removed from the people of this cluster, and their token is worth nothing any more", name);
 }
@@ -88,8 +88,7 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     const std::string& name = order.person.name;
     if (name.empty() || name.size() > base::limits::text_bytes_max || !base::valid_utf8(name))
         return base::invalid_argument(msg("person.name: a person needs a name of at most %1 bytes", base::limits::text_bytes_max));
-    const auto known =
-        std::find_if(state.people.begin(), state.people.end(), [&](const Known& one) { return same_person(one.person.name, name); });
+    const auto known = std::ranges::find_if(state.people, [&](const Known& one) { return same_person(one.person.name, name); });
     if (order.change == Change::add) {
         if (known != state.people.end())
             return base::Error{base::ErrorCode::already_exists, msg("%1 is known here already; `indoubtctl user set` changes what they may "

@@ -2,6 +2,7 @@
 #include "service/accounts/account_settings.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 
 #include "base/account_number.h"
@@ -73,21 +74,12 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
 }
 
 Text action_of(const events::AccountSettings& settings) {
-    using events::AccountState;
-    if (!settings.state) return msg("set account");
-    switch (*settings.state) {
-        case AccountState::open:
-            return msg("reopen account");
-        case AccountState::no_payments_out:
-            return msg("stop payments out of account");
-        case AccountState::frozen:
-            return msg("freeze account");
-        case AccountState::closing:
-            return msg("begin to close account");
-        case AccountState::closed:
-            return msg("close account");
-    }
-    return msg("set account");
+    // By events::AccountState.
+    static constexpr std::array actions{translatable("reopen account"), translatable("stop payments out of account"),
+                                        translatable("freeze account"), translatable("begin to close account"),
+                                        translatable("close account")};
+    static_assert(actions.size() == static_cast<std::size_t>(events::AccountState::closed) + 1);
+    return settings.state ? base::term(actions.at(static_cast<std::size_t>(*settings.state))) : msg("set account");
 }
 
 base::Error not_a_bic(const std::string& bank) {

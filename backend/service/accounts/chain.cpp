@@ -91,8 +91,7 @@ events::Outcome outcome_of(const view::Transaction& payment) {
 }
 
 bool is_misbooked(const view::Transaction& payment) {
-    return std::any_of(payment.branches.begin(), payment.branches.end(),
-                       [&](const view::Branch& branch) { return view::contradicts(payment, branch); });
+    return std::ranges::any_of(payment.branches, [&](const view::Branch& branch) { return view::contradicts(payment, branch); });
 }
 
 Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
@@ -140,13 +139,13 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
     const view::View seen = host.hub().snapshot();
     auto found = in_the_view(seen, has_key);
-    if (std::all_of(found.begin(), found.end(), [](const auto& one) { return aborted(*one); })) {
+    if (std::ranges::all_of(found, [](const auto& one) { return aborted(*one); })) {
         const auto older = in_the_logs(host, seen, whole_text(key), has_key, 0);
         if (!older) return older.error();
         found.insert(found.end(), older->begin(), older->end());
     }
     if (found.empty()) return view::TransactionPtr();
-    const auto paid = std::find_if(found.begin(), found.end(), [](const auto& one) { return !aborted(*one); });
+    const auto paid = std::ranges::find_if(found, [](const auto& one) { return !aborted(*one); });
     return paid == found.end() ? found.back() : *paid;
 }
 
@@ -156,8 +155,7 @@ Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::s
     if (!found) return found;
     std::set<std::string> returnable;
     for (const auto& one : *found)
-        if (!aborted(*one) && one->payment->type != types::return_type &&
-            std::none_of(one->payment->legs.begin(), one->payment->legs.end(), types::is_reserved))
+        if (!aborted(*one) && one->payment->type != types::return_type && std::ranges::none_of(one->payment->legs, types::is_reserved))
             returnable.insert(one->payment->idempotency_key);
     const auto returns = continuing(host, seen, returnable, from_ns);
     if (!returns) return returns;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // In which currencies the cluster clears, for whoever begins a payment: that needs an answer at once. Any thread. Internal to operator.
 #pragma once
-#include <atomic>
-#include <chrono>
 #include <mutex>
 #include <set>
 

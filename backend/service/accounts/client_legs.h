@@ -2,7 +2,6 @@
 // What a client may do with a bank's own accounts, by legs that it names itself or by the parties of a type. Such an account is known by
 // its kind: a customer's may have any name. Quick, any thread. Internal to operator.
 #pragma once
-#include <string>
 
 #include "service/host/host.h"
 

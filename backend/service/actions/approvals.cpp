@@ -25,7 +25,7 @@ Text wanted(const view::ForceRequest& request) {
 // Whether a branch that the request concerns was forced to that outcome, or has since learned the decision.
 bool is_forced(const view::Transaction& payment, const events::ApprovalRequest& asked) {
     const auto outcome = asked.kind == Action::force_commit ? events::Heuristic::commit : events::Heuristic::rollback;
-    return std::any_of(payment.branches.begin(), payment.branches.end(), [&](const view::Branch& branch) {
+    return std::ranges::any_of(payment.branches, [&](const view::Branch& branch) {
         return (asked.branch.empty() || branch.node == asked.branch) && (branch.heuristic == outcome || branch.heard);
     });
 }

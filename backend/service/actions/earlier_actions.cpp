@@ -35,7 +35,7 @@ Result<std::vector<events::Event>> records_with_key(Host& host, const Xid& xid, 
     const auto nodes = host.nodes();
     for (const auto& event : delivered) {
         if (!is_order(event, key)) continue;
-        const auto node = std::find_if(nodes.begin(), nodes.end(), [&](const NodeFacts& one) { return one.node == event.node; });
+        const auto node = std::ranges::find(nodes, event.node, &NodeFacts::node);
         if (node != nodes.end() && node->incarnation > event.incarnation)
             of_earlier_incarnations.push_back(event);
         else if (node == nodes.end() || (node->incarnation == event.incarnation && event.lsn <= node->synced_lsn))
@@ -45,14 +45,13 @@ Result<std::vector<events::Event>> records_with_key(Host& host, const Xid& xid, 
         else
             return not_written_yet(event.node);
     }
-    const bool young = std::any_of(nodes.begin(), nodes.end(), [&](const NodeFacts& node) {
-        return node.node == xid.coordinator && node.incarnation == xid.incarnation;
-    });
+    const bool young = std::ranges::any_of(
+        nodes, [&](const NodeFacts& node) { return node.node == xid.coordinator && node.incarnation == xid.incarnation; });
     const bool ask_the_logs = !of_earlier_incarnations.empty() || (!young && found.empty());
     if (!ask_the_logs) return found;
     const auto add = [&](const events::Event& event) {
         const auto same = [&](const events::Event& one) { return one.node == event.node && one.lsn == event.lsn; };
-        if (std::none_of(found.begin(), found.end(), same)) found.push_back(event);
+        if (std::ranges::none_of(found, same)) found.push_back(event);
     };
     const auto past = host.past_payment(xid, true);
     for (const auto& event : past.events)
@@ -74,39 +73,37 @@ base::Error another_order(const events::OperatorNote& known) {
 
 // The kind of step of `action` that is logged as `words`.
 std::optional<events::OrderKind> step_of(Action action, std::string_view words) {
-    using events::OrderKind;
-    for (const auto kind : {action, OrderKind::deliver_commit, OrderKind::deliver_abort})
+    for (const auto kind : {action, Action::deliver_commit, Action::deliver_abort})
         if (events::asked_for(kind) == action && events::word(kind) == words) return kind;
     return std::nullopt;
 }
 
 // A step is logged before its effect, and the node may have crashed between the two.
 bool took_effect(const OrderStep& step, const view::Transaction& transaction) {
-    using events::OrderKind;
     const view::Branch* branch = transaction.branch(step.node);
     switch (step.kind) {
-        case OrderKind::abort:
+        case Action::abort:
             return transaction.decision == events::Outcome::abort || transaction.state == view::PaymentState::aborted;
-        case OrderKind::retry:
+        case Action::retry:
             return true;
-        case OrderKind::forget:
+        case Action::forget:
             return branch && !view::forced_open(transaction, *branch);
-        case OrderKind::refuse:
+        case Action::refuse:
             return !transaction.open() || (branch && (branch->vote != events::Vote::none || branch->phase == view::BranchPhase::aborted));
-        case OrderKind::force_commit:
-        case OrderKind::force_rollback:
-        case OrderKind::deliver_commit:
-        case OrderKind::deliver_abort:
+        case Action::force_commit:
+        case Action::force_rollback:
+        case Action::deliver_commit:
+        case Action::deliver_abort:
             return !branch || branch->phase != view::BranchPhase::prepared;
-        case OrderKind::compensate:
+        case Action::compensate:
             return !branch || !view::damage_open(transaction, *branch);
-        case OrderKind::deliver:
-        case OrderKind::note:
-        case OrderKind::claim:
-        case OrderKind::unmask:
-        case OrderKind::release_claim:
-        case OrderKind::approve_request:
-        case OrderKind::decline_request:
+        case Action::deliver:
+        case Action::note:
+        case Action::claim:
+        case Action::unmask:
+        case Action::release_claim:
+        case Action::approve_request:
+        case Action::decline_request:
             break;  // never a step of a plan
     }
     return false;
@@ -143,9 +140,9 @@ bool preempts(Action done, Action wanted) { return done == wanted || (forces_out
 // Whether `first` has a step at the node of each step of the plan that `matches` it.
 template <class Matches>
 bool covers_plan(const ExecutedAction& first, const OrderPlan& plan, Matches matches) {
-    return std::all_of(plan.steps.begin(), plan.steps.end(), [&](const OrderStep& step) {
-        return std::any_of(first.steps.begin(), first.steps.end(),
-                           [&](const OrderStep& one) { return one.node == step.node && matches(one.kind, step.kind); });
+    return std::ranges::all_of(plan.steps, [&](const OrderStep& step) {
+        return std::ranges::any_of(first.steps,
+                                   [&](const OrderStep& one) { return one.node == step.node && matches(one.kind, step.kind); });
     });
 }
 
@@ -161,7 +158,7 @@ Result<OrderPlan> EarlierAttempts::executed(Action action, std::optional<NodeId>
     OrderPlan answer;
     std::int64_t ordered_hlc = 0;
     const auto reached = [&](NodeId node) {
-        return std::any_of(answer.steps.begin(), answer.steps.end(), [node](const OrderStep& step) { return step.node == node; });
+        return std::ranges::any_of(answer.steps, [node](const OrderStep& step) { return step.node == node; });
     };
     for (const auto& event : m_records) {
         const events::OperatorNote& known = *event.record()->order;
@@ -177,8 +174,7 @@ Result<OrderPlan> EarlierAttempts::executed(Action action, std::optional<NodeId>
     if (answer.steps.empty()) return answer;
     // Restore the order of the first reply: the coordinator, then the branches.
     const auto place = [&](const OrderStep& step) {
-        const auto found = std::find_if(transaction.branches.begin(), transaction.branches.end(),
-                                        [&](const view::Branch& part) { return part.node == step.node; });
+        const auto found = std::ranges::find(transaction.branches, step.node, &view::Branch::node);
         return found == transaction.branches.end() ? -1 : found - transaction.branches.begin();
     };
     std::sort(answer.steps.begin(), answer.steps.end(), [&](const OrderStep& a, const OrderStep& b) { return place(a) < place(b); });
@@ -228,8 +224,7 @@ Result<> CompetingAction::reject_duplicate(const OrderPlan& plan) const {
 
 base::Error CompetingAction::explain(const base::Error& error, Action action, std::optional<NodeId> branch) const {
     const auto at_branch = [&](const OrderStep& step) { return step.node == *branch; };
-    return with_cause(error, m_first && preempts(m_first->action, action) &&
-                                 (!branch || std::any_of(m_first->steps.begin(), m_first->steps.end(), at_branch)));
+    return with_cause(error, m_first && preempts(m_first->action, action) && (!branch || std::ranges::any_of(m_first->steps, at_branch)));
 }
 
 base::Error CompetingAction::explain(const base::Error& error, const OrderPlan& plan) const {

@@ -59,7 +59,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     }
     // All steps are sent before any answer is awaited. A step that cannot be sent does not undo the others.
     std::vector<Sent> sent;
-    const bool proved = std::any_of(plan.steps.begin(), plan.steps.end(), [](const OrderStep& step) { return step.proof_lsn > 0; });
+    const bool proved = std::ranges::any_of(plan.steps, [](const OrderStep& step) { return step.proof_lsn > 0; });
     if (proved) (void)host.hub().catch_up();  // events reach the history after the view, from which the plan was made
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
     for (const auto& step : plan.steps) sent.push_back(send(host, note, transaction, step, proofs));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sends the steps of an operator action to the nodes and combines their answers.
 #pragma once
-#include <string>
 #include <vector>
 
 #include "base/text.h"

@@ -2,7 +2,6 @@
 #include "service/actions/user_actions.h"
 
 #include "base/text.h"
-#include "base/utf8.h"
 #include "service/host/operator_notes.h"
 
 namespace indoubt::operators {

@@ -416,7 +416,7 @@ Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorN
     const auto known = list();
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };
-    if (std::none_of(known->rules.begin(), known->rules.end(), [&](const Standing& one) { return named(one.rule); }))
+    if (std::ranges::none_of(known->rules, [&](const Standing& one) { return named(one.rule); }))
         return base::not_found(msg("no rule is called \"%1\"; `indoubtctl alert-rule list` has them", name));
     if (auto written = record(by, msg("remove rule \"%1\"", name)); !written) return written;
     std::lock_guard lock(m_mutex);

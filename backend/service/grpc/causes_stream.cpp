@@ -116,16 +116,15 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
             if (!of_payment && part->xid_tags[i] != nobody) continue;
             const std::size_t begin = i == 0 ? 0 : part->ends[i - 1];
             const std::string_view encoded = std::string_view(part->encoded).substr(begin, part->ends[i] - begin);
+            bool sync = false;
             if (!of_payment) {
                 const auto events = wire::decode_events(encoded, wire::Origin::own);
                 if (!events || events->size() != 1) continue;
                 const events::Event& event = events->front();
-                const bool sync = event.kind == events::EventKind::sync || event.kind == events::EventKind::durable;
+                sync = event.kind == events::EventKind::sync || event.kind == events::EventKind::durable;
                 if (sync ? std::exchange(synced[event.node], chosen) == chosen : !tells_of_nodes(event)) continue;
-                if (!sync) ++chosen;
-            } else {
-                ++chosen;
             }
+            if (!sync) ++chosen;
             batch += encoded;
             delivered();
         }

@@ -79,7 +79,7 @@ class FileRows {
         if (order.facts.action_kind != events::ActionKind::pay_file) return false;
         look();
         const auto rows = take_rows_of(order);
-        return std::any_of(rows.begin(), rows.end(), [&](const view::TransactionPtr& row) {
+        return std::ranges::any_of(rows, [&](const view::TransactionPtr& row) {
             return filter.matches(
                 order, [&row] { return row; }, m_context);
         });
@@ -87,7 +87,7 @@ class FileRows {
 
   private:
     static bool quotes(const events::SearchTerms& terms) {
-        return terms.op == events::SearchTerms::Op::text || std::any_of(terms.parts.begin(), terms.parts.end(), quotes);
+        return terms.op == events::SearchTerms::Op::text || std::ranges::any_of(terms.parts, quotes);
     }
     void look() {
         constexpr std::size_t rows_most = 64;

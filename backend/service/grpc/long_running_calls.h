@@ -6,7 +6,6 @@
 
 #include <map>
 #include <mutex>
-#include <string>
 
 #include "service/access/users.h"
 

@@ -30,7 +30,7 @@ events::Event open(const view::AccountRow& row) {
 
 // One that cannot be read has no place, and must not be taken for one that ends here.
 bool reads(const LogPlaces& places, NodeId node) {
-    return std::any_of(places.begin(), places.end(), [node](const LogPlace& place) { return place.node == node; });
+    return std::ranges::any_of(places, [node](const LogPlace& place) { return place.node == node; });
 }
 
 // Its opening may be lost. Or it was written anew, behind bookings that the node took again from other logs.
@@ -39,7 +39,7 @@ bool booked_before_its_opening(const view::AccountRow& row, const Host::Past& pa
         if (!event.xid.empty()) return true;
         const auto* record = event.record();
         if (record && record->kind == events::RecordKind::account &&
-            std::any_of(record->accounts.begin(), record->accounts.end(), [&](const auto& line) { return line.account == row.account; }))
+            std::ranges::any_of(record->accounts, [&](const auto& line) { return line.account == row.account; }))
             return false;
     }
     return true;

@@ -50,21 +50,14 @@ void fill(const Progress& progress, v1::SubmitReply& reply) {
 }
 
 bool last_answer(const Progress& progress, v1::Wait wait) {
-    switch (progress.stage) {
-        case Progress::Stage::accepted: return wait == v1::WAIT_NONE;
-        case Progress::Stage::decided: return wait != v1::WAIT_APPLIED;
-        case Progress::Stage::applied:
-        case Progress::Stage::failed: return true;
-    }
-    return true;
+    if (progress.stage == Progress::Stage::accepted) return wait == v1::WAIT_NONE;
+    return progress.stage != Progress::Stage::decided || wait != v1::WAIT_APPLIED;
 }
 
+// Whether the client gets an answer for this stage.
 bool wanted(const Progress& progress, v1::Wait wait) {
-    switch (progress.stage) {
-        case Progress::Stage::accepted: return wait == v1::WAIT_NONE;
-        case Progress::Stage::decided: return wait != v1::WAIT_NONE;
-        default: return true;
-    }
+    if (progress.stage == Progress::Stage::accepted) return wait == v1::WAIT_NONE;
+    return progress.stage != Progress::Stage::decided || wait != v1::WAIT_NONE;
 }
 
 // `item` is a SubmitRequest or a PayItem.
@@ -241,18 +234,16 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         }
         auto asked = payment_request(item, m_caller, m_request->allow_duplicates());
         const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item)) : asked.error();
-        if (!accepted) refuse(item.id(), accepted.error());
+        if (accepted) return;
+        v1::PayResult result;
+        result.set_id(item.id());
+        set_failure(result, accepted.error());
+        m_shared->answer(std::move(result), true);
     }
     static void set_failure(v1::PayResult& result, const base::Error& error) {
         result.set_code(static_cast<std::uint32_t>(error.code));
         to_fields(error.message, result.mutable_error(), result.mutable_error_ids());
         result.set_reason(std::string(base::reason_name(error)));
-    }
-    void refuse(std::uint64_t id, const base::Error& error) {
-        v1::PayResult result;
-        result.set_id(id);
-        set_failure(result, error);
-        m_shared->answer(std::move(result), true);
     }
     ProgressCallback answer_to(const v1::PayItem& item) {
         return [shared = m_shared, id = item.id(), wait = item.wait(), start = Clock::now(), decided_us = std::int64_t{0}, done = false](const Progress& progress) mutable {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ReadMoment: folded on a worker, then sent batch by batch.
-#include <algorithm>
 
 #include "service/convert/convert.h"
 #include "service/grpc/answer_stream.h"
@@ -32,17 +31,10 @@ class PointInTimeStream : public AnswerStream<v1::ReadMomentReply> {
         if (m_gone) return Finish(grpc::Status::CANCELLED);
         auto moment = moment_at(m_host, m_keyframes, m_at, m_most, m_gone, &m_last);
         if (!moment) return Finish(to_status(moment.error()));
-        const auto put = [this](const std::vector<events::Event>& list, v1::EventBatch* (v1::ReadMomentReply::*where)()) {
-            std::vector<const events::Event*> pointers;
-            pointers.reserve(list.size());
-            for (const auto& event : list) pointers.push_back(&event);
-            for (const auto& batch : make_batches(0, pointers)) {
-                v1::EventBatch& out = *(m_replies.emplace_back().*where)();
-                put_batch(std::string(batch->encoded), m_packed, out);
-            }
-        };
-        put(moment->state, &v1::ReadMomentReply::mutable_state);
-        put(moment->events, &v1::ReadMomentReply::mutable_events);
+        for (std::string& batch : encoded_batches(moment->state))
+            put_batch(std::move(batch), m_packed, *m_replies.emplace_back().mutable_state());
+        for (std::string& batch : encoded_batches(moment->events))
+            put_batch(std::move(batch), m_packed, *m_replies.emplace_back().mutable_events());
         auto& last = m_replies.emplace_back();
         last.set_complete(true);
         last.set_from_hlc(moment->from_hlc);

@@ -6,7 +6,6 @@
 #include <map>
 #include <utility>
 
-#include "base/account_number.h"
 #include "base/text.h"
 #include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"

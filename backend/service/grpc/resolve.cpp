@@ -29,8 +29,7 @@ std::optional<XidEnds> ends_of(std::string_view text) {
     if (at == text.npos) return std::nullopt;
     XidEnds ends{std::string(text.substr(0, at)), std::string(text.substr(at + dots.size()))};
     for (std::string* one : {&ends.head, &ends.tail}) {
-        if (one->empty() || !std::all_of(one->begin(), one->end(), [](unsigned char c) { return std::isxdigit(c) != 0; }))
-            return std::nullopt;
+        if (one->empty() || !std::ranges::all_of(*one, [](unsigned char c) { return std::isxdigit(c) != 0; })) return std::nullopt;
         std::transform(one->begin(), one->end(), one->begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
     }
     return ends;
@@ -114,7 +113,7 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
         if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
             payments.push_back(seen.find(one.xid));
     found.in_memory = !payments.empty();
-    if (all || std::none_of(payments.begin(), payments.end(), same_case)) {
+    if (all || std::ranges::none_of(payments, same_case)) {
         const Patience patience{std::chrono::steady_clock::now() + exact_search_max, given_up};
         const auto enough = [&] { return payments.size() >= exact_matches_max || patience.over(); };
         found.complete = each_logged_payment(host, seen, whole_text(text), 0, enough, [&](view::TransactionPtr one) {
@@ -123,7 +122,7 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
         found.timed_out = !found.complete && patience.over();
     }
     const auto keep_if_any = [&](const auto& wanted) {
-        if (std::any_of(payments.begin(), payments.end(), wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
+        if (std::ranges::any_of(payments, wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
     };
     keep_if_any(same_case);
     keep_if_any([](const view::TransactionPtr& one) { return !one->duplicates_another(); });
@@ -140,8 +139,7 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
         return to_status(base::unavailable(
             msg("no known payment has exactly the XID, key or reference '%1', and %2", text, whose_log_is_missing(host))));
     // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
-    const bool has_open =
-        std::any_of(found.payments.begin(), found.payments.end(), [](const auto& one) { return one->open() || one->forced_open(); });
+    const bool has_open = std::ranges::any_of(found.payments, [](const auto& one) { return one->open() || one->forced_open(); });
     if (found.timed_out && !has_open)
         return to_status(
             base::unavailable(msg("the search for other payments called '%1' took too long; try again, or use the XID", text)));

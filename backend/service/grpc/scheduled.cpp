@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The handlers that list and withdraw scheduled payments.
-#include <algorithm>
 
 #include "base/text.h"
 #include "service/actions/scheduled_actions.h"

@@ -57,7 +57,7 @@ events::Event fault_over(const events::Event& fault, std::int64_t hlc) {
 
 // One that was exchanged, or has lost its end, tells something else there. Who is down is believed.
 bool are_of_these_logs(Host& host, const std::vector<storage::Keyframe::Place>& places) {
-    return std::all_of(places.begin(), places.end(), [&host](const storage::Keyframe::Place& place) {
+    return std::ranges::all_of(places, [&host](const storage::Keyframe::Place& place) {
         if (place.lsn <= 1) return true;
         const auto last = host.records(place.node, place.lsn - 1, 1);
         if (!last) return last.error().code == base::ErrorCode::unavailable;
@@ -304,12 +304,11 @@ std::optional<storage::Keyframe> Keyframes::before(std::int64_t hlc, const LogPl
     if (!m_ready) return std::nullopt;
     return m_file->latest([&](const storage::Keyframe& keyframe) {
         const auto early = [&](const LogPlace& place) {
-            const auto held =
-                std::find_if(keyframe.places.begin(), keyframe.places.end(), [&](const auto& one) { return one.node == place.node; });
+            const auto held = std::ranges::find_if(keyframe.places, [&](const auto& one) { return one.node == place.node; });
             return held == keyframe.places.end() || held->lsn <= place.lsn;
         };
         // Its own thread may not have looked yet at the logs that somebody has put there.
-        return keyframe.hlc < hlc && std::all_of(places.begin(), places.end(), early) && are_of_these_logs(m_host, keyframe.places);
+        return keyframe.hlc < hlc && std::ranges::all_of(places, early) && are_of_these_logs(m_host, keyframe.places);
     });
 }
 

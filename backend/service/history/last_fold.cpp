@@ -23,7 +23,7 @@ bool LastFold::leads_to(const LogPlaces& begin, const LogPlaces& keyframe, const
                         LogCursor& cursor, const Host& host) const {
     if (!m_state || m_places.size() != begin.size() || m_lives != incarnations_of(host)) return false;
     for (const LogPlace& place : m_places) {
-        const bool known = std::any_of(begin.begin(), begin.end(), [&](const LogPlace& one) { return one.node == place.node; });
+        const bool known = std::ranges::any_of(begin, [&](const LogPlace& one) { return one.node == place.node; });
         if (!known || place.lsn > lsn_at(begin, place.node) || place.lsn < lsn_at(keyframe, place.node)) return false;
     }
     std::vector<events::Position> folded, known;

@@ -14,7 +14,7 @@ std::size_t fewer(std::size_t records) { return std::max<std::size_t>(records / 
 }  // namespace
 
 std::uint64_t lsn_at(const LogPlaces& places, NodeId node) {
-    const auto found = std::find_if(places.begin(), places.end(), [node](const LogPlace& place) { return place.node == node; });
+    const auto found = std::ranges::find(places, node, &LogPlace::node);
     return found == places.end() ? 1 : found->lsn;
 }
 
@@ -27,14 +27,10 @@ std::optional<std::uint64_t> LogCursor::last_of(NodeId node) {
 LogCursor::LogCursor(Host& host) : m_host(host) {
     for (const auto& node : host.nodes()) {
         const auto last = last_of(node.node);
-        if (!last) {
+        if (last)
+            m_logs.push_back({node.node, 1, *last, {}, {}});
+        else
             m_unread.push_back(node.node);
-            continue;
-        }
-        Log log;
-        log.node = node.node;
-        log.last = *last;
-        m_logs.push_back(std::move(log));
     }
 }
 
@@ -81,14 +77,13 @@ std::uint64_t LogCursor::first_behind(Log& log, std::int64_t hlc) {
 
 bool LogCursor::look_again() {
     for (const auto& node : m_host.nodes()) {
-        const auto log = std::find_if(m_logs.begin(), m_logs.end(), [&](const Log& one) { return one.node == node.node; });
+        const auto log = std::ranges::find(m_logs, node.node, &Log::node);
         const auto last = last_of(node.node);
         if (!last && log == m_logs.end()) continue;
         if (!last || log == m_logs.end() || *last < log->last || log->failed) return false;
         log->last = *last;
     }
-    return std::none_of(m_damaged.begin(), m_damaged.end(),
-                        [this](const Damage& one) { return m_host.records(one.node, one.first, 1).ok(); });
+    return std::ranges::none_of(m_damaged, [this](const Damage& one) { return m_host.records(one.node, one.first, 1).ok(); });
 }
 
 std::uint64_t LogCursor::written() const {
@@ -105,7 +100,7 @@ LogPlaces LogCursor::places() const {
 }
 
 std::uint64_t LogCursor::last_lsn(NodeId node) const {
-    const auto log = std::find_if(m_logs.begin(), m_logs.end(), [node](const Log& one) { return one.node == node; });
+    const auto log = std::ranges::find(m_logs, node, &Log::node);
     return log == m_logs.end() || log->failed ? 0 : log->last;
 }
 
@@ -149,7 +144,7 @@ void LogCursor::leave_out(Log& log, bool ahead) {
         damage.first = log.place;
     }
     const auto same = [&](const Damage& one) { return one.node == damage.node && one.first <= damage.last && damage.first <= one.last; };
-    if (std::none_of(m_damaged.begin(), m_damaged.end(), same)) m_damaged.push_back(damage);
+    if (std::ranges::none_of(m_damaged, same)) m_damaged.push_back(damage);
 }
 
 bool LogCursor::fill_ahead(Log& log) {

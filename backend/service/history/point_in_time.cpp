@@ -5,7 +5,6 @@
 #include <iterator>
 #include <limits>
 #include <set>
-#include <unordered_map>
 
 #include "view/fold/rejections.h"
 
@@ -70,7 +69,7 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
     cursor.go_to(begin);
     go_back(most - moment.events.size());  // near the end there is more room before it
     begin = cursor.places();
-    moment.first = std::all_of(begin.begin(), begin.end(), [](const LogPlace& place) { return place.lsn <= 1; });
+    moment.first = std::ranges::all_of(begin, [](const LogPlace& place) { return place.lsn <= 1; });
     std::reverse(before.begin(), before.end());
     moment.events.insert(moment.events.begin(), std::make_move_iterator(before.begin()), std::make_move_iterator(before.end()));
     moment.from_hlc = moment.events.empty() ? at_hlc : std::min(at_hlc, moment.events.front().hlc);
@@ -81,8 +80,8 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
         keyframes.marks(keyframe ? keyframe->hlc + 1 : 0, moment.last ? std::numeric_limits<std::int64_t>::max() : moment.until_hlc);
     std::erase_if(marks, [](const auto& mark) { return !only_delivered_once(mark); });  // the others are records
     if (!moment.last) std::erase_if(marks, [&](const auto& mark) { return sooner(moment.events.back(), mark); });
-    const auto inside = std::find_if(marks.begin(), marks.end(),
-                                     [&](const auto& mark) { return !moment.events.empty() && !sooner(mark, moment.events.front()); });
+    const auto inside =
+        std::ranges::find_if(marks, [&](const auto& mark) { return !moment.events.empty() && !sooner(mark, moment.events.front()); });
     std::vector<events::Event> earlier(std::make_move_iterator(marks.begin()), std::make_move_iterator(inside));
     const events::Position behind = moment.events.empty() ? events::Position{} : events::position(moment.events.front());
     const auto middle_of_all = static_cast<std::ptrdiff_t>(moment.events.size());

@@ -3,7 +3,6 @@
 #pragma once
 #include <atomic>
 #include <cstdint>
-#include <string>
 #include <vector>
 
 #include "base/text.h"

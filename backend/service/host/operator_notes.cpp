@@ -13,8 +13,8 @@ std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payme
     const auto fits = [&](const NodeFacts& node) {
         return node.state == "up" && (!payment || node.coordinator || (payment->branch(node.node) && payment->branch(node.node)->enrolled));
     };
-    auto node = std::find_if(facts.begin(), facts.end(), [&](const NodeFacts& one) { return one.coordinator && fits(one); });
-    if (node == facts.end()) node = std::find_if(facts.begin(), facts.end(), fits);
+    auto node = std::ranges::find_if(facts, [&](const NodeFacts& one) { return one.coordinator && fits(one); });
+    if (node == facts.end()) node = std::ranges::find_if(facts, fits);
     return node == facts.end() ? std::nullopt : std::optional(node->node);
 }
 

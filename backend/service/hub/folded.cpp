@@ -40,7 +40,7 @@ bool is_prepared(const events::Event& event) {
 // Its manager has reported it. Else these are the last words of a payment that was over: messages that somebody asked for later, or the
 // ABORT of a branch that had not voted.
 bool is_managed(const std::vector<events::Event>& list) {
-    return std::any_of(list.begin(), list.end(), [](const events::Event& event) {
+    return std::ranges::any_of(list, [](const events::Event& event) {
         return event.kind == events::EventKind::submit ||
                (event.kind == events::EventKind::append && event.record() && event.record()->coordinator);
     });
@@ -79,13 +79,13 @@ bool is_plainly_paid(const std::vector<events::Event>& list) {
 }
 
 bool in_doubt(const view::Transaction& payment) {
-    return std::any_of(payment.branches.begin(), payment.branches.end(), [](const view::Branch& branch) { return branch.in_doubt(); });
+    return std::ranges::any_of(payment.branches, [](const view::Branch& branch) { return branch.in_doubt(); });
 }
 
 // It was aborted before a branch had its vote on disk. If that comes now, it is in doubt, and whoever sees it should know the outcome.
 bool may_still_vote(const view::Transaction& payment) {
     const bool aborted = payment.decision == events::Outcome::abort;
-    return aborted && std::any_of(payment.branches.begin(), payment.branches.end(), [](const view::Branch& branch) {
+    return aborted && std::ranges::any_of(payment.branches, [](const view::Branch& branch) {
                return branch.phase == view::BranchPhase::none || branch.phase == view::BranchPhase::active;
            });
 }
@@ -179,8 +179,7 @@ void Folded::settle(const base::Xid& xid, bool at_last, bool let_go) {
         m_fresh.emplace_back(xid, m_folded);
         return;
     }
-    const bool written =
-        std::any_of(list.begin(), list.end(), [](const events::Event& event) { return event.kind == events::EventKind::append; });
+    const bool written = std::ranges::any_of(list, [](const events::Event& event) { return event.kind == events::EventKind::append; });
     if (!last_words || written)
         for (const auto& part : list) fold_durable(m_view, part);
     if (last_words && written) {  // without its beginning it would stay open in the view
@@ -248,7 +247,7 @@ void Folded::forget_lost(const events::Event& restart) {
                event.lsn > restart.lsn;
     };
     for (auto& [xid, open] : m_open)
-        if (std::any_of(open->fresh.begin(), open->fresh.end(), is_lost)) std::erase_if(view::own(open).fresh, is_lost);
+        if (std::ranges::any_of(open->fresh, is_lost)) std::erase_if(view::own(open).fresh, is_lost);
     std::erase_if(m_open, [](const auto& one) { return one.second->fresh.empty() && one.second->packed.empty(); });
 }
 
@@ -382,12 +381,10 @@ void Folded::restate(const Take& take) const {
 
 void Folded::restate(const Xids& payments, const Take& take) const {
     for (const auto& event : m_node_events) take(events::Event(event));
-    restate_open(&payments, take);
+    restate_open(take, &payments);
 }
 
-void Folded::restate_open(const Take& take) const { restate_open(nullptr, take); }
-
-void Folded::restate_open(const Xids* wanted, const Take& take) const {
+void Folded::restate_open(const Take& take, const Xids* wanted) const {
     std::vector<std::vector<events::Event>> open;
     for (const auto& [xid, one] : m_open)
         if (!wanted || wanted->contains(xid)) open.push_back(events_of(*one));

@@ -37,17 +37,16 @@ class Folded {
     // Events that bring an empty view to this state. Not in the order of their positions.
     std::vector<events::Event> restate() const;
     using Take = std::function<void(events::Event&&)>;
-    void restate(const Take& take) const;       // one after another: with many accounts, all at once are much
-    void restate_open(const Take& take) const;  // of that, the payments that are open
     using Xids = std::unordered_set<base::Xid, base::IdHash>;
-    void restate(const Xids& payments, const Take& take) const;  // of that, the nodes and faults, and these payments
-    const view::View& over() const { return m_view; }            // accounts, and payments of which nothing is left to do
-    std::size_t open_events() const;                             // kept of payments that are open
-    std::size_t open_bytes() const;                              // of those that have been open for a while
+    void restate(const Take& take) const;                                     // one after another: with many accounts, all at once are much
+    void restate_open(const Take& take, const Xids* wanted = nullptr) const;  // of that, the payments that are open
+    void restate(const Xids& payments, const Take& take) const;               // of that, the nodes and faults, and these payments
+    const view::View& over() const { return m_view; }                         // accounts, and payments of which nothing is left to do
+    std::size_t open_events() const;                                          // kept of payments that are open
+    std::size_t open_bytes() const;                                           // of those that have been open for a while
 
   private:
     void restate_accounts(const Take& take) const;
-    void restate_open(const Xids* wanted, const Take& take) const;  // null: all
     events::Event without_open(const events::Event& balance);
     void forget_lost(const events::Event& restart);
     // Most payments end soon: only what stays longer is worth packing.

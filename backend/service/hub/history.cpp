@@ -43,6 +43,14 @@ std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::
     return batches;
 }
 
+std::vector<std::string> encoded_batches(const std::vector<events::Event>& events) {
+    std::vector<const events::Event*> pointers;
+    for (const auto& event : events) pointers.push_back(&event);
+    std::vector<std::string> encoded;
+    for (const auto& batch : make_batches(0, pointers)) encoded.push_back(batch->encoded);
+    return encoded;
+}
+
 void History::append(BatchPtr batch) {
     m_next = batch->last();
     m_bytes += bytes_of(*batch);

@@ -31,6 +31,7 @@ using BatchPtr = std::shared_ptr<const Batch>;
 // gRPC's receive cap is 4 MiB.
 inline constexpr std::size_t batch_bytes_max = 512u << 10;
 std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::Event* const> events, bool patient = false);  // patient: base/give_way.h
+std::vector<std::string> encoded_batches(const std::vector<events::Event>& events);
 
 // So much of what was told is kept: a hundred bytes for a usual event. Without it many large ones would be too much.
 inline constexpr std::size_t history_bytes_max = 128u << 20;

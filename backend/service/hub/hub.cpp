@@ -342,11 +342,7 @@ Hub::Slice Hub::read(std::uint64_t cursor) const {
             slice.ended = m_ended && slice.events == 0;
         }
     }
-    if (!before) return slice;
-    const auto restated = before->restate();
-    std::vector<const events::Event*> pointers;
-    for (const auto& event : restated) pointers.push_back(&event);
-    for (const auto& batch : make_batches(0, pointers)) slice.restated.push_back(batch->encoded);
+    if (before) slice.restated = encoded_batches(before->restate());
     return slice;
 }
 

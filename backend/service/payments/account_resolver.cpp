@@ -23,8 +23,8 @@ NamedBank bank_of(const events::Leg& leg, const events::Payment& payment, const 
     const events::Party& party = leg.kind == events::LegKind::debit ? payment.debtor : payment.creditor;
     if (party.account != leg.account || party.bic.empty()) return {};
     const std::string code = base::bank_code(party.bic);
-    const bool own = std::any_of(shape.members.begin(), shape.members.end(),
-                                 [&](const auto& member) { return member.node == leg.node && base::bank_code(member.bic) == code; });
+    const bool own = std::ranges::any_of(
+        shape.members, [&](const auto& member) { return member.node == leg.node && base::bank_code(member.bic) == code; });
     return {code, !own || !payment.refs.file.empty()};
 }
 
@@ -69,7 +69,7 @@ Result<> pays_no_account_of_its_own(const events::Payment& payment) {
 
 Result<NamedPayment> resolve_accounts(Host& host, events::PaymentPtr payment) {
     const auto all_legs = [&](auto are) {
-        return std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return are(leg, *payment); });
+        return std::ranges::all_of(payment->legs, [&](const events::Leg& leg) { return are(leg, *payment); });
     };
     // Most payments need no lookup, and so do not take the view's lock.
     if (all_legs(is_settled) || (!host.hub().has_other_account_names() && all_legs(is_plain))) {

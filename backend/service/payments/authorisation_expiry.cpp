@@ -67,8 +67,7 @@ void AuthorisationExpiry::run() {
 
 bool AuthorisationExpiry::load() {
     const auto nodes = m_host.nodes();
-    if (std::any_of(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.state != view::word(view::NodeState::up); }))
-        return false;
+    if (std::ranges::any_of(nodes, [](const NodeFacts& node) { return node.state != view::word(view::NodeState::up); })) return false;
     bool complete = true;
     std::vector<view::TransactionPtr> batch;
     const auto schedule_batch = [&] {

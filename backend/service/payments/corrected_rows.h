@@ -2,8 +2,6 @@
 // A row whose amount or day was corrected repeats no payment (duplicates.h): it is paid, and so was the one that it corrects. Whoever
 // imports the file sees a remark beside the row, for only a person knows whether both are due. Internal to operator.
 #pragma once
-#include <span>
-#include <string>
 #include <vector>
 
 #include "base/text.h"

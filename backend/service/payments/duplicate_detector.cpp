@@ -76,7 +76,7 @@ void DuplicateDetector::leave(const std::shared_ptr<Import>& import) {
 }
 
 bool DuplicateDetector::others_at_work(const Import& import) const {
-    return std::any_of(m_imports.begin(), m_imports.end(), [&](const auto& other) {
+    return std::ranges::any_of(m_imports, [&](const auto& other) {
         const auto alive = other.lock();
         return alive && alive.get() != &import;
     });
@@ -275,7 +275,7 @@ base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& 
     const auto until = m_host.clock().now() + undecided_most;
     for (;;) {
         const auto is_open = [](const EarlierPayment& one) { return !one.decided; };
-        if (std::none_of(found.begin(), found.end(), is_open)) return base::Ok{};
+        if (std::ranges::none_of(found, is_open)) return base::Ok{};
         m_host.hub().catch_up();
         std::erase_if(found, [&](EarlierPayment& one) {
             if (one.decided) return false;
@@ -297,7 +297,7 @@ base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& 
         if (!again) return again.error();
         std::erase_if(found, [&](EarlierPayment& one) {
             if (one.decided) return false;
-            const auto now = std::find_if(again->begin(), again->end(), [&](const EarlierPayment& other) { return other.xid == one.xid; });
+            const auto now = std::ranges::find(*again, one.xid, &EarlierPayment::xid);
             if (now != again->end()) one.decided = now->decided;
             return now == again->end();
         });

@@ -95,7 +95,7 @@ base::Error key_was_used(const std::string& key, const Xid& other) {
 
 // The type that releases authorisations of the given type, or null.
 const types::Type* release_type(const types::Book& book, std::string_view authorisation) {
-    const auto found = std::find_if(book.types.begin(), book.types.end(), [&](const types::Type& type) {
+    const auto found = std::ranges::find_if(book.types, [&](const types::Type& type) {
         return type.releases() && std::find(type.after.begin(), type.after.end(), authorisation) != type.after.end();
     });
     return found == book.types.end() ? nullptr : &*found;
@@ -378,14 +378,14 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         }
         const NodeId bank = place.of == Of::named ? place.node : (place.of == Of::payer_bank ? asked.payer : asked.payee)->node;
         const std::string name = types::own_account(bank, place.own);
-        if (std::none_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) { return leg.account == name; })) continue;
+        if (std::ranges::none_of(payment.legs, [&](const events::Leg& leg) { return leg.account == name; })) continue;
         const auto own = own_account(m_host, bank, place.own, payment.amount.currency);
         if (!own) return own.error();
         place.own = types::purpose_of(bank, *own);
         // What lies there is other people's, but for what the continued payment has put in.
         if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
         const auto reserves = [&](const events::Leg& leg) { return events::gives(leg.kind) && leg.node == bank && leg.account == *own; };
-        if (!asked.left || std::none_of(asked.left->payment->legs.begin(), asked.left->payment->legs.end(), reserves))
+        if (!asked.left || std::ranges::none_of(asked.left->payment->legs, reserves))
             return base::failed_precondition(
                 msg("%1 takes from %2, and continues no payment that has reserved money there", type.name, *own));
     }

@@ -5,12 +5,10 @@
 #include <atomic>
 #include <chrono>
 #include <ctime>
-#include <limits>
 #include <utility>
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "base/utf8.h"
 #include "events/likeness.h"
 #include "payments/clearing/accounts.h"
 #include "payments/clearing/payments.h"
