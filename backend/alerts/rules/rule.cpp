@@ -163,24 +163,11 @@ base::Result<Rule> valid(Rule rule) {
 
 std::string counted(const Rule& rule, std::int64_t since_ns) {
     const Limit limit = read_limit(rule.when).value();
-    std::string terms;
-    switch (limit.measure) {
-        case Measure::refused:
-            terms = "is:refused";
-            break;
-        case Measure::took:
-            terms = "state:committed " + limit.text();
-            break;
-        case Measure::age:
-            terms = "is:open " + limit.text();
-            break;
-        case Measure::amount:
-            terms = "(state:committed or is:refused) currency:" + std::string(limit.currency.code());
-            break;
-        case Measure::count:
-            terms = "(state:committed or is:refused)";  // not what only repeated another one
-            break;
-    }
+    std::string terms = "(state:committed or is:refused)";  // not what only repeated another one
+    if (limit.measure == Measure::refused) terms = "is:refused";
+    if (limit.measure == Measure::took) terms = "state:committed " + limit.text();
+    if (limit.measure == Measure::age) terms = "is:open " + limit.text();
+    if (limit.measure == Measure::amount) terms += " currency:" + std::string(limit.currency.code());
     if (limit.measure != Measure::age) {
         const auto second = [](std::int64_t ns) {
             return view::utc_text(ns).substr(0, std::string_view("2026-11-20T08:15:30").size()) + "Z";

@@ -109,28 +109,21 @@ void seata(const XaId& id, Maker& maker) {
 constexpr std::int32_t atomikos_format = 1096044365;  // "ATOM"
 
 Manager by_format(std::int32_t format) {
-    switch (format) {
-        case 131072:
-        case narayana_format:
-        case 131080:
-        case 131081:
-            return Manager::narayana;
-        case atomikos_format:
-            return Manager::atomikos;
-        case 1114926712:
-            return Manager::bitronix;  // "Btnx"
-        case 9752:
-            return Manager::seata;
-        case 1463898948:  // "WASD"
-        case 1463898970:
-            return Manager::websphere;  // the same on z/OS
-        case 4478019:
-            return Manager::msdtc;
-        case 48801:
-            return Manager::weblogic;
-        default:
-            return Manager::unknown;
-    }
+    using enum Manager;
+    // 1114926712 spells "Btnx" and 1463898948 "WASD"; 1463898970 is the same on z/OS.
+    constexpr std::pair<std::int32_t, Manager> formats[] = {{131072, narayana},
+                                                            {narayana_format, narayana},
+                                                            {131080, narayana},
+                                                            {131081, narayana},
+                                                            {atomikos_format, atomikos},
+                                                            {1114926712, bitronix},
+                                                            {9752, seata},
+                                                            {1463898948, websphere},
+                                                            {1463898970, websphere},
+                                                            {4478019, msdtc},
+                                                            {48801, weblogic}};
+    const auto* found = std::ranges::find(formats, format, [](const auto& one) { return one.first; });
+    return found == std::end(formats) ? unknown : found->second;
 }
 
 bool from_sqlalchemy(std::string_view id) {
@@ -188,23 +181,16 @@ bool is_node_name(std::string_view name) {
 
 Maker maker_of(const XaId& id) {
     Maker maker{.manager = by_format(id.format)};
-    switch (maker.manager) {
-        case Manager::narayana:
-            narayana(id, maker);
-            break;
-        case Manager::atomikos:
-            atomikos(id, maker);
-            break;
-        case Manager::bitronix:
-            bitronix(id, maker);
-            break;
-        case Manager::seata:
-            seata(id, maker);
-            break;
-        default:
-            // Each of its connections makes an id for itself.
-            if (from_sqlalchemy(id.global)) maker.manager = Manager::sqlalchemy, maker.alone = true;
-    }
+    if (maker.manager == Manager::narayana)
+        narayana(id, maker);
+    else if (maker.manager == Manager::atomikos)
+        atomikos(id, maker);
+    else if (maker.manager == Manager::bitronix)
+        bitronix(id, maker);
+    else if (maker.manager == Manager::seata)
+        seata(id, maker);
+    else if (from_sqlalchemy(id.global))  // Each of its connections makes an id for itself.
+        maker.manager = Manager::sqlalchemy, maker.alone = true;
     if (maker.global.empty()) maker.global = readable(id.global);
     maker.group = std::to_string(id.format) + ":" + id.global + (maker.alone ? ":" + id.branch : "");
     return maker;

@@ -55,8 +55,7 @@ std::string TypedPasswords::of(const std::string& uri) const {
 
 void TypedPasswords::accepted(const std::string& uri, const std::string& password) {
     const std::lock_guard lock(m_mutex);
-    const auto found = m_servers.find(uri);
-    if (found == m_servers.end() && password.empty()) return;
+    if (!m_servers.contains(uri) && password.empty()) return;
     m_servers[uri] = {.password = password, .wanted = {}, .why = {}, .again = {}};
 }
 

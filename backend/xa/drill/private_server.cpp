@@ -63,8 +63,6 @@ Result<std::unique_ptr<PrivateServer>> PrivateServer::start(Engine engine) {
     return server;
 }
 
-PrivateServer::~PrivateServer() = default;
-
 Result<> PrivateServer::prepare() {
     auto made = databases::DrillDirectory::make();
     if (!made) return made.error();

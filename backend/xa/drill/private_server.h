@@ -19,7 +19,6 @@ class PrivateServer {
   public:
     // FAILED_PRECONDITION: the server's programs are not installed; the message names the package.
     static Result<std::unique_ptr<PrivateServer>> start(databases::Engine engine);
-    ~PrivateServer();
 
     const std::string& uri() const { return m_uri; }  // as databases::open takes it
     int port() const { return m_port; }
