@@ -117,27 +117,21 @@ base::Result<> Cluster::Impl::prepare() {
 }
 
 void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t ring_events) {
-    NodeSettings settings;
-    settings.core.self = member.node;
+    const base::NodeId id = member.node;
+    LifeSettings settings{{}, m_directory.database(id), security::socket_address(sockets / (id.name() + ".sock")), m_token, nullptr, m_clock, m_faults, {}, {}, {}};
+    settings.core.self = id;
     settings.core.shape = m_members.shared_shape();
     settings.core.prepare_timeout_ms = m_options.prepare_timeout_ms;
     settings.core.lock_timeout_ms = m_options.lock_timeout_ms;
     settings.core.inquiry_first_ms = m_options.inquiry_first_ms;
     settings.core.retry_first_ms = m_options.retry_first_ms;
-    settings.member = member;
-    settings.database = m_directory.database(member.node);
-    settings.listen = security::socket_address(sockets / (member.node.name() + ".sock"));
-    settings.token = m_token;
-    settings.trace = m_options.trace;
-    settings.ring_events = ring_events;
     settings.searched_for_ns = m_options.search_days * 86'400'000'000'000LL;
-    if (m_options.disk) settings.disk = m_options.disk(member.node);
-    NodeLinks links;
-    links.announce = [this](const base::Xid& xid) { m_node_control.announce(xid); };
-    links.ended = [this](base::NodeId id, base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
-    links.linked = [this](base::NodeId node, base::NodeId peer) { m_links.linked(node, peer); };
-    links.log_line = [this](const std::string& line) { m_log(line, Remark::trouble); };
-    m_members.add(std::make_unique<Node>(std::move(settings), m_hub, m_clock, m_faults, std::move(links)));
+    if (m_options.disk) settings.disk = m_options.disk(id);
+    settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
+    settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
+    settings.log_line = [this](const std::string& line) { m_log(line, Remark::trouble); };
+    Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, ring_events);
+    m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));
 }
 
 base::Result<> Cluster::Impl::open_first_accounts() {

@@ -24,14 +24,14 @@ class OneLife {
     base::Result<std::shared_ptr<cluster::Life>> open(std::string listen = {}, const std::string& environment = "sandbox", std::shared_ptr<storage::VfsShim> failing = nullptr) {
         cluster::ClusterOptions options;
         options.environment = environment;
-        cluster::LifeSettings settings{{}, path("A.db"), listen.empty() ? "unix:" + path("A.sock") : std::move(listen), std::string(64, 'a'), failing, clock, sampler, faults, {}, {}, {}};
+        cluster::LifeSettings settings{{}, path("A.db"), listen.empty() ? "unix:" + path("A.sock") : std::move(listen), std::string(64, 'a'), failing, clock, faults, {}, {}, {}};
         settings.core.self = NodeId::of("A");
         settings.core.shape = std::make_shared<const events::ClusterShape>(cluster::make_shape(options, 3));
         settings.ended = [this](base::Incarnation, const std::string&, bool) { over.set_value(); };
         settings.linked = [](NodeId) {};
         settings.log_line = [](const std::string&) {};
         const auto shape = settings.core.shape;
-        auto life = cluster::Life::open(std::move(settings));
+        auto life = cluster::Life::open(std::move(settings), sampler);
         if (!life) return life;
         if (failing) failing->set_write_fails(true);
         if (auto started = (*life)->start(shape); !started) return started.error();

@@ -22,9 +22,9 @@ class OpenOrdersTest : public QObject {
             operators::Hub hub([&clock] { return clock.host_ns(); });
             cluster::Sampler sampler(hub.add_source(), cluster::TraceLevel::all, [](const base::Xid&) {});
             runtime::FaultBox faults;
-            cluster::LifeSettings settings{{}, live.path() + "/" + node + ".db", {}, {}, nullptr, clock, sampler, faults, {}, {}, {}};
+            cluster::LifeSettings settings{{}, live.path() + "/" + node + ".db", {}, {}, nullptr, clock, faults, {}, {}, {}};
             settings.core.self = base::NodeId::of(node);
-            const auto life = cluster::Life::open(std::move(settings));
+            const auto life = cluster::Life::open(std::move(settings), sampler);
             if (life) (void)(*life)->log().catch_up(2000);
             if (life) orders += cluster::open_orders(**life, open, most_read).size();
         }

@@ -83,25 +83,22 @@ bool DataDirectory::was_here(base::NodeId node) const {
 
 int DataDirectory::participants_found() const {
     int count = 0;
-    for (int i = 0; i < base::limits::participants_max; ++i) {
-        const char name[] = {static_cast<char>('A' + i), '\0'};
-        if (was_here(base::NodeId::of(name))) count = i + 1;
-    }
+    for (int i = 0; i < base::limits::participants_max; ++i)
+        if (was_here(participant_id(i))) count = i + 1;
     return count;
 }
 
 int DataDirectory::managers_found() const {
     int count = 0;
-    for (int i = 1; i <= 2 * faults_max + 1; ++i) {
-        if (was_here(base::NodeId::of(i == 1 ? "T" : "T" + std::to_string(i)))) count = i;
-    }
+    for (int i = 1; i <= 2 * faults_max + 1; ++i)
+        if (was_here(manager_id(i))) count = i;
     return count;
 }
 
 std::optional<Made> DataDirectory::made_as() const {
     std::map<Made, int> reported;
-    const auto ask = [&](const std::string& name) {
-        const auto first = storage::SqliteLog::first(database(base::NodeId::of(name)));
+    const auto ask = [&](base::NodeId node) {
+        const auto first = storage::SqliteLog::first(database(node));
         const auto* record = first ? first->record() : nullptr;
         if (!record || !record->shape) return;
         const auto& shape = *record->shape;
@@ -112,8 +109,8 @@ std::optional<Made> DataDirectory::made_as() const {
         }
         ++reported[made];
     };
-    for (int i = 0; i < base::limits::participants_max; ++i) ask(std::string(1, static_cast<char>('A' + i)));
-    for (int i = 1; i <= 2 * faults_max + 1; ++i) ask(i == 1 ? "T" : "T" + std::to_string(i));
+    for (int i = 0; i < base::limits::participants_max; ++i) ask(participant_id(i));
+    for (int i = 1; i <= 2 * faults_max + 1; ++i) ask(manager_id(i));
     const auto most = std::max_element(reported.begin(), reported.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
     return most == reported.end() ? std::nullopt : std::optional(most->first);
 }

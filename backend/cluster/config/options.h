@@ -61,6 +61,9 @@ struct ClusterOptions {
     std::function<void(Remark, const std::string&)> log_line;  // any thread; may be empty
 };
 
+inline base::NodeId participant_id(int index) { return base::NodeId::of(std::string(1, static_cast<char>('A' + index))); }  // from 0
+inline base::NodeId manager_id(int number) { return base::NodeId::of(number == 1 ? "T" : "T" + std::to_string(number)); }     // from 1
+
 base::Result<> validate(const ClusterOptions& options);
 
 // T, then A, B, C...: with the names and BICs of the story; then the further managers of a coordinator that is replicated.

@@ -41,7 +41,6 @@ constexpr std::array<StoryAccount, 5> story{{
 
 constexpr std::int64_t bench_balance_minor = 100'000'000;
 
-std::string participant_name(int index) { return std::string(1, static_cast<char>('A' + index)); }
 
 }  // namespace
 
@@ -80,10 +79,10 @@ events::ClusterShape make_shape(const ClusterOptions& options, int participants,
     shape.members.push_back({shape.coordinator, "Coordinator", ""});
     for (int i = 0; i < participants; ++i) {
         const Bank& bank = banks[static_cast<std::size_t>(i)];
-        shape.members.push_back({base::NodeId::of(participant_name(i)), bank.title, bank.bic, options.colocated && i < 2 * faults ? Shape::both : Shape::by_place});
+        shape.members.push_back({participant_id(i), bank.title, bank.bic, options.colocated && i < 2 * faults ? Shape::both : Shape::by_place});
     }
     for (int i = 2; i <= 2 * faults + 1 && !options.colocated; ++i)
-        shape.members.push_back({base::NodeId::of("T" + std::to_string(i)), "Manager " + std::to_string(i), "", events::ClusterShape::manager});
+        shape.members.push_back({manager_id(i), "Manager " + std::to_string(i), "", events::ClusterShape::manager});
     return shape;
 }
 

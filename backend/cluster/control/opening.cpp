@@ -34,9 +34,8 @@ const base::Result<>* first_failure(const std::vector<base::Result<>>& results) 
 }  // namespace
 
 std::vector<Node*> NodeControl::opened() const {
-    std::vector<Node*> nodes;
-    for (const auto& node : m_members)
-        if (node->is_open()) nodes.push_back(node.get());
+    std::vector<Node*> nodes = m_members.all();
+    std::erase_if(nodes, [](const Node* node) { return !node->is_open(); });
     return nodes;
 }
 
@@ -90,24 +89,20 @@ void NodeControl::tell_searches(const std::vector<Node*>& started) const {
 base::Result<> NodeControl::identify() {
     std::map<std::uint64_t, std::vector<Node*>> reported;
     for (Node* node : opened())
-        if (const auto identity = node->opening().identity()) reported[*identity].push_back(node);
+        if (const auto own = node->opening().identity()) reported[*own].push_back(node);
     const auto fewer = [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); };
     const auto most = std::max_element(reported.begin(), reported.end(), fewer);
-    for (const auto& [identity, nodes] : reported) {
-        if (identity == most->first) continue;
+    for (const auto& [other, nodes] : reported) {
+        if (other == most->first) continue;
         const base::Error foreign = of_another_cluster(nodes.front()->facts().database);
         if (nodes.size() == most->second.size())
             return base::Error{foreign.code, msg("node %1: %2", nodes.front()->id().name(), foreign.message)};
         for (Node* node : nodes) node->put_away(foreign);
     }
     auto shape = m_members.shape();
-    if (reported.empty()) {
-        auto made = security::make_identity();
-        if (!made) return made.error();
-        shape.identity = *made;
-    } else {
-        shape.identity = most->first;
-    }
+    const auto identity = reported.empty() ? security::make_identity() : most->first;
+    if (!identity) return identity.error();
+    shape.identity = *identity;
     m_members.take_shape(std::make_shared<const events::ClusterShape>(std::move(shape)));
     return base::Ok{};
 }

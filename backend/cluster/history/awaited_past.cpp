@@ -6,6 +6,7 @@
 #include <functional>
 #include <span>
 
+#include "cluster/history/open_orders.h"
 #include "events/order.h"
 #include "storage/history/order_index.h"
 #include "view/fold/awaited.h"
@@ -108,10 +109,7 @@ std::vector<events::Event> records_before(const Life& life, const std::vector<ba
             return true;
         });
     std::vector<events::Event> records;
-    for (auto& [lsn, event] : found) {
-        event.durable = false;  // it is on disk: no sync will come that makes it so
-        records.push_back(std::move(event));
-    }
+    for (auto& [lsn, event] : found) records.push_back(replayed(std::move(event)));
     return records;
 }
 
@@ -198,10 +196,7 @@ AwaitedPast awaited_past(const Members& members, const std::string& orders_file,
         auto& before = past.before[node->id()] = records_before(*life, xids, past.xids);
         records.insert(records.end(), before.begin(), before.end());
         for (const auto& event : life->recovered().tail)
-            if (event->record() && past.xids.contains(event->xid)) {
-                records.push_back(*event);
-                records.back().durable = false;
-            }
+            if (event->record() && past.xids.contains(event->xid)) records.push_back(replayed(*event));
     }
     std::sort(records.begin(), records.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     view::View known;
@@ -242,10 +237,7 @@ LateClaims late_claims(const Members& members, const SaidPlaces& said, const vie
     for (const auto& life : lives) {
         const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - std::chrono::steady_clock::now());
         if (!life->log().catch_up(std::max<std::int64_t>(left.count(), 0))) late.all = false;
-        each_record(*life, xids, [&](events::Event&& event) {
-            event.durable = false;  // it is on disk: no sync will come that makes it so
-            records.push_back(std::move(event));
-        });
+        each_record(*life, xids, [&](events::Event&& event) { records.push_back(replayed(std::move(event))); });
     }
     std::sort(records.begin(), records.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     view::View known;

@@ -21,11 +21,9 @@ static std::vector<events::Event> late_orders(const Life& late, const operators:
     const auto known = hub.with_view([](const view::View& now) { return now.open_transactions(); });
     const std::set<base::Xid> open(known.begin(), known.end());
     auto orders = open_orders(late, open);
-    for (const auto& event : late.recovered().tail) {
-        if (!event->record() || event->record()->kind != events::RecordKind::order || !open.contains(event->xid)) continue;
-        orders.push_back(*event);
-        orders.back().durable = false;  // it is on disk: no sync will come that makes it so
-    }
+    for (const auto& event : late.recovered().tail)
+        if (event->record() && event->record()->kind == events::RecordKind::order && open.contains(event->xid))
+            orders.push_back(replayed(*event));
     return orders;
 }
 
@@ -99,8 +97,7 @@ void HistoryReplay::tell_history() {
         std::move(before.begin(), before.end(), std::back_inserter(delivered));
         for (const auto& event : recovered.tail) {
             if (!event->record() || !wanted(*event->record(), whole)) continue;
-            delivered.push_back(*event);
-            delivered.back().durable = false;                                      // it is on disk: no sync will come that makes it so
+            delivered.push_back(replayed(*event));
             if (!whole && event->record()->kind == events::RecordKind::account) {  // what was posted since is not replayed with it
                 delivered.back().kind = events::EventKind::balance;
                 delivered.back().incarnation = 0;
@@ -137,8 +134,7 @@ void HistoryReplay::tell_books(const Node& late) {
     for (const auto& event : life->recovered().tail) {
         const events::Record* record = event->record();
         if (!whole || !record || (record->kind != events::RecordKind::account && record->kind != events::RecordKind::account_set)) continue;
-        delivered.push_back(*event);
-        delivered.back().durable = false;
+        delivered.push_back(replayed(*event));
     }
     m_past->push(std::move(delivered));
 }

@@ -10,6 +10,7 @@
 
 #include "base/account_number.h"
 #include "base/text.h"
+#include "cluster/history/open_orders.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -41,15 +42,11 @@ std::vector<OfPayments> of_each(const std::vector<std::shared_ptr<Life>>& lives,
     return found;
 }
 
-// What was read is on disk: no sync will come that makes it so.
 template <class Answer>
 void add(operators::Host::Past& past, base::Result<Answer>&& found, bool caught_up) {
     past.complete = past.complete && caught_up && found.ok() && found->complete;
     if (!found.ok()) return;
-    for (auto& event : found->events) {
-        event.durable = false;
-        past.events.push_back(std::move(event));
-    }
+    for (auto& event : found->events) past.events.push_back(replayed(std::move(event)));
 }
 
 }  // namespace

@@ -67,10 +67,7 @@ std::vector<events::Event> open_orders(const Life& life, const std::set<base::Xi
     }
     read_behind_index(life, std::max(known, until - std::min(until, most_read)) + 1, until, open, take);
     std::vector<events::Event> orders;
-    for (auto& [lsn, event] : found) {
-        event.durable = false;  // it is on disk: no sync will come that makes it so
-        orders.push_back(std::move(event));
-    }
+    for (auto& [lsn, event] : found) orders.push_back(replayed(std::move(event)));
     return orders;
 }
 

@@ -13,6 +13,12 @@
 
 namespace indoubt::cluster {
 
+// A record from a log, as the hub gets it. It is on disk already, so the view must not wait for a sync.
+inline events::Event replayed(events::Event event) {
+    event.durable = false;
+    return event;
+}
+
 inline constexpr std::uint64_t orders_read_most = 1'000'000;
 
 // A snapshot has the records of open payments without their times. The log has those: by payment, kind, and whether the coordinator wrote

@@ -21,10 +21,10 @@ constexpr auto idle_most = 3600s;
 constexpr int stop_streams_ms = 200, stop_streams_most_ms = 5000;
 }  // namespace
 
-Life::Life(LifeSettings settings) : m_settings(std::move(settings)), m_name(m_settings.core.self.name()) {}
+Life::Life(LifeSettings settings, Sampler& sampler) : m_settings(std::move(settings)), m_sampler(sampler), m_name(m_settings.core.self.name()) {}
 
-base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings) {
-    std::shared_ptr<Life> self(new Life(std::move(settings)));
+base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& sampler) {
+    std::shared_ptr<Life> self(new Life(std::move(settings), sampler));
     Life* life = self.get();
     storage::LogOptions options;
     options.node = life->m_name;
@@ -52,16 +52,10 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings) {
     auto opened = storage::SqliteLog::open(life->m_settings.database, std::move(options), std::move(callbacks));
     if (!opened) return opened.error();
     life->m_log = std::move(opened->log);
-    life->m_recovered = std::move(opened->recovered);
-    life->m_remarks = std::move(opened->remarks);
-    life->m_searches_log = opened->paid_unread > 0;
-    life->m_remembered = opened->remembered;
-    life->m_copied = opened->copied;
-    life->m_missing = std::move(opened->missing);
-    life->m_last_begun = static_cast<base::Incarnation>(opened->last_incarnation);
-    life->begin_after(life->m_last_begun);
+    life->m_opened = std::move(*opened);
+    life->begin_after(life->last_begun());
     const auto first = life->m_log->read(1, 1);
-    life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_recovered);
+    life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_opened.recovered);
     if (const auto writer = life->m_shape.writer; !writer.empty() && writer != life->m_settings.core.self)
         return base::failed_precondition(msg("the database %1 holds the log of node %2, not of %3: its money and its votes would count twice; put back the file that was made here", life->m_settings.database, writer.name(), life->m_name));
     return self;
@@ -73,27 +67,27 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
     m_settings.core.shape = std::move(shape);
     if (m_settings.core.shape->manages(m_settings.core.self)) m_log->index_payments();  // others begin none
-    m_settings.clock.start_after(m_recovered.last_hlc);
-    m_settings.sampler.hub().busy();  // until its events are published, which is once its incarnation is durable
-    runtime::Ports ports{*m_log, *this, m_settings.clock, m_settings.sampler, m_settings.faults,
+    m_settings.clock.start_after(m_opened.recovered.last_hlc);
+    m_sampler.hub().busy();  // until its events are published, which is once its incarnation is durable
+    runtime::Ports ports{*m_log, *this, m_settings.clock, m_sampler, m_settings.faults,
                          [this](const runtime::OutAnswer& answer) { m_requests.answer(answer); },
                          [this](const Text& why) {
                              std::lock_guard lock(m_state_mutex);
                              m_why = why;
                          }};
-    auto driver = runtime::Driver::start(m_settings.core, m_recovered, std::move(ports));
+    auto driver = runtime::Driver::start(m_settings.core, m_opened.recovered, std::move(ports));
     if (!driver) {
-        m_settings.sampler.hub().idle();
+        m_sampler.hub().idle();
         return driver.error();
     }
     m_driver = std::move(driver).value();
     m_incarnation = m_driver->core().incarnation();
     m_losses = m_driver->core().losses();
-    m_whole_until = runtime::whole_until(m_recovered);
+    m_whole_until = runtime::whole_until(m_opened.recovered);
     for (const auto& lost : m_losses.records())
         if (!lost->spans.empty()) m_whole_until = std::min(m_whole_until, lost->at_ns);
     if (auto begun = m_log->begin_incarnation(m_incarnation); !begun) {  // its events wait: nobody has heard of it
-        m_settings.sampler.hub().idle();
+        m_sampler.hub().idle();
         m_driver.reset();
         return begun;
     }
@@ -118,7 +112,7 @@ void Life::begin_after(base::Incarnation incarnation) { m_settings.core.least_in
 Life::~Life() { finish(msg("the program ends"), false); }
 
 void Life::go() {
-    m_recovered = {};
+    m_opened.recovered = {};
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), ("node " + m_name).substr(0, 15).c_str());
         run();
@@ -146,7 +140,7 @@ void Life::run() {
         const auto next = m_driver->next_timer_ns();
         const auto deadline = next ? HostClock::at_cluster_ns(*next) : std::chrono::steady_clock::now() + idle_most;
         if (!m_mailbox.take(batch, deadline)) break;
-        if (m_driver->announced()) m_settings.sampler.hub().busy();
+        if (m_driver->announced()) m_sampler.hub().busy();
         base::Turn turn;
         for (auto& input : batch) {
             fetch_messages_ahead(std::span(&input, batch.data() + batch.size()));
@@ -165,13 +159,13 @@ void Life::run() {
         if (lives && !m_ending.load()) {
             const auto due = m_driver->next_timer_ns();
             if (due && *due <= m_settings.clock.cluster_ns()) lives = m_driver->fire_timers();
-            (void)m_settings.sampler.take_submitted();  // of a payment whose day has come: nobody waits for its XID
+            (void)m_sampler.take_submitted();  // of a payment whose day has come: nobody waits for its XID
         }
         // What a step released before a fault struck has left the node; what an order or the disk cut off has not.
         if (!m_ending.load()) m_network->flush();
         turn.end();  // other nodes are at work while this one answers its clients
-        m_settings.sampler.flush();
-        if (m_driver->announced()) m_settings.sampler.hub().idle();
+        m_sampler.flush();
+        if (m_driver->announced()) m_sampler.hub().idle();
         publish_figures();
         for (const auto& done : after_batch) done();
         after_batch.clear();
@@ -194,11 +188,11 @@ void Life::run() {
 
 void Life::tell_crash(const Text& why) {
     if (!m_driver->crashed()) {
-        if (m_driver->announced()) m_settings.sampler.hub().busy();
+        if (m_driver->announced()) m_sampler.hub().busy();
         m_driver->crash_now(why);
-        m_settings.sampler.flush();
+        m_sampler.flush();
     }
-    m_settings.sampler.hub().idle();
+    m_sampler.hub().idle();
 }
 
 bool Life::process(runtime::DriverInput&& input) {
@@ -207,13 +201,13 @@ bool Life::process(runtime::DriverInput&& input) {
     if (submit || answer) {
         const std::uint64_t request = submit ? submit->request : m_driver->request_of(*answer);
         const bool lives = m_driver->handle(std::move(input));
-        if (auto xid = m_settings.sampler.take_submitted()) m_requests.accepted(request, *xid);
+        if (auto xid = m_sampler.take_submitted()) m_requests.accepted(request, *xid);
         return lives;
     }
     if (const auto* envelope = std::get_if<events::Envelope>(&input); envelope && envelope->keep_trace)
-        m_settings.sampler.keep(envelope->message->xid);
+        m_sampler.keep(envelope->message->xid);
     else if (const auto* kept = std::get_if<runtime::KeepTrace>(&input))
-        m_settings.sampler.keep(kept->xid);
+        m_sampler.keep(kept->xid);
     return m_driver->handle(std::move(input));
 }
 
@@ -226,8 +220,8 @@ void Life::stand_still(base::Turn& turn) {
     m_driver->handle(runtime::Suspension{true, std::move(suspended)});
     turn.end();
     m_network->flush();
-    m_settings.sampler.flush();
-    m_settings.sampler.hub().idle();
+    m_sampler.flush();
+    m_sampler.hub().idle();
     {
         std::unique_lock lock(m_state_mutex);
         m_paused = true;
@@ -237,7 +231,7 @@ void Life::stand_still(base::Turn& turn) {
         resumed = m_resume_why;
         m_state_changed.notify_all();
     }
-    m_settings.sampler.hub().busy();
+    m_sampler.hub().busy();
     if (!m_ending.load()) m_driver->handle(runtime::Suspension{false, std::move(resumed)});
 }
 
@@ -265,7 +259,7 @@ void Life::connected(base::NodeId node, base::Incarnation incarnation) {
 void Life::rejected(const std::string& why) { m_settings.log_line("node " + m_name + ": " + why); }
 
 void Life::send(const events::Envelope& envelope) {
-    if (envelope.keep_trace) m_settings.sampler.keep(envelope.message->xid);
+    if (envelope.keep_trace) m_sampler.keep(envelope.message->xid);
     if (m_network) m_network->send(envelope);
 }
 

@@ -35,7 +35,6 @@ struct LifeSettings {
     std::string database, listen, token;
     std::shared_ptr<storage::VfsShim> disk;                   // null: its own
     HostClock& clock;
-    Sampler& sampler;
     runtime::FaultBox& faults;
     // The incarnation ended by itself: a fault or its disk. On the loop thread, as its last act; must only enqueue.
     std::function<void(base::Incarnation incarnation, const Text& why, bool broken)> ended;
@@ -56,17 +55,17 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
   public:
     // Opens the log and reads it; no record is written. `recovered` stays readable until go(). Errors: the log's; FAILED_PRECONDITION:
     // it is another node's.
-    static base::Result<std::shared_ptr<Life>> open(LifeSettings settings);
+    static base::Result<std::shared_ptr<Life>> open(LifeSettings settings, Sampler& sampler);
     ~Life() override;
     const LogShape& log_shape() const { return m_shape; }
     // Of the cluster that this log belongs to; nothing: it is new.
     std::optional<std::uint64_t> identity() const { return m_shape.cluster ? std::optional(m_shape.cluster->identity) : std::nullopt; }
     void begin_after(base::Incarnation incarnation);
     // What the file beside the log says of it.
-    bool remembered() const { return m_remembered; }
-    bool copied() const { return m_copied; }  // its files are a copy, made while a node had them open or after it had crashed
-    base::Incarnation last_begun() const { return m_last_begun; }
-    const std::optional<storage::MissingRecords>& missing() const { return m_missing; }
+    bool remembered() const { return m_opened.remembered; }
+    bool copied() const { return m_opened.copied; }  // its files are a copy, made while a node had them open or after it had crashed
+    base::Incarnation last_begun() const { return static_cast<base::Incarnation>(m_opened.last_incarnation); }
+    const std::optional<storage::MissingRecords>& missing() const { return m_opened.missing; }
     // Records are gone: this LOST record is the first thing that the new life writes down.
     void go_on_without(events::RecordPtr lost) { m_settings.core.lost = std::move(lost); }
     // Replays the log, begins an incarnation, listens. Errors: the transport's; FAILED_PRECONDITION: it is another cluster's log, or does
@@ -74,10 +73,10 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::Result<> start(std::shared_ptr<const events::ClusterShape> shape);
 
     transport::PeerNetwork& network() { return *m_network; }  // connect() before go()
-    const ports::Recovered& recovered() const { return m_recovered; }
+    const ports::Recovered& recovered() const { return m_opened.recovered; }
     const runtime::Core& core() const { return m_driver->core(); }  // before go() only
-    const std::vector<std::string>& remarks() const { return m_remarks; }
-    bool searches_log() const { return m_searches_log; }  // since its start, for payments of before
+    const std::vector<std::string>& remarks() const { return m_opened.remarks; }
+    bool searches_log() const { return m_opened.paid_unread > 0; }  // since its start, for payments of before
     void go();
 
     bool post(runtime::DriverInput input);                     // false: it has ended
@@ -121,7 +120,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     struct Wake { std::function<void()> after_batch; };
     using Input = std::variant<runtime::DriverInput, Wake>;
 
-    explicit Life(LifeSettings settings);
+    Life(LifeSettings settings, Sampler& sampler);
     void received(std::vector<events::Envelope>&& envelopes) override;
     void connected(base::NodeId node, base::Incarnation incarnation) override;
     void rejected(const std::string& why) override;
@@ -136,18 +135,14 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::Error gone() const;
 
     LifeSettings m_settings;
+    Sampler& m_sampler;
     const std::string m_name;
     runtime::Mailbox<Input> m_mailbox;
     Requests m_requests;
-    ports::Recovered m_recovered;
+    storage::OpenedLog m_opened;  // what opening the log found; the log itself is m_log
     LogShape m_shape;
     events::Losses m_losses;
     std::int64_t m_whole_until = 0;
-    bool m_remembered = false, m_copied = false;
-    base::Incarnation m_last_begun = 0;
-    std::optional<storage::MissingRecords> m_missing;
-    std::vector<std::string> m_remarks;
-    bool m_searches_log = false;
     std::unique_ptr<storage::SqliteLog> m_log;
     std::unique_ptr<transport::PeerNetwork> m_network;
     std::unique_ptr<runtime::Driver> m_driver;

@@ -8,34 +8,15 @@ namespace {
 constexpr std::size_t wanted_max = 1024;  // of these, only what a crash kept from being read costs a look into the ring
 }  // namespace
 
-Node::Node(NodeSettings settings, operators::Hub& hub, HostClock& clock, runtime::FaultBox& faults, NodeLinks links)
-    : m_settings(std::move(settings)),
-      m_clock(clock),
-      m_faults(faults),
-      m_links(std::move(links)),
-      m_sampler(hub.add_source(), m_settings.trace, m_links.announce, m_settings.ring_events) {}
-
 base::Result<> Node::open(bool accept_loss) {
     promote();
-    runtime::CoreConfig core = m_settings.core;
+    LifeSettings settings = m_settings;
+    settings.accept_loss = accept_loss;
     {
         std::lock_guard lock(m_mutex);
-        core.least_incarnation = m_last.incarnation + 1;
+        settings.core.least_incarnation = m_last.incarnation + 1;
     }
-    LifeSettings settings{std::move(core),
-                          m_settings.database,
-                          m_settings.listen,
-                          m_settings.token,
-                          m_settings.disk,
-                          m_clock,
-                          m_sampler,
-                          m_faults,
-                          [this](base::Incarnation incarnation, const Text& why, bool broken) { m_links.ended(id(), incarnation, why, broken); },
-                          [this](base::NodeId peer) { m_links.linked(id(), peer); },
-                          m_links.log_line,
-                          accept_loss,
-                          m_settings.searched_for_ns};
-    auto life = Life::open(std::move(settings));
+    auto life = Life::open(std::move(settings), m_sampler);
     if (!life) {
         const base::Error error = failed(life.error());
         std::lock_guard lock(m_mutex);
@@ -50,7 +31,7 @@ base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
     m_settings.core.shape = shape;
     auto life = std::move(m_opening);
     if (auto started = life->start(std::move(shape)); !started) return failed(started.error());
-    for (const auto& remark : life->remarks()) m_links.log_line("node " + id().name() + ": " + remark);
+    for (const auto& remark : life->remarks()) m_settings.log_line("node " + id().name() + ": " + remark);
     std::lock_guard lock(m_mutex);
     m_life = std::move(life);
     m_address = m_life->network().address();
@@ -126,7 +107,7 @@ std::shared_ptr<Life> Node::life() const {
 base::Result<std::shared_ptr<Life>> Node::reach() const {
     std::lock_guard lock(m_mutex);
     if (m_life && !m_life->paused()) return m_life;
-    const std::string& title = m_settings.member.title;
+    const std::string& title = m_member.title;
     const Text name = title.empty() ? base::verbatim(id().name()) : id().name() + " (" + events::stored_name(title) + ")";
     if (m_life) return base::unavailable(msg("node %1 is suspended; resume it first", name));
     return base::unavailable(m_problem.empty() ? msg("node %1 is down; start it first", name) : msg("node %1 is down: %2", name, m_problem));
@@ -146,8 +127,8 @@ operators::NodeFacts Node::facts() const {
     std::lock_guard lock(m_mutex);
     operators::NodeFacts facts;
     facts.node = id();
-    facts.title = m_settings.member.title;
-    facts.bic = m_settings.member.bic;
+    facts.title = m_member.title;
+    facts.bic = m_member.bic;
     facts.state = !m_life ? "down" : m_life->paused() ? "suspended" : "up";
     facts.coordinator = m_settings.core.manages() && !m_settings.core.participates();
     facts.address = m_address;

@@ -13,27 +13,11 @@
 
 namespace indoubt::cluster {
 
-struct NodeSettings {
-    runtime::CoreConfig core;
-    events::ClusterShape::Member member;
-    std::string database, listen, token;
-    std::shared_ptr<storage::VfsShim> disk;
-    TraceLevel trace = TraceLevel::sampled;
-    std::size_t ring_events = base::limits::trace_ring_events_max;
-    std::int64_t searched_for_ns = 0;  // storage::LogOptions
-};
-
-struct NodeLinks {
-    std::function<void(const base::Xid& xid)> announce;                                // a reason to keep a trace
-    // Its Life of that incarnation ended by itself.
-    std::function<void(base::NodeId node, base::Incarnation incarnation, const Text& why, bool broken)> ended;
-    std::function<void(base::NodeId node, base::NodeId peer)> linked;
-    std::function<void(const std::string&)> log_line;
-};
-
 class Node {
   public:
-    Node(NodeSettings settings, operators::Hub& hub, HostClock& clock, runtime::FaultBox& faults, NodeLinks links);
+    // Each incarnation starts with a copy of `settings`.
+    Node(events::ClusterShape::Member member, LifeSettings settings, Sampler sampler)
+        : m_member(std::move(member)), m_settings(std::move(settings)), m_sampler(std::move(sampler)) {}
 
     base::NodeId id() const { return m_settings.core.self; }
     bool coordinator() const { return m_settings.core.is_coordinator(); }
@@ -64,10 +48,8 @@ class Node {
   private:
     base::Error failed(const base::Error& error);                      // remembered as its problem
 
-    NodeSettings m_settings;
-    HostClock& m_clock;
-    runtime::FaultBox& m_faults;
-    NodeLinks m_links;
+    const events::ClusterShape::Member m_member;
+    LifeSettings m_settings;
     Sampler m_sampler;
     mutable std::mutex m_mutex;
     std::shared_ptr<Life> m_opening;                                   // control thread

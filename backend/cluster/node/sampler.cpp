@@ -33,14 +33,7 @@ bool is_reason(const events::Event& event) {
 
 }  // namespace
 
-std::string_view word(TraceLevel level) {
-    switch (level) {
-        case TraceLevel::off: return "off";
-        case TraceLevel::sampled: return "sampled";
-        case TraceLevel::all: return "all";
-    }
-    return "?";
-}
+std::string_view word(TraceLevel level) { return level == TraceLevel::off ? "off" : level == TraceLevel::sampled ? "sampled" : "all"; }
 
 base::Result<TraceLevel> parse_trace_level(std::string_view text) {
     for (TraceLevel level : {TraceLevel::off, TraceLevel::sampled, TraceLevel::all})
@@ -53,12 +46,8 @@ Sampler::Sampler(operators::HubSource& hub, TraceLevel level, std::function<void
 
 void Sampler::publish(events::Event&& event) {
     if (event.kind == events::EventKind::submit) m_submitted = event.xid;
-    if (m_level == TraceLevel::all) {
-        m_out.push_back(std::move(event));
-        return;
-    }
     if (m_level == TraceLevel::sampled && !event.xid.empty()) watch(event);
-    if (!events::is_trace(event)) {
+    if (m_level == TraceLevel::all || !events::is_trace(event)) {
         m_out.push_back(std::move(event));
         return;
     }

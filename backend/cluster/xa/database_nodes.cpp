@@ -40,6 +40,10 @@ events::PaymentPtr described(const databases::Maker& maker) {
     return payment;
 }
 
+runtime::OutAnswer answer_with(base::ErrorCode code, Text text, const base::Xid& xid = {}) {
+    return {.xid = xid, .code = code, .text = std::move(text)};
+}
+
 bool commits(OrderKind kind) { return kind == OrderKind::force_commit || kind == OrderKind::deliver_commit; }
 bool settles(OrderKind kind) { return commits(kind) || kind == OrderKind::force_rollback || kind == OrderKind::deliver_abort; }
 
@@ -80,7 +84,7 @@ void DatabaseNode::enqueue(std::function<void()> job) {
 }
 
 void DatabaseNode::order(runtime::OperatorOrder order, operators::AnswerCallback answer) {
-    enqueue([this, job = Job{std::move(order), std::move(answer)}] { settle(job); });
+    enqueue([this, order = std::move(order), answer = std::move(answer)] { answer(settle(order)); });
 }
 
 std::future<DatabaseNode::Checked> DatabaseNode::check(const base::Xid& xid, OrderKind kind, bool listed) {
@@ -306,16 +310,11 @@ void DatabaseNode::end(const GoneBranch& gone) {
 // somewhere, and everybody is to see it.
 runtime::OutAnswer DatabaseNode::finish(const base::Xid& xid, events::OperatorNote by) {
     const auto decision = m_parts.transactions.decision(xid);
-    runtime::OutAnswer answer;
-    answer.code = base::ErrorCode::unavailable;
-    answer.text = msg("nothing is decided yet");
-    if (decision.lsn == 0) return answer;
+    if (decision.lsn == 0) return answer_with(base::ErrorCode::unavailable, msg("nothing is decided yet"));
     if (m_parts.transactions.is_over(xid, m_id)) {  // nothing is left to write down, and its machine takes no order any more
         m_held.erase(xid);
         m_parts.transactions.forget(xid);
-        answer.code = base::ErrorCode::ok;
-        answer.text = msg("it has ended");
-        return answer;
+        return answer_with(base::ErrorCode::ok, msg("it has ended"));
     }
     if (m_held.at(xid).against) {
         runtime::OperatorOrder forced;
@@ -325,7 +324,7 @@ runtime::OutAnswer DatabaseNode::finish(const base::Xid& xid, events::OperatorNo
         forced.note = std::make_shared<const events::OperatorNote>(by);
         tell(std::move(forced));
     }
-    answer = deliver(xid, decision, by);
+    auto answer = deliver(xid, decision, by);
     if (answer.code == base::ErrorCode::ok) {
         m_held.erase(xid);
         m_parts.transactions.forget(xid);
@@ -348,10 +347,9 @@ runtime::OutAnswer DatabaseNode::deliver(const base::Xid& xid, const ForeignTran
 
 runtime::OutAnswer DatabaseNode::tell(runtime::OperatorOrder order) {
     auto sent = m_parts.members.ask(m_id, std::move(order));
-    runtime::OutAnswer failed;
-    failed.code = sent ? base::ErrorCode::unavailable : sent.error().code;
-    failed.text = sent ? msg("it could not be written down in time") : sent.error().message;
-    return sent && sent->wait_for(10s) == std::future_status::ready ? sent->get() : failed;
+    if (!sent) return answer_with(sent.error().code, sent.error().message);
+    if (sent->wait_for(10s) == std::future_status::ready) return sent->get();
+    return answer_with(base::ErrorCode::unavailable, msg("it could not be written down in time"));
 }
 
 void DatabaseNode::note(const base::Xid& xid, const Text& text) {
@@ -431,26 +429,20 @@ std::optional<base::Error> DatabaseNode::unlisted_branch(const base::Xid& xid) {
         msg("%1 has a branch that was only just found, so its manager may still be running. Try again in a few seconds", m_attached.name));
 }
 
-void DatabaseNode::settle(Job job) {
-    runtime::OutAnswer answer;
-    answer.xid = job.order.xid;
-    const auto fail = [&](base::ErrorCode code, const Text& text) {
-        answer.code = code;
-        answer.text = text;
-        job.answer(answer);
-    };
-    if (!settles(job.order.kind)) return job.answer(tell(std::move(job.order)));
-    const base::Xid xid = job.order.xid;
-    if (const auto why = objection(xid, job.order.kind)) return fail(why->code, why->message);
+runtime::OutAnswer DatabaseNode::settle(const runtime::OperatorOrder& order) {
+    const auto fail = [&](base::ErrorCode code, const Text& text) { return answer_with(code, text, order.xid); };
+    if (!settles(order.kind)) return tell(order);
+    const base::Xid xid = order.xid;
+    if (const auto why = objection(xid, order.kind)) return fail(why->code, why->message);
     const auto found = m_held.find(xid);
-    if (found == m_held.end()) return job.answer(tell(std::move(job.order)));  // it has ended here, as the node's log says
+    if (found == m_held.end()) return tell(order);  // it has ended here, as the node's log says
     HeldBranches& held = found->second;
 
-    const events::OperatorNote by = job.order.note ? *job.order.note : events::OperatorNote{};
-    const Resolution resolution = commits(job.order.kind) ? Resolution::commit : Resolution::rollback;
+    const events::OperatorNote by = order.note ? *order.note : events::OperatorNote{};
+    const Resolution resolution = commits(order.kind) ? Resolution::commit : Resolution::rollback;
     const auto outcome = resolution == Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
     const bool as_data_say = held.unclear && held.branches.empty();
-    const bool delivers = job.order.kind == OrderKind::deliver_commit || job.order.kind == OrderKind::deliver_abort;
+    const bool delivers = order.kind == OrderKind::deliver_commit || order.kind == OrderKind::deliver_abort;
     events::OperatorNote says = by;
     if (as_data_say) {
         says.facts.unconfirmed_at = m_id;
@@ -492,7 +484,7 @@ void DatabaseNode::settle(Job job) {
     }
     held.against = held.against || decision->outcome != outcome;
     held.unclear = false;  // a person has looked
-    job.answer(finish(xid, by));
+    return finish(xid, by);
 }
 
 DatabaseNodes::DatabaseNodes(const ClusterOptions& options, const Members& members, operators::Hub& hub, NodeControl& control)

@@ -52,10 +52,6 @@ class DatabaseNode {
     void look_at(const base::Xid& xid);
 
   private:
-    struct Job {
-        runtime::OperatorOrder order;
-        operators::AnswerCallback answer;
-    };
     void run();
     base::Result<> look();  // an error: what is held there is not known now
     void take(const std::vector<databases::Branch>& branches);
@@ -68,7 +64,7 @@ class DatabaseNode {
     std::optional<base::Error> objection(const base::Xid& xid, commit::OrderKind kind);
     std::optional<base::Error> unlisted_branch(const base::Xid& xid);
     void enqueue(std::function<void()> job);
-    void settle(Job job);
+    runtime::OutAnswer settle(const runtime::OperatorOrder& order);
     void explain(const base::Xid& xid);
     base::Error unreachable(const base::Error& why);
     void tells_nothing(const Text& why);                    // at this look; after another one like it the node is down
