@@ -16,7 +16,6 @@
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
-#include "view/fold/discrepancy.h"
 
 namespace indoubt::cli {
 

@@ -12,7 +12,7 @@
 #include "client/report/databases.h"
 #include "events/notes.h"
 #include "events/references.h"
-#include "view/advice/customer_informed.h"
+#include "view/advice/customer.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
 #include "view/filter/order_filter.h"
@@ -20,7 +20,7 @@
 #include "view/fold/foreign.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/same_payer.h"
-#include "view/queries/state_since.h"
+#include "view/queries/waited.h"
 
 namespace indoubt::report {
 

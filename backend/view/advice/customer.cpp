@@ -19,9 +19,9 @@ using Sentences = std::vector<Text>;
 bool takes_from_payer(const events::Payment& payment, base::NodeId node) {
     const auto debit = [](const events::Leg& leg) { return leg.kind == events::LegKind::debit && leg.moves_money(); };
     const auto of_payer = [&](const events::Leg& leg) { return debit(leg) && leg.account == payment.debtor.account; };
-    const bool named = std::any_of(payment.legs.begin(), payment.legs.end(), of_payer);
-    return std::any_of(payment.legs.begin(), payment.legs.end(),
-                       [&](const events::Leg& leg) { return leg.node == node && (named ? of_payer(leg) : debit(leg)); });
+    const bool named = std::ranges::any_of(payment.legs, of_payer);
+    return std::ranges::any_of(payment.legs,
+                               [&](const events::Leg& leg) { return leg.node == node && (named ? of_payer(leg) : debit(leg)); });
 }
 
 // What was forced at the payer's bank has already released the amount, or taken it; nothing there, and it is still reserved.
@@ -95,7 +95,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
         attempt_open = true;
     }
     const auto others = view::open_of_same_payer(view, t);
-    if (std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
+    if (std::ranges::any_of(others, [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
         return msg("Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.");
     if (attempt_open) return msg("Another attempt is still in progress: please do not pay again until we confirm.");
     if (const auto scheduled = view.scheduled(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
@@ -202,7 +202,7 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
         return {msg("This payment went wrong on our side. Please do not pay again until we confirm that it is put right.")};
     const auto against = forced_against(view, t);
     const auto not_on_record = [&](base::NodeId node) { return !t.branch(node)->damage; };
-    const bool wrong = t.damage_open() || std::any_of(against.branches.begin(), against.branches.end(), not_on_record);
+    const bool wrong = t.damage_open() || std::ranges::any_of(against.branches, not_on_record);
     if (t.damage && !wrong) {
         // Forgotten: whether somebody made it good elsewhere no record here can tell.
         if (!view::compensated(t))
@@ -222,6 +222,27 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
             outcome == events::Outcome::abort
                 ? msg("The payment itself was not carried out: please do not pay again until we confirm that the booking is corrected.")
                 : msg("The payment itself counts: please do not pay again.")};
+}
+
+// With four-eyes approval, the customer was told at the time of the request, not of the approval.
+static std::int64_t written_hlc(const view::GivenOrder& order, const std::vector<view::GivenOrder>& orders) {
+    if (order.facts.approved_by.empty()) return order.hlc;
+    std::int64_t asked = 0;
+    for (const view::GivenOrder& one : orders)
+        if (one.hlc <= order.hlc && one.actor == order.actor && one.facts.kind == events::NoteKind::request &&
+            one.facts.comment == order.facts.comment && one.facts.informed == order.facts.informed)
+            asked = std::max(asked, one.hlc);
+    return asked ? asked : order.hlc;
+}
+
+std::optional<CustomerInformed> last_informed(const std::vector<view::GivenOrder>& orders) {
+    std::optional<CustomerInformed> last;
+    for (const view::GivenOrder& order : orders) {
+        if (order.facts.informed.empty()) continue;
+        const std::int64_t hlc = written_hlc(order, orders);
+        if (!last || hlc >= last->hlc) last = CustomerInformed{order.actor, hlc, order.facts.informed};
+    }
+    return last;
 }
 
 }  // namespace indoubt::advice

@@ -2,9 +2,13 @@
 // What to tell the customer of a payment, by the evidence there is. One place: the Desk, the story of the first run, a report and a ticket
 // say the same. Any thread.
 #pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "base/text.h"
+#include "view/fold/given_order.h"
 #include "view/fold/view.h"
 
 namespace indoubt::advice {
@@ -17,5 +21,13 @@ struct OtherAttempts {
 
 // Whole sentences in their order.
 std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts = {});
+
+// What the customer was last told about a payment.
+struct CustomerInformed {
+    std::string by;
+    std::int64_t hlc = 0;
+    std::vector<Text> sentences;
+};
+std::optional<CustomerInformed> last_informed(const std::vector<view::GivenOrder>& orders);  // of one payment, in any order
 
 }  // namespace indoubt::advice

@@ -23,7 +23,7 @@ Wrong wrong_after(const view::Transaction& payment, Outcome decision, const Forc
     for (const view::Branch& branch : payment.branches) {
         const auto& legs = payment.payment->legs;
         const auto here = [&](const events::Leg& leg) { return leg.node == branch.node && leg.moves_money(); };
-        if (std::none_of(legs.begin(), legs.end(), here)) continue;
+        if (std::ranges::none_of(legs, here)) continue;
         const Outcome fixed = fixed_outcome(payment, branch, forcing);
         if (fixed != Outcome::none && fixed != decision) {
             wrong.branches.push_back(branch.node);

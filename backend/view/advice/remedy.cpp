@@ -148,7 +148,7 @@ std::vector<base::NodeId> all_to_start(const view::View& view, const commit::Adv
     const bool has_to_answer = advice.verdict == Verdict::undetermined || refuser_away;
     if (!has_to_answer) {
         if (!remedy || (remedy->order != events::OrderKind::deliver && remedy->order != events::OrderKind::retry)) return {};
-        if (std::any_of(advice.to_tell.begin(), advice.to_tell.end(), [&](base::NodeId node) { return reached(view, node); })) return {};
+        if (std::ranges::any_of(advice.to_tell, [&](base::NodeId node) { return reached(view, node); })) return {};
     }
     std::vector<base::NodeId> away;
     for (const auto node : has_to_answer ? advice.would_settle : advice.to_tell)

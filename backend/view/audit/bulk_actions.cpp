@@ -8,7 +8,6 @@
 #include "base/wide_sum.h"
 #include "events/stake.h"
 #include "view/audit/order_result.h"
-#include "view/filter/order_filter.h"
 
 namespace indoubt::view {
 

@@ -6,9 +6,8 @@
 
 #include "base/text.h"
 #include "events/order.h"
-#include "view/audit/past_requests.h"
 #include "view/filter/order_filter.h"
-#include "view/fold/text_match.h"
+#include "view/fold/force_request.h"
 
 namespace indoubt::view {
 
@@ -29,8 +28,8 @@ constexpr Became done = translatable("done"), refused = translatable("refused"),
 // Whether what was to be forced there was; empty: anywhere.
 bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
     const auto wanted = kind == OrderKind::force_commit ? Heuristic::commit : Heuristic::rollback;
-    return std::any_of(payment.branches.begin(), payment.branches.end(),
-                       [&](const Branch& branch) { return (node.empty() || branch.node == node) && branch.heuristic == wanted; });
+    return std::ranges::any_of(payment.branches,
+                               [&](const Branch& branch) { return (node.empty() || branch.node == node) && branch.heuristic == wanted; });
 }
 
 using Requests = std::vector<ForceRequest>;
@@ -41,7 +40,7 @@ struct Found {
 };
 template <class IsIt>
 Found find(const Requests& requests, const IsIt& is_it) {
-    const auto one = std::find_if(requests.begin(), requests.end(), is_it);
+    const auto one = std::ranges::find_if(requests, is_it);
     if (one == requests.end()) return {};
     return {&*one, one + 1 == requests.end() ? nullptr : &*(one + 1)};
 }
@@ -50,7 +49,7 @@ Found find(const Requests& requests, const IsIt& is_it) {
 bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
     using Kind = events::EvidenceFact::Kind;
     const Kind forced = request.commit ? Kind::forced_commit : Kind::forced_rollback;
-    return std::any_of(next.facts.evidence.begin(), next.facts.evidence.end(), [&](const events::EvidenceFact& fact) {
+    return std::ranges::any_of(next.facts.evidence, [&](const events::EvidenceFact& fact) {
         return (request.branch.empty() || fact.node == request.branch) && (fact.kind == forced || fact.kind == Kind::forgotten);
     });
 }
@@ -104,8 +103,7 @@ bool needs_payment(const GivenOrder& order) {
     constexpr OrderKind reported_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
                                                  OrderKind::approve_request};
     return order.facts.action_kind == events::ActionKind::pay || order.facts.kind == events::NoteKind::request ||
-           std::any_of(std::begin(reported_by_payment), std::end(reported_by_payment),
-                       [&](OrderKind kind) { return order.action == events::word(kind); });
+           std::ranges::any_of(reported_by_payment, [&](OrderKind kind) { return order.action == events::word(kind); });
 }
 
 // How a payment that somebody made has ended is what became of their order.

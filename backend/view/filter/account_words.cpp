@@ -31,7 +31,7 @@ bool AccountWords::fit(const AccountRow& row, std::string_view shown) const {
                                  .amount_minor = row.posted_minor,
                                  .held_minor = row.held_minor});
     const std::string node = row.node.name(), currency = row.currency.code();
-    const bool all = std::all_of(m_words.begin(), m_words.end(), [&](const Needle& word) {
+    const bool all = std::ranges::all_of(m_words, [&](const Needle& word) {
         const char first = word.text().front();
         if (m_words.size() > 1 && word.text().size() == 1 && first >= 'a' && first <= 'z') return word.equals(node);  // "b 1200"
         return word.within(shown) || word.within(row.holder) || word.within(node) || word.within(currency) || word.within(row.aliases);

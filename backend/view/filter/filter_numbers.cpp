@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Numbers, money and spans of time as people write them, and how far such a value goes on behind a blank.
 #include <algorithm>
-#include <array>
 #include <iterator>
 
 #include "base/text.h"
@@ -149,7 +148,7 @@ bool choice_goes_on(std::string_view before, std::string_view rest, FilterField 
     const std::string_view last = without_blanks(before.substr(std::min(before.size(), before.rfind(',') + 1)));
     const std::string whole = lower(last) + "-" + lower(rest.substr(0, rest.find_first_of(" ,)")));
     const auto& choices = filter_choices(field);
-    return std::any_of(choices.begin(), choices.end(), [&](const FilterChoice& one) { return one.text == whole; });
+    return std::ranges::any_of(choices, [&](const FilterChoice& one) { return one.text == whole; });
 }
 
 // An IBAN in its groups of four.
@@ -157,8 +156,8 @@ bool account_goes_on(std::string_view before, std::string_view rest) {
     const auto letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
     if (before.size() < 4 || !letter(before[0]) || !letter(before[1]) || !is_digit(before[2]) || !is_digit(before[3])) return false;
     const std::string_view group = rest.substr(0, rest.find_first_of(" ,)"));
-    return group.size() <= 4 && std::any_of(group.begin(), group.end(), is_digit) &&
-           std::all_of(group.begin(), group.end(), [&](char c) { return letter(c) || is_digit(c); });
+    return group.size() <= 4 && std::ranges::any_of(group, is_digit) &&
+           std::ranges::all_of(group, [&](char c) { return letter(c) || is_digit(c); });
 }
 
 }  // namespace
@@ -202,7 +201,7 @@ bool may_be_thousands(const FilterDecimal& decimal) { return decimal.scale == 3 
 std::optional<std::int64_t> read_filter_duration(std::string_view text) {
     double ns = 0;
     for (text = without_blanks(text); !text.empty(); text = without_blanks(text)) {
-        const auto* end = std::find_if(text.begin(), text.end(), [](char c) { return !is_digit(c) && c != '.' && c != ','; });
+        const auto* end = std::ranges::find_if(text, [](char c) { return !is_digit(c) && c != '.' && c != ','; });
         const auto size = static_cast<std::size_t>(end - text.begin());
         const auto number = read_filter_number(text.substr(0, size));
         text = without_blanks(text.substr(size));

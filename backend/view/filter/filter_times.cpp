@@ -44,7 +44,7 @@ std::string in_utc(const FilterValue& value, Zone zone, std::int64_t now_ns) {
 
 bool since_matches(const FilterNode& term, std::int64_t at_ns, const FilterContext& context) {
     const std::int64_t ago = std::max<std::int64_t>(context.now_hlc - at_ns, 0);
-    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
+    return std::ranges::any_of(term.values, [&](const FilterValue& value) {
         if (!value.clock) return (!value.low || ago >= *value.low) && (!value.high || ago <= *value.high);
         const Zone zone = zone_of(value, context.zone);
         return at_ns >= first_shown(meant(value, zone, context.now_hlc).from, zone);
@@ -52,7 +52,7 @@ bool since_matches(const FilterNode& term, std::int64_t at_ns, const FilterConte
 }
 
 bool time_matches(const FilterNode& term, std::int64_t at_ns, const FilterContext& context) {
-    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
+    return std::ranges::any_of(term.values, [&](const FilterValue& value) {
         const Zone zone = zone_of(value, context.zone);
         const Stretch stretch = meant(value, zone, context.now_hlc);
         const std::int64_t shown = shown_ns(at_ns, zone);

@@ -25,8 +25,7 @@ std::string choices_text(const std::vector<FilterChoice>& choices) {
 
 // As it was written, if that is one word; else with the units that every version reads.
 std::string span_text(std::string_view written, std::int64_t ns) {
-    if (std::all_of(written.begin(), written.end(), [](char c) { return is_digit(c) || c == '.' || (c >= 'a' && c <= 'z'); }))
-        return std::string(written);
+    if (std::ranges::all_of(written, [](char c) { return is_digit(c) || c == '.' || (c >= 'a' && c <= 'z'); })) return std::string(written);
     constexpr std::int64_t second = 1'000'000'000, milli = 1'000'000;
     if (ns % second == 0) return std::to_string(ns / second) + "s";
     return ns % milli == 0 ? std::to_string(ns / milli) + "ms" : std::to_string(ns) + "ns";
@@ -108,7 +107,7 @@ struct ValueReader {
         if (kind == Cause::Kind::rule)
             return wrong(msg("a rule counts payments by a filter of its own: write that one, as Watch and \"alert-rule list\" show it"));
         for (const std::string_view& piece : std::span(pieces).subspan(1)) {
-            const bool since = &piece == &pieces.back() && std::all_of(piece.begin(), piece.end(), is_digit);
+            const bool since = &piece == &pieces.back() && std::ranges::all_of(piece, is_digit);
             if (!since && !NodeId::parse(piece)) return wrong_name();
         }
         return true;
@@ -311,12 +310,12 @@ bool read_written_amount(std::string_view text, WrittenAmount& amount, Text& err
         return false;
     }
     if (text.starts_with("+")) text = without_blanks(text.substr(1));
-    const auto* first = std::find_if(text.begin(), text.end(), is_digit);
+    const auto* first = std::ranges::find_if(text, is_digit);
     if (first == text.end()) return none();
     const std::string_view ahead = without_blanks(text.substr(0, static_cast<std::size_t>(first - text.begin())));
     text.remove_prefix(static_cast<std::size_t>(first - text.begin()));
-    const auto* unit = std::find_if(text.begin(), text.end(),
-                                    [](char c) { return !is_digit(c) && std::string_view(",.' ").find(c) == std::string_view::npos; });
+    const auto* unit =
+        std::ranges::find_if(text, [](char c) { return !is_digit(c) && std::string_view(",.' ").find(c) == std::string_view::npos; });
     std::size_t size = static_cast<std::size_t>(unit - text.begin());
     while (!is_digit(text[size - 1])) --size;
     const auto number = read_filter_number(text.substr(0, size));

@@ -14,7 +14,7 @@ namespace indoubt::view {
 namespace {
 
 bool order_says(const FilterNode& term, const GivenOrder& order) {
-    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
+    return std::ranges::any_of(term.values, [&](const FilterValue& value) {
         const std::string xid = order.xid.empty() ? std::string() : order.xid.short_text();
         for (const std::string* text : {&order.action.english(), &order.actor, &order.reason.english(), &order.ticket, &order.payment,
                                         &order.account, &order.outcome.english(), &xid})
@@ -71,8 +71,8 @@ class OrderJudge {
             case FilterField::since:
                 return since_matches(node, m_order.hlc, m_context);
             case FilterField::node:
-                return std::any_of(node.values.begin(), node.values.end(),
-                                   [&](const FilterValue& value) { return value.node == m_order.node || value.node == node_of(m_order); });
+                return std::ranges::any_of(
+                    node.values, [&](const FilterValue& value) { return value.node == m_order.node || value.node == node_of(m_order); });
             case FilterField::kind:
             case FilterField::message:
             case FilterField::record:

@@ -35,10 +35,10 @@ RowFields row_fields(RowsOf rows) {
 // Of the values of `is:` a row knows two.
 bool rows_can_answer(const FilterNode& node) {
     if (node.op != FilterNode::Op::term)
-        return std::all_of(node.children.begin(), node.children.end(), [](const auto& child) { return rows_can_answer(*child); });
+        return std::ranges::all_of(node.children, [](const auto& child) { return rows_can_answer(*child); });
     constexpr std::uint64_t known = 1u << static_cast<unsigned>(FilterIs::open) | 1u << static_cast<unsigned>(FilterIs::stuck);
     const auto unknown = [](const FilterValue& value) { return (value.bits & ~known) != 0; };
-    return node.field != FilterField::is || std::none_of(node.values.begin(), node.values.end(), unknown);
+    return node.field != FilterField::is || std::ranges::none_of(node.values, unknown);
 }
 
 // The parser knows `state:` and `kind:` only with the values of payments and events. So for accounts these two fields are renamed to
@@ -77,7 +77,7 @@ bool row_says(const FilterValue& value, const ListedRow& row) {
     if (value.text.size() == 1 && !is_digit(value.text.front()) && !row.node.empty())
         return value.needle.equals(row.node.name());  // "b 1200"
     return value.needle.equals(row.node.name()) || value.needle.equals(row.currency.code()) || has(row.party) || has(row.type) ||
-           std::any_of(row.accounts.begin(), row.accounts.end(), has) || std::any_of(row.follows.begin(), row.follows.end(), has);
+           std::ranges::any_of(row.accounts, has) || std::ranges::any_of(row.follows, has);
 }
 
 bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& row) {
@@ -97,9 +97,9 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
         case account_kind_field:
             return value.needle.begins(row.type);
         case FilterField::follows:
-            return std::any_of(row.follows.begin(), row.follows.end(), fits);
+            return std::ranges::any_of(row.follows, fits);
         case FilterField::account:
-            return std::any_of(row.accounts.begin(), row.accounts.end(), is_account);
+            return std::ranges::any_of(row.accounts, is_account);
         case FilterField::currency:
             return value.currency == row.currency;
         case FilterField::amount:
@@ -142,13 +142,12 @@ base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
 bool RowFilter::names_a_field(std::string_view text) {
     const std::string plain = plain_filter(text).text;
     const auto tokens = tokenize_filter(plain);
-    return std::any_of(tokens.begin(), tokens.end(), [](const FilterToken& token) { return token.field != nullptr; });
+    return std::ranges::any_of(tokens, [](const FilterToken& token) { return token.field != nullptr; });
 }
 
 bool RowFilter::matches(const ListedRow& row) const {
     return m_filter.empty() || tree_holds(*m_filter.root(), [&](const FilterNode& term) {
-               return std::any_of(term.values.begin(), term.values.end(),
-                                  [&](const FilterValue& value) { return row_has(term, value, row); });
+               return std::ranges::any_of(term.values, [&](const FilterValue& value) { return row_has(term, value, row); });
            });
 }
 

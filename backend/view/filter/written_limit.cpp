@@ -31,11 +31,10 @@ Holds holds(const FilterNode& term) {
         case FilterField::ended:
             return Holds::briefly;
         case FilterField::claimed:
-            return std::any_of(term.values.begin(), term.values.end(), means_who_asks) ? Holds::briefly : Holds::until_it_gets_on;
+            return std::ranges::any_of(term.values, means_who_asks) ? Holds::briefly : Holds::until_it_gets_on;
         case FilterField::is:
-            return std::any_of(std::begin(brief), std::end(brief), [&](FilterIs fact) { return names_choice(term, fact); })
-                       ? Holds::briefly
-                       : Holds::until_it_gets_on;
+            return std::ranges::any_of(brief, [&](FilterIs fact) { return names_choice(term, fact); }) ? Holds::briefly
+                                                                                                       : Holds::until_it_gets_on;
         case FilterField::state:
         case FilterField::took:
         case FilterField::vote:

@@ -17,7 +17,7 @@ std::vector<AccountRow> accounts_of(const View& view, NodeId node, std::string_v
     }
     // A closed account does not hide an alias of the same name.
     const auto is_closed = [](const AccountRow& row) { return row.state == events::AccountState::closed; };
-    if (!std::all_of(found.begin(), found.end(), is_closed)) return found;
+    if (!std::ranges::all_of(found, is_closed)) return found;
     auto aliased = view.accounts_by_alias(number);
     std::erase_if(aliased, [&](const AccountRow& row) { return !node.empty() && row.node != node; });
     return aliased.empty() ? found : aliased;

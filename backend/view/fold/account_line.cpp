@@ -3,8 +3,6 @@
 #include "base/text.h"
 #include "view/fold/text_match.h"
 
-#include <algorithm>
-
 namespace indoubt::view {
 
 events::AccountLine line_of(const AccountRow& row) {

@@ -11,9 +11,9 @@ namespace indoubt::view {
 void AlertTable::take(NodeId id, const events::RecordPtr& record, std::int64_t hlc) {
     const auto alert = record->order ? events::alert_of(*record->order) : nullptr;
     if (!alert) return;
-    const auto known = std::find_if(m_firing.begin(), m_firing.end(),
-                                    [&](const AlertRow& row) { return events::alert_of(*row.record->order)->rule == alert->rule; });
-    const auto over = std::find_if(m_resolved.begin(), m_resolved.end(), [&](const auto& one) { return one.first == alert->rule; });
+    const auto known =
+        std::ranges::find_if(m_firing, [&](const AlertRow& row) { return events::alert_of(*row.record->order)->rule == alert->rule; });
+    const auto over = std::ranges::find_if(m_resolved, [&](const auto& one) { return one.first == alert->rule; });
     if (over != m_resolved.end() && alert->since_ns <= over->second) return;
     if (known != m_firing.end() && alert->since_ns < events::alert_of(*known->record->order)->since_ns) return;
     if (alert->firing) {

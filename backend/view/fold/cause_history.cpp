@@ -71,7 +71,7 @@ void CauseHistory::know_all(const Diagnosis& diagnosis, std::int64_t hlc) {
 }
 
 void CauseHistory::end_outages(const Diagnosis& diagnosis, const std::function<bool(const Outage&)>& which, std::int64_t hlc) {
-    if (std::none_of(m_outages.begin(), m_outages.end(), [&](const Outage& one) { return one.lasts() && which(one); })) return;
+    if (std::ranges::none_of(m_outages, [&](const Outage& one) { return one.lasts() && which(one); })) return;
     know_all(diagnosis, hlc);
     for (Outage& one : m_outages)
         if (one.lasts() && which(one)) one.mended_hlc = hlc;
@@ -145,7 +145,7 @@ void CauseHistory::slowed(Cause::Kind kind, NodeId id, const Transaction& tx, st
         return root(one.kind) == Cause::Kind::no_answer && !one.in_time && tx.begun_hlc - one.fresh_hlc() <= quiet_ns &&
                (one.node == tx.xid.coordinator || tx.branch(one.node));
     };
-    if (kind == Cause::Kind::not_known && std::any_of(m_episodes.begin(), m_episodes.end(), has_name)) return;
+    if (kind == Cause::Kind::not_known && std::ranges::any_of(m_episodes, has_name)) return;
     if (!known) {
         const bool named = kind == Cause::Kind::no_answer;
         std::erase_if(m_episodes,

@@ -109,7 +109,7 @@ bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_h
     const bool node = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
     if (!cause.payments.empty() || cause.over() || (!link && !node)) return false;
     const auto open = view.open_transactions();
-    return std::any_of(open.begin(), open.end(), [&](const Xid& xid) {
+    return std::ranges::any_of(open, [&](const Xid& xid) {
         const TransactionPtr tx = view.find(xid);
         if (!tx || !tx->stuck(now_hlc)) return false;
         if (link) return keeps_apart({cause.node, cause.peer, cause.both_ways}, *tx, coordinator_life(view, xid));
@@ -119,8 +119,7 @@ bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_h
 }
 
 bool lacks_votes(const View& view, const Cause& cause) {
-    return cause.kind == Cause::Kind::not_delivered && !cause.payments.empty() &&
-           std::all_of(cause.payments.begin(), cause.payments.end(), [&](const Xid& xid) {
+    return cause.kind == Cause::Kind::not_delivered && !cause.payments.empty() && std::ranges::all_of(cause.payments, [&](const Xid& xid) {
                const TransactionPtr tx = view.find(xid);
                return tx && tx->decision == Outcome::none;
            });
@@ -164,7 +163,7 @@ AlsoWait also_wait(const View& view, std::string_view written, std::int64_t now_
     const auto node = NodeId::parse(pieces[1]), peer = NodeId::parse(pieces[2]);
     AlsoWait also;
     const auto cuts = view.cuts();
-    const auto cut = std::find_if(cuts.begin(), cuts.end(), [&](const CutLink& one) {
+    const auto cut = std::ranges::find_if(cuts, [&](const CutLink& one) {
         return kind == word(Cause::Kind::cut_link) && node && peer &&
                ((one.from == *node && one.to == *peer) || (one.from == *peer && one.to == *node));
     });
@@ -188,7 +187,7 @@ AlsoWait also_wait(const View& view, std::string_view written, std::int64_t now_
 
 std::size_t still_collected(const View& view, const Cause& cause) {
     if (cause.mended_hlc == 0 || cause.kind != Cause::Kind::cut_link) return 0;
-    return static_cast<std::size_t>(std::count_if(cause.payments.begin(), cause.payments.end(), [&](const Xid& xid) {
+    return static_cast<std::size_t>(std::ranges::count_if(cause.payments, [&](const Xid& xid) {
         const TransactionPtr tx = view.find(xid);
         const NodeRow* coordinator = view.node(xid.coordinator);
         return tx && tx->decision == Outcome::none && coordinator && coordinator->incarnation == xid.incarnation;

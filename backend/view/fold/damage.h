@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Damage at a cut: which forced branches did the opposite of the decision, whether that is made good, and what is still to be booked.
 #pragma once
+#include <string>
+
+#include "base/text.h"
 #include "view/fold/transaction.h"
 
 namespace indoubt::view {
@@ -22,5 +25,10 @@ std::vector<events::Leg> wrong_if(const Transaction& tx, Outcome stands);
 std::vector<events::Leg> owed(const Transaction& tx);
 // The same for every branch that contradicts the decision and is not forgotten: what its accounts are wrong by, also before it is on record.
 std::vector<events::Leg> missing(const Transaction& tx);
+
+// "120.00 EUR too much". `amount` is without a sign, written as its reader writes amounts.
+inline Text off_by(const std::string& amount, bool has_too_much) {
+    return has_too_much ? msg("%1 too much", amount) : msg("%1 too little", amount);
+}
 
 }  // namespace indoubt::view

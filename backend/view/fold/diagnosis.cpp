@@ -120,7 +120,7 @@ std::optional<Reason> Diagnosis::why_unsettled(Slot slot, const Transaction& tx,
         if (!branch.waiting || now_hlc - branch.waiting_hlc <= stuck_after_ns) continue;
         // Behind a stuck payment's lock: that payment's cause is the one to remedy.
         const auto& holders = branch.waits_for.xids;
-        const bool behind_stuck = std::any_of(holders.begin(), holders.end(), [&](const Xid& xid) {
+        const bool behind_stuck = std::ranges::any_of(holders, [&](const Xid& xid) {
             const auto holder = m_payments.find(xid);
             return holder != TransactionTable::none && m_payments.get(holder)->stuck(now_hlc);
         });
@@ -134,7 +134,7 @@ std::optional<Reason> Diagnosis::why_unsettled(Slot slot, const Transaction& tx,
                 if (const auto broken = broken_node(branch.node)) return broken;
         if (const auto cut = broken_link(tx)) return cut;
         if (const auto healed = repaired(tx, now_hlc)) return healed;
-        const auto branch = std::find_if(tx.branches.begin(), tx.branches.end(), not_delivered_yet);
+        const auto branch = std::ranges::find_if(tx.branches, not_delivered_yet);
         return Reason{Cause::Kind::not_delivered, branch == tx.branches.end() ? tx.xid.coordinator : branch->node, tx.decided_hlc};
     }
     return std::nullopt;
@@ -146,8 +146,8 @@ std::optional<Reason> Diagnosis::why_open(Slot slot, const Transaction& tx, std:
     auto reason = why_unsettled(slot, tx, now_hlc);
     if (!reason || root(reason->kind) != Cause::Kind::no_answer) return reason;
     const auto unreported = [this](NodeId id) { return m_nodes.observation(id).unreported; };
-    const bool nobody_knows = unreported(tx.xid.coordinator) || std::any_of(tx.branches.begin(), tx.branches.end(),
-                                                                            [&](const Branch& branch) { return unreported(branch.node); });
+    const bool nobody_knows =
+        unreported(tx.xid.coordinator) || std::ranges::any_of(tx.branches, [&](const Branch& branch) { return unreported(branch.node); });
     const bool from_log = m_nodes.observation(reason->node).from_log;
     const bool on_disk = tx.decision != Outcome::none && tx.decision_durable;  // Then the records show which branch lacks the decision.
     if (nobody_knows || ((reason->kind == Cause::Kind::no_answer || reason->of_vote) && from_log && !on_disk))
@@ -172,7 +172,7 @@ std::vector<Reason> Diagnosis::all_reasons(std::int64_t now_hlc) const {
 
 std::int64_t Diagnosis::lost_since(const Transaction& tx) const {
     const auto& times = m_logs.loss_times(tx.xid.coordinator);
-    const auto found = std::find_if(times.begin(), times.end(), [&](std::int64_t hlc) { return hlc >= tx.begun_hlc; });
+    const auto found = std::ranges::find_if(times, [&](std::int64_t hlc) { return hlc >= tx.begun_hlc; });
     return found != times.end() && is_a_time(*found) ? *found : 0;
 }
 

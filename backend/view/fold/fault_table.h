@@ -20,7 +20,7 @@ class FaultTable {
 
     // Returns false if the fault was active already. A restarted cluster numbers its faults from 1 again.
     bool activate(const FaultRow& fault) {
-        const auto known = std::find_if(m_rows.begin(), m_rows.end(), [&](const FaultRow& row) { return row.id == fault.id; });
+        const auto known = std::ranges::find_if(m_rows, [&](const FaultRow& row) { return row.id == fault.id; });
         if (known == m_rows.end())
             m_rows.push_back(fault);
         else if (!known->active || known->rule != fault.rule)
@@ -41,8 +41,7 @@ class FaultTable {
 
     void hold(const HeldMessage& message) { m_held.push_back(message); }
     void release(Slot slot, NodeId node) {
-        const auto found =
-            std::find_if(m_held.begin(), m_held.end(), [&](const HeldMessage& one) { return one.slot == slot && one.node == node; });
+        const auto found = std::ranges::find_if(m_held, [&](const HeldMessage& one) { return one.slot == slot && one.node == node; });
         if (found != m_held.end()) m_held.erase(found);
     }
     void drop_held(NodeId node) {

@@ -4,6 +4,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "events/notes.h"
+#include "view/fold/text_match.h"
+#include "view/fold/transaction.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -29,7 +32,7 @@ EvidenceFact branch_fact(const Branch& branch) {
 }
 
 bool includes_fact(const Evidence& evidence, const EvidenceFact& fact) {
-    return std::any_of(evidence.begin(), evidence.end(), [&](const EvidenceFact& one) { return one.text == fact.text; });
+    return std::ranges::any_of(evidence, [&](const EvidenceFact& one) { return one.text == fact.text; });
 }
 
 // The decision comes first, because it matters most.
@@ -61,7 +64,7 @@ Evidence reach_facts(const Transaction& tx, const std::vector<NodeRow>& nodes) {
 }
 
 bool is_back(const EvidenceFact& fact, const std::vector<NodeRow>& nodes) {
-    const auto row = std::find_if(nodes.begin(), nodes.end(), [&](const NodeRow& one) { return one.node == fact.node; });
+    const auto row = std::ranges::find_if(nodes, [&](const NodeRow& one) { return one.node == fact.node; });
     if (row == nodes.end()) return false;
     return fact.kind == EvidenceFact::Kind::suspended ? row->state == NodeState::up : row->incarnation > fact.incarnation;
 }
@@ -143,6 +146,26 @@ void judge_request(Transaction& tx, const std::vector<NodeRow>& nodes, std::int6
     judged->changed = std::move(changed);
     judged->changed_in = changed_in;
     tx.request = std::move(judged);
+}
+
+std::vector<ForceRequest> requests_in(std::vector<events::Event> events) {
+    std::erase_if(events, [](const events::Event& event) {
+        const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
+        return !record || record->kind != events::RecordKind::order || !record->order || events::is_refused(*record->order);
+    });
+    std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+    std::vector<ForceRequest> requests;
+    Transaction alone;
+    for (const auto& event : events) {
+        if (!take_request(alone, *event.record()->order, event.hlc) || !alone.request) continue;
+        if (requests.empty() || requests.back().asked_hlc != alone.request->asked_hlc) requests.emplace_back();
+        requests.back() = *alone.request;
+    }
+    return requests;
+}
+
+bool is_withdrawn(const ForceRequest& request) {
+    return request.end == ForceRequest::End::declined && lower(request.ended_by) == lower(request.asked_by);
 }
 
 }  // namespace indoubt::view

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "events/event.h"
 #include "events/record.h"
 
 namespace indoubt::view {
@@ -44,5 +45,10 @@ events::Evidence evidence_of(const Transaction& tx, const std::vector<NodeRow>& 
 bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64_t hlc);
 // Whether its request still stands, after anything has changed.
 void judge_request(Transaction& tx, const std::vector<NodeRow>& nodes, std::int64_t hlc);
+
+// All requests in the events of one payment, oldest first. An unanswered request that is followed by another one has expired.
+std::vector<ForceRequest> requests_in(std::vector<events::Event> events);
+// Whoever had asked has ended it: then nobody has declined it.
+bool is_withdrawn(const ForceRequest& request);
 
 }  // namespace indoubt::view

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/forced_outcomes.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "view/fold/damage.h"
 #include "view/fold/node_names.h"

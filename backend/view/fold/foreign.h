@@ -15,8 +15,7 @@ inline bool has_databases(const events::ClusterShape& shape) { return shape.coor
 // `manager` is another program. False while nobody has said which nodes there are, and for no node at all.
 inline bool is_foreign(const View& view, NodeId manager) {
     const events::ClusterShape* const shape = view.shape();
-    return shape && !manager.empty() &&
-           std::none_of(shape->members.begin(), shape->members.end(), [&](const auto& member) { return member.node == manager; });
+    return shape && !manager.empty() && std::ranges::none_of(shape->members, [&](const auto& member) { return member.node == manager; });
 }
 
 // A node that is none: the view has it because it has begun a transaction.

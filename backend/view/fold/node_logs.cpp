@@ -44,7 +44,7 @@ void NodeLogs::replicate(NodeId node, const events::Record& record) {
 }
 
 bool NodeLogs::has_replicas() const {
-    return std::any_of(m_logs.begin(), m_logs.end(), [](const Log& log) { return log.replica != nullptr; });
+    return std::ranges::any_of(m_logs, [](const Log& log) { return log.replica != nullptr; });
 }
 
 void NodeLogs::add_loss(NodeId node, const events::Record& lost, std::int64_t hlc) {

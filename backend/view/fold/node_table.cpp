@@ -13,8 +13,8 @@ std::size_t NodeTable::index_of(NodeId id) {
     NodeRow row;
     row.node = id;
     if (m_shape) row.coordinator = m_shape->manages(id) && !m_shape->participates(id);
-    const auto place = std::find_if(m_rows.begin(), m_rows.end(),
-                                    [&](const NodeRow& other) { return !other.coordinator && (row.coordinator || id < other.node); });
+    const auto place =
+        std::ranges::find_if(m_rows, [&](const NodeRow& other) { return !other.coordinator && (row.coordinator || id < other.node); });
     const auto index = static_cast<std::size_t>(place - m_rows.begin());
     m_rows.insert(place, row);
     m_observations.insert(m_observations.begin() + static_cast<std::ptrdiff_t>(index), Observation{});
@@ -63,7 +63,7 @@ void NodeTable::set_shape(std::shared_ptr<const events::ClusterShape> shape) {
 
 // Only the newest term has a leader. A deposed leader may not have noticed yet.
 void NodeTable::elected(NodeId id, std::uint64_t term) {
-    if (std::any_of(m_rows.begin(), m_rows.end(), [&](const NodeRow& row) { return row.leads_term > term; })) return;
+    if (std::ranges::any_of(m_rows, [&](const NodeRow& row) { return row.leads_term > term; })) return;
     for (NodeRow& row : m_rows) row.leads_term = 0;
     edit(id).leads_term = term;
 }

@@ -98,7 +98,7 @@ bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life) {
     const auto loses = [&](NodeId from, NodeId to) {
         return (link.from == from && link.to == to) || (link.both_ways && link.from == to && link.to == from);
     };
-    return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
+    return std::ranges::any_of(tx.branches, [&](const Branch& branch) {
         return (loses(answer, branch.node) && needs(tx, branch, true, collects)) ||
                (loses(branch.node, answer) && needs(tx, branch, false, collects));
     });
@@ -133,7 +133,7 @@ std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
     const auto between = [&](const LostMessages& lost, const Transaction& tx) {
         const NodeId answer = answer_at(tx);
         return lost.concerns(tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
-               std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
+               std::ranges::any_of(tx.branches, [&](const Branch& branch) {
                    if (!silent && ended(branch)) return false;
                    const bool concerned = cause.node == answer || cause.node == branch.node || (whole && cause.peer == branch.node);
                    return concerned && (lost.lose(answer, branch.node) || lost.lose(branch.node, answer));
@@ -145,7 +145,7 @@ std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
             const TransactionPtr tx = view.find(xid);
             return tx && between(*lost, *tx);
         };
-        if (lost && std::any_of(cause.payments.begin(), cause.payments.end(), waits)) return std::move(fault);
+        if (lost && std::ranges::any_of(cause.payments, waits)) return std::move(fault);
     }
     return std::nullopt;
 }

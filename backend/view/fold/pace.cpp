@@ -67,9 +67,7 @@ void PaceMonitor::observe(const Transaction& tx, const NodeTable& nodes, CauseHi
         const auto seen = nodes.observation(id);
         return !nodes.find(id) || seen.unreported || seen.from_log;
     };
-    if (unsure(tx.xid.coordinator) ||
-        std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return unsure(branch.node); }))
-        return;
+    if (unsure(tx.xid.coordinator) || std::ranges::any_of(tx.branches, [&](const Branch& branch) { return unsure(branch.node); })) return;
     const std::int64_t took = tx.ended_hlc - tx.begun_hlc;
     if (took > stuck_after_ns) return;  // It was stuck, and its cause has been recorded.
     if (took < slow_ns || (m_usual_ns != 0 && took < times_usual * m_usual_ns)) {

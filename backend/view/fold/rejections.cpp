@@ -16,7 +16,7 @@ bool turns_payments_away(const View& view, const Cause& cause) {
     const bool away = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
     if (!shape || !away || cause.mended_hlc != 0 || !shape->manages(cause.node)) return false;
     const auto managers = shape->managers();
-    return std::all_of(managers.begin(), managers.end(), [&](NodeId node) { return view.is_away(node); });
+    return std::ranges::all_of(managers, [&](NodeId node) { return view.is_away(node); });
 }
 
 Text text_at_the_door(const View& view, const Cause& cause) {
@@ -51,7 +51,7 @@ TransactionPtr rejected_payment(PaymentPtr payment, const events::ProtocolChoice
 
 void join_rejected(std::vector<events::Event>& marks, std::size_t most) {
     const auto tells = [](const events::Event& mark) { return turned_away(mark) != 0; };
-    const auto all = static_cast<std::size_t>(std::count_if(marks.begin(), marks.end(), tells));
+    const auto all = static_cast<std::size_t>(std::ranges::count_if(marks, tells));
     if (all <= most || most == 0) return;
     struct Run {
         std::size_t length = 0;

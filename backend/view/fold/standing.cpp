@@ -40,7 +40,7 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
         if (!names(id, place_of(one.kind, one.node, one.peer, one.since_hlc).id())) continue;
         const auto left = [&](Slot slot) { return state.payments.get(slot)->begun_hlc <= one.mended_hlc; };
         const auto open = state.payments.open_slots();
-        if (one.lasts() || (now_hlc - one.mended_hlc <= catch_up_ns && std::any_of(open.begin(), open.end(), left))) return Standing::lasts;
+        if (one.lasts() || (now_hlc - one.mended_hlc <= catch_up_ns && std::ranges::any_of(open, left))) return Standing::lasts;
     }
     for (const Episode& one : state.causes.episodes()) {
         if (now_hlc - one.until_hlc <= quiet_ns && names(id, place_of(one.kind, one.node, {}, one.since_hlc).id())) return Standing::lasts;
@@ -48,8 +48,7 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     const std::string_view place = std::string_view(id).substr(0, since == 0 ? id.size() : id.rfind('.'));
     const auto was = [&](const CausePlace& one) { return names(place, place_of(one.kind, one.node, one.peer, 0).place()); };
     const auto fired = [&](const auto& one) { return names(place, "rule." + one.first); };
-    const bool known = std::any_of(state.causes.places().begin(), state.causes.places().end(), was) ||
-                       std::any_of(state.alerts.resolved().begin(), state.alerts.resolved().end(), fired);
+    const bool known = std::ranges::any_of(state.causes.places(), was) || std::ranges::any_of(state.alerts.resolved(), fired);
     if (since == 0) return known ? Standing::over : Standing::not_begun;
     // A payment waits for a while before that is a cause. A view that began with a summary does not know all earlier causes.
     return now_hlc - since <= (known ? stuck_after_ns : quiet_ns) ? Standing::not_begun : Standing::over;

@@ -201,7 +201,7 @@ std::int64_t in_last_year(std::int64_t ns, std::int64_t now) {
 std::optional<WrittenTime> read_time(std::string_view text) {
     WrittenTime time;
     constexpr std::size_t ns_digits = 19;
-    if (text.size() == ns_digits && std::all_of(text.begin(), text.end(), is_digit)) {
+    if (text.size() == ns_digits && std::ranges::all_of(text, is_digit)) {
         std::int64_t ns = 0;
         if (std::from_chars(text.data(), text.data() + text.size(), ns).ec != std::errc{}) return std::nullopt;
         time.covers = {ns, ns};

@@ -8,15 +8,14 @@ namespace indoubt::view {
 namespace {
 
 bool has_leg(const Transaction& tx, const events::Leg& wanted) {
-    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), [&](const events::Leg& leg) {
+    return std::ranges::any_of(tx.payment->legs, [&](const events::Leg& leg) {
         return leg.kind == wanted.kind && leg.node == wanted.node && leg.account == wanted.account;
     });
 }
 
 // A leg of that kind takes from, or gives to, the same account in both.
 bool shares(const Transaction& tx, const Transaction& other, events::LegKind kind) {
-    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(),
-                       [&](const events::Leg& leg) { return leg.kind == kind && has_leg(other, leg); });
+    return std::ranges::any_of(tx.payment->legs, [&](const events::Leg& leg) { return leg.kind == kind && has_leg(other, leg); });
 }
 
 }  // namespace

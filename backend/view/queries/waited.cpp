@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/queries/waited.h"
 
-#include <algorithm>
-#include <vector>
-
 #include "view/fold/causes.h"
 #include "view/fold/text_match.h"
 
@@ -58,6 +55,16 @@ std::optional<EndedCause> ended_cause(std::string_view written) {
     if (!kind || !reported_afterwards(*kind) || link != (kind == Cause::Kind::cut_link)) return std::nullopt;
     ended.cause.kind = *kind;
     return ended;
+}
+
+std::int64_t stands_since(const Transaction& tx) {
+    if (!tx.open()) return tx.ended_hlc;
+    std::int64_t blocked = 0;
+    for (const Branch& branch : tx.branches)
+        if (branch.blocked && branch.blocked_hlc != 0 && (blocked == 0 || branch.blocked_hlc < blocked)) blocked = branch.blocked_hlc;
+    if (tx.state == PaymentState::blocked && blocked != 0) return blocked;
+    if ((tx.state == PaymentState::committing || tx.state == PaymentState::aborting) && tx.decided_hlc != 0) return tx.decided_hlc;
+    return tx.in_doubt_hlc != 0 ? tx.in_doubt_hlc : tx.begun_hlc;
 }
 
 }  // namespace indoubt::view

@@ -2,10 +2,12 @@
 // Which payments had to wait, and for which cause. One rule for Watch, which sees them come and go, and for reports, which look back: both
 // count the same. Any thread.
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "view/fold/transaction.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -28,5 +30,10 @@ struct EndedCause {
 };
 std::string ended_id(const Cause& cause, std::int64_t until_hlc);
 std::optional<EndedCause> ended_cause(std::string_view written);  // nothing: it names no such cause
+
+// Since when a payment is in its current state, so that all screens and reports show the same duration.
+// Blocked: since the first branch that still is could no longer learn the outcome. In doubt: since the first one said YES.
+// Committing, aborting: since it was decided. Over: since it ended.
+std::int64_t stands_since(const Transaction& transaction);
 
 }  // namespace indoubt::view

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <memory>
 
 #include "base/text.h"
 #include "view/fold/flow_summary.h"

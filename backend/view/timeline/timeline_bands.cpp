@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/duration_text.h"
-#include "base/limits.h"
 #include "base/text.h"
 #include "events/compensation.h"
 #include "view/timeline/timeline_parts.h"

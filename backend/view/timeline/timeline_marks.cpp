@@ -27,8 +27,37 @@ Text fault_label(const Event& event) {
     return msg("FAULT");
 }
 
+// What became of a decision to commit that a crash overtook. Only in two-phase commit is it nowhere but in the coordinator's own record;
+// in the other protocols another node holds on disk what it rests on.
+Text commit_label(const TimelineModel& model, int decide) {
+    Text stands = msg("decides %1", "COMMIT");
+    const auto decided = model.events.begin() + decide;
+    const auto others_hold_it = [&](const Event& event) {
+        return event.xid == model.xid && event.record() && event.record()->kind >= events::RecordKind::pre_committed;
+    };
+    if (std::any_of(model.events.begin(), decided, others_hold_it)) return stands;
+    const auto next = [&](auto from, EventKind kind) {
+        return std::find_if(from, model.events.end(),
+                            [&](const Event& event) { return event.kind == kind && event.node == decided->node; });
+    };
+    const auto crash = next(decided, EventKind::crash);
+    if (crash == model.events.end()) return stands;
+    // A node tells of every record before it tells of its crash.
+    const auto written = std::ranges::find_if(model.writes, [&](const TimelineWrite& write) {
+        if (write.append < decide) return false;
+        const Event& append = model.events[static_cast<std::size_t>(write.append)];
+        const events::Record& record = *append.record();
+        return append.ref().node == decided->node && append.incarnation == decided->incarnation && record.coordinator &&
+               record.kind == events::RecordKind::decision;
+    });
+    if (written == model.writes.end()) return msg("about to decide %1", "COMMIT");
+    if (written->durable >= 0) return stands;
+    // The crash came while the record was being written. Only the restart shows that it is not in the log.
+    return msg("decides %1, %2", "COMMIT", next(crash, EventKind::restart) == model.events.end() ? msg("perhaps lost") : msg("lost"));
+}
+
 Text decision_label(const TimelineModel& model, int decide, const events::Note& note) {
-    if (note.outcome == Outcome::commit) return commit_text(commit_fate(model, decide));
+    if (note.outcome == Outcome::commit) return commit_label(model, decide);
     if (note.refusal == Refusal::none) return msg("decides %1", events::word(note.outcome));
     return msg("decides %1, %2", events::word(note.outcome), base::term(events::word(note.refusal)));
 }

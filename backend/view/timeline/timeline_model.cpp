@@ -9,11 +9,8 @@
 
 #include "base/duration_text.h"
 #include "events/clearing_leg.h"
-#include "events/notes.h"
 #include "events/replication.h"
 #include "view/fold/damage.h"
-#include "view/store/event_store.h"
-#include "view/store/judged_events.h"
 #include "view/timeline/timeline_parts.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"

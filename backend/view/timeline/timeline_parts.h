@@ -6,16 +6,6 @@
 
 namespace indoubt::view {
 
-// What became of a COMMIT that its coordinator had in mind.
-enum class CommitFate : std::uint8_t {
-    stands,     // on disk, or on its way there; or others hold what it rests on
-    unwritten,  // a crash came before its record: it was never decided
-    unknown,    // a crash came while its record was being written: only the log knows
-    lost,       // and the log, once read, does not have it
-};
-CommitFate commit_fate(const TimelineModel& model, int decide);  // its event
-Text commit_text(CommitFate fate);                               // "decides COMMIT", ...
-
 // From this event on nobody can tell a branch the outcome, or somebody can again. The fold says so: heads, lists and lanes call the payment the
 // same, and for as long.
 struct BlockedTurns {

@@ -3,7 +3,7 @@
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
-#include "view/advice/customer_informed.h"
+#include "view/advice/customer.h"
 
 using namespace indoubt;
 using events::OrderKind;

@@ -12,7 +12,7 @@
 #include "view/advice/remedy.h"
 #include "view/fold/damage.h"
 #include "view/fold/decision_record.h"
-#include "view/queries/state_since.h"
+#include "view/queries/waited.h"
 #include "view/timeline/timeline_model.h"
 
 using namespace indoubt;

@@ -24,7 +24,6 @@
 #include "places/desk/informed_box.h"
 #include "feed/text/reasons.h"
 #include "feed/text/localized.h"
-#include "places/desk/settle_dialog.h"
 #include "places/desk/together.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"

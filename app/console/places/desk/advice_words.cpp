@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/advice_words.h"
 
-#include <QCoreApplication>
 #include <algorithm>
 
 #include "view/advice/remedy.h"
 #include "places/desk/case_facts.h"
-#include "places/desk/foreign_words.h"
 #include "places/desk/words.h"
 #include "events/order.h"
 #include "events/stake.h"

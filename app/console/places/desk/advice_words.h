@@ -39,4 +39,7 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
 widgets::Markup alsoOpen(const view::View& view, const view::Transaction& transaction, const QColor& ink);
 AdviceWords wordsOf(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice, bool faultsAllowed);
 
+// For a transaction that another program has left prepared (view/advice/foreign.h); part of wordsOf().
+void fillForeign(AdviceWords& words, const view::View& view, const view::Transaction& transaction, const commit::Advice& advised);
+
 }  // namespace indoubt::console::desk

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/case_facts.h"
 
-#include <QCoreApplication>
+#include <QStringList>
 #include <algorithm>
 #include <set>
 #include <tuple>
 
 #include "base/text.h"
+#include "feed/text/wording.h"
 #include "view/advice/foreign.h"
 #include "places/desk/case_cells.h"
-#include "places/desk/request_box.h"
 #include "places/desk/words.h"
 #include "events/notes.h"
 #include "events/references.h"
@@ -17,6 +17,7 @@
 #include "feed/text/localized.h"
 #include "places/timeline/follow_dialog.h"
 #include "view/fold/damage.h"
+#include "view/fold/forced_outcomes.h"
 #include "view/fold/foreign.h"
 #include "view/queries/iso_status.h"
 #include "view/fold/why.h"
@@ -341,6 +342,14 @@ QString accountsLine(const view::View& view, const view::Transaction& t, bool ba
     parts << tr("xid %1").arg(qs(t.xid.short_text()));
     if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));
     return parts.join(QStringLiteral("  ·  "));
+}
+
+QString forcedOutcomes(const view::Transaction& transaction) {
+    QStringList outcomes;
+    for (const view::ForcedOutcome& forced_outcome : view::forced_outcomes(transaction))
+        outcomes << (forced_outcome.outcome == events::Outcome::commit ? tr("COMMIT at %1") : tr("ROLLBACK at %1"))
+                        .arg(feed::listed(namesOf(forced_outcome.at)));
+    return outcomes.join(QStringLiteral(", "));
 }
 
 }  // namespace indoubt::console::desk

@@ -12,6 +12,7 @@
 #include "feed/stream/place.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/cells_model.h"
+#include "view/fold/transaction.h"
 
 namespace indoubt::console::desk {
 
@@ -82,5 +83,8 @@ QString consequenceText(const view::View& view, const view::Transaction& transac
 QStringList forceEffects(const view::View& view, const view::Transaction& transaction, const Force& force, const feed::Session& session);
 // Why an order was refused: "Not carried out. ...", said once.
 QString notCarriedOut(const base::Error& error);
+
+// "COMMIT at B, ROLLBACK at A and C"
+QString forcedOutcomes(const view::Transaction& transaction);  // empty: nothing was forced
 
 }  // namespace indoubt::console::desk

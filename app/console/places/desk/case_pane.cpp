@@ -17,9 +17,9 @@
 #include <utility>
 
 #include "feed/actions/may_order.h"
+#include "places/desk/case_facts.h"
 #include "places/desk/case_remark.h"
 #include "places/desk/force_dialog.h"
-#include "places/desk/forced_words.h"
 #include "places/desk/hand_over_dialog.h"
 #include "places/desk/servers_pane.h"
 #include "events/order.h"
@@ -28,7 +28,6 @@
 #include "places/desk/together.h"
 #include "places/desk/verdict_delegate.h"
 #include "places/desk/waiting_pane.h"
-#include "feed/text/localized.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "places/timeline/follow_ups.h"

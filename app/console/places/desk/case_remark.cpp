@@ -36,8 +36,8 @@ QString latestRemarks(const view::Transaction& payment, const std::vector<events
     // What the log of another program says of it, or a server: the advice has that.
     const auto isOfProgram = [&](const std::string& actor) {
         return payment.payment && payment.payment->legs.empty() &&
-               (actor == payment.xid.coordinator.name() || std::any_of(payment.branches.begin(), payment.branches.end(),
-                                                                       [&](const auto& branch) { return branch.node.name() == actor; }));
+               (actor == payment.xid.coordinator.name() ||
+                std::ranges::any_of(payment.branches, [&](const auto& branch) { return branch.node.name() == actor; }));
     };
     const auto take = [&](const Remark& remark) {
         if (remark.words.isEmpty()) return;

@@ -59,7 +59,7 @@ void CausesBox::refresh() {
     if (m_causes.empty()) showNothing(now);
     // Whoever aims at a button of the card means this cause, also when a weightier one comes, or when it is over.
     const auto withKey = [this](const QString& key) {
-        return std::find_if(m_causes.begin(), m_causes.end(), [&](const auto& cause) { return feed::keyOf(cause) == key; });
+        return std::ranges::find_if(m_causes, [&](const auto& cause) { return feed::keyOf(cause) == key; });
     };
     auto whole = withKey(m_whole);
     // Who has pressed aims no more: once a second click can no longer come, the card tells what waits by then.
@@ -92,7 +92,7 @@ void CausesBox::refresh() {
         return fit();
     }
     if (whole == m_causes.end() || !aimed)
-        whole = std::find_if(m_causes.begin(), m_causes.end(), [](const auto& cause) { return !cause.payments.empty(); });
+        whole = std::ranges::find_if(m_causes, [](const auto& cause) { return !cause.payments.empty(); });
     if (whole == m_causes.end()) whole = m_causes.begin();
     const bool othersWait = feed::heldUp(m_causes) > 0;  // then what is over takes nobody's place
     if (const auto chosen = withKey(m_chosen); chosen != m_causes.end() && !(chosen->over() && othersWait)) whole = chosen;
@@ -197,7 +197,7 @@ void CausesBox::list() {
         connect(entry, &QAction::triggered, this, [this, key = words.key] { emit chosen(key); });
     }
     const auto entries = menu->actions();
-    const auto first = std::find_if(entries.begin(), entries.end(), [](const QAction* entry) { return entry->isEnabled(); });
+    const auto first = std::ranges::find_if(entries, [](const QAction* entry) { return entry->isEnabled(); });
     if (first != entries.end()) menu->setActiveAction(*first);
     const QWidget* below = m_others->isVisible() ? static_cast<QWidget*>(m_others) : this;
     menu->popup(below->mapToGlobal(QPoint(0, below->height())));

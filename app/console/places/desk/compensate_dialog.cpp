@@ -2,7 +2,6 @@
 #include "places/desk/compensate_dialog.h"
 
 #include <QLineEdit>
-#include <QPushButton>
 #include <QVBoxLayout>
 
 #include "feed/text/wording.h"
@@ -17,36 +16,23 @@ namespace indoubt::console::desk {
 using feed::qs;
 
 CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Compensate the damage at %1").arg(feed::nodeTitle(context.feed->view(), branch)), parent),
-      m_context(context),
-      m_xid(xid),
+    : CaseDialog(context, xid, "compensate", tr("Compensate the damage at %1").arg(feed::nodeTitle(context.feed->view(), branch)), parent),
       m_branch(branch) {
-    setObjectName(QStringLiteral("compensateDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(720);
-    const auto transaction = context.feed->view().find(xid);
     m_owed = owed();
-    const QString reference = referenceOf(transaction, xid);
-    const bool commit = transaction && transaction->decision == events::Outcome::commit;
+    const bool commit = m_payment && m_payment->decision == events::Outcome::commit;
     addWords(widgets::Markup::of(commit ? tr("<b>%1</b> was decided COMMIT, and rolled back here by force. What was missed is booked now; it belongs to the same payment.")
                                         : tr("<b>%1</b> was decided ROLLBACK, and committed here by force. That is booked back now; it belongs to the same payment."),
-                                 reference));
+                                 m_reference));
     addBookings(m_owed);
     addWords(tr("All of it is booked or nothing. Where the money is gone or locked the bank says so, and nothing changes."));
     beginRow();
-    auto* reason = addField(tr("Reason"));
-    reason->setObjectName(QStringLiteral("compensateReason"));
-    auto* ticket = addField(tr("Ticket"), false);
-    ticket->setObjectName(QStringLiteral("compensateTicket"));
+    auto* reason = addInput("Reason", tr("Reason"));
+    auto* ticket = addInput("Ticket", tr("Ticket"), false);
     ticket->setMaximumWidth(220);
     endRow();
-    setSafeButton(tr("Not now"));
-    setActButton(tr("Book it"), false);  // it books what was decided: nobody decides here
-    actButton()->setObjectName(QStringLiteral("compensateConfirm"));
-    connect(this, &DialogFrame::acted, this, [this, reason, ticket] {
-        emit confirmed(reason->text().trimmed(), ticket->text().trimmed());
-        accept();
-    });
+    setButtons(tr("Not now"), tr("Book it"), false);  // it books what was decided: nobody decides here
+    confirmWith(reason, ticket);
     connect(context.feed, &feed::Feed::advanced, this, &CompensateDialog::review);
 }
 

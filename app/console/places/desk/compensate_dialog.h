@@ -3,24 +3,19 @@
 // the xid it was opened for. Why this is no payment of its own: events/compensation.h.
 #pragma once
 #include "feed/stream/place.h"
-#include "ui/widgets/dialog_frame.h"
+#include "places/desk/force_dialog.h"
 
 namespace indoubt::console::desk {
 
-class CompensateDialog : public widgets::DialogFrame {
+class CompensateDialog : public CaseDialog {
     Q_OBJECT
   public:
     CompensateDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent);
-
-  signals:
-    void confirmed(const QString& reason, const QString& ticket);
 
   private:
     void addBookings(const std::vector<events::Leg>& owed);
     void review();
     std::vector<events::Leg> owed() const;
-    feed::Context m_context;
-    base::Xid m_xid;
     base::NodeId m_branch;
     std::vector<events::Leg> m_owed;
 };

@@ -3,7 +3,6 @@
 
 #include <QLineEdit>
 
-#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
 #include "view/filter/written_due.h"

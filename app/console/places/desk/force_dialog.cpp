@@ -28,34 +28,47 @@ namespace indoubt::console::desk {
 using feed::qs;
 using widgets::Markup;
 
-AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Abort at the coordinator"), parent) {
-    setObjectName(QStringLiteral("abortDialog"));
+CaseDialog::CaseDialog(const feed::Context& context, const base::Xid& xid, const char* name, const QString& title, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), title, parent), m_context(context), m_xid(xid),
+      m_payment(context.feed->view().find(xid)), m_reference(referenceOf(m_payment, xid)), m_name(QLatin1String(name)) {
+    setObjectName(m_name + QStringLiteral("Dialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    const auto transaction = context.feed->view().find(xid);
-    addWords(tr("The coordinator still collects votes for %1. It decides ABORT itself; every branch follows, nothing is forced and no money moves.")
-                 .arg(referenceOf(transaction, xid)) +
-             u' ' + feed::givesUpText(*context.session));
-    auto* reason = addField(tr("Reason"));
-    reason->setObjectName(QStringLiteral("abortReason"));
-    setSafeButton(tr("Keep waiting"));
-    setActButton(tr("Abort"), false);
-    actButton()->setObjectName(QStringLiteral("abortConfirm"));
-    connect(this, &DialogFrame::acted, this, [this, reason] {
-        emit confirmed(reason->text().trimmed());
+}
+
+QLineEdit* CaseDialog::addInput(const char* part, const QString& label, bool required) {
+    auto* field = addField(label, required);
+    field->setObjectName(m_name + QLatin1String(part));
+    return field;
+}
+
+void CaseDialog::setButtons(const QString& safe, const QString& act, bool dangerous) {
+    setSafeButton(safe);
+    setActButton(act, dangerous);
+    actButton()->setObjectName(m_name + QStringLiteral("Confirm"));
+}
+
+void CaseDialog::confirmWith(const QLineEdit* reason, const QLineEdit* ticket) {
+    connect(this, &DialogFrame::acted, this, [this, reason, ticket] {
+        emit confirmed(reason->text().trimmed(), ticket ? ticket->text().trimmed() : QString());
         accept();
     });
 }
 
+AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
+    : CaseDialog(context, xid, "abort", tr("Abort at the coordinator"), parent) {
+    addWords(tr("The coordinator still collects votes for %1. It decides ABORT itself; every branch follows, nothing is forced and no money moves.")
+                 .arg(m_reference) +
+             u' ' + feed::givesUpText(*context.session));
+    auto* reason = addInput("Reason", tr("Reason"));
+    setButtons(tr("Keep waiting"), tr("Abort"), false);
+    confirmWith(reason);
+}
+
 NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Note"), parent) {
-    setObjectName(QStringLiteral("noteDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    const auto transaction = context.feed->view().find(xid);
+    : CaseDialog(context, xid, "note", tr("Note"), parent) {
     addWords(Markup::of(tr("On <b>%1</b>, under the name of %2. It stays in the log and cannot be taken back."),
-                        referenceOf(transaction, xid), context.session->person()));
-    auto* words = addField(tr("Note"));
-    words->setObjectName(QStringLiteral("noteWords"));
+                        m_reference, context.session->person()));
+    auto* words = addInput("Words", tr("Note"));
     words->setMaxLength(120);  // 500 bytes in any script
     auto* told = new QCheckBox(tr("The customer was told this"), this);
     told->setObjectName(QStringLiteral("noteTold"));
@@ -63,9 +76,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
     told->setHidden(context.session->databases());
     auto* ticket = addField(tr("Ticket"), false);
     auto* due = new DueField(context, this);
-    setSafeButton(tr("Cancel"));
-    setActButton(tr("Write it down"), false);
-    actButton()->setObjectName(QStringLiteral("noteConfirm"));
+    setButtons(tr("Cancel"), tr("Write it down"), false);
     connect(this, &DialogFrame::acted, this, [this, words, told, ticket, due] {
         const auto lookAgain = due->read();
         if (!lookAgain) return;
@@ -76,69 +87,52 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
 }
 
 ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), (context.session->databases() ? tr("The data at %1 is right again") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
-    setObjectName(QStringLiteral("forgetDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    const auto transaction = context.feed->view().find(xid);
-    const auto* forced = transaction ? transaction->branch(branch) : nullptr;
+    : CaseDialog(context, xid, "forget", (context.session->databases() ? tr("The data at %1 is right again") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    const auto* forced = m_payment ? m_payment->branch(branch) : nullptr;
     const bool databases = context.session->databases(), damage = forced && forced->damage && !databases;
-    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), referenceOf(transaction, xid)));
-    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), referenceOf(transaction, xid)));
+    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), m_reference));
+    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), m_reference));
     if (damage) {
-        addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at stake: say how it was made good").arg(feed::amountsText(transaction->damages())));
+        addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at stake: say how it was made good").arg(feed::amountsText(m_payment->damages())));
         addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it cannot be compensated here any more; this books nothing"));
     }
-    auto* reason = addField(databases ? tr("How it was put right") : tr("Reason"));
-    reason->setObjectName(QStringLiteral("forgetReason"));
-    setSafeButton(tr("Keep it listed"));
-    setActButton(databases ? tr("It is right again") : tr("Forget"), damage);
-    actButton()->setObjectName(QStringLiteral("forgetConfirm"));
-    connect(this, &DialogFrame::acted, this, [this, reason] {
-        emit confirmed(reason->text().trimmed());
-        accept();
-    });
+    auto* reason = addInput("Reason", databases ? tr("How it was put right") : tr("Reason"));
+    setButtons(tr("Keep it listed"), databases ? tr("It is right again") : tr("Forget"), damage);
+    confirmWith(reason);
 }
 
 ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, const Force& force, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(),
-                  (force.outcome == events::Outcome::commit ? tr("Force COMMIT at %1") : tr("Force ROLLBACK at %1")).arg(feed::nodeTitle(context.feed->view(), force.branch)), parent),
-      m_context(context), m_xid(xid), m_force(force) {
-    setObjectName(QStringLiteral("forceDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
+    : CaseDialog(context, xid, "force", (force.outcome == events::Outcome::commit ? tr("Force COMMIT at %1") : tr("Force ROLLBACK at %1")).arg(feed::nodeTitle(context.feed->view(), force.branch)), parent), m_force(force) {
     const auto& view = context.feed->view();
-    const auto transaction = view.find(xid);
-    const QString reference = referenceOf(transaction, xid);
     setMinimumWidth(720);  // the books beside each other, and all of it on a screen of 720 lines
     QString target;
-    if (transaction && transaction->payment)
-        target += QStringLiteral(", %1, %2").arg(feed::amountText(transaction->payment->amount.minor, transaction->payment->amount.currency), feed::partiesText(*transaction));
+    if (m_payment && m_payment->payment)
+        target += QStringLiteral(", %1, %2").arg(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency), feed::partiesText(*m_payment));
     target += QStringLiteral(", xid ") + qs(xid.short_text());
-    addWords(Markup::of(QStringLiteral("<b>%1</b>%2<br>%3"), reference, target, tr("You decide without the coordinator. This cannot be undone, only compensated.")));
-    if (transaction) {
-        addWords(forceEffects(view, *transaction, force, *context.session).join(u'\n'));
-        const auto what = whatIf(view, *transaction, force);
+    addWords(Markup::of(QStringLiteral("<b>%1</b>%2<br>%3"), m_reference, target, tr("You decide without the coordinator. This cannot be undone, only compensated.")));
+    if (m_payment) {
+        addWords(forceEffects(view, *m_payment, force, *context.session).join(u'\n'));
+        const auto what = whatIf(view, *m_payment, force);
         auto add = [&](events::Outcome decision, const QString& condition) {
-            addConsequence(what.agrees(decision) ? theme::Glyph::Check : theme::Glyph::Damage, condition, consequenceText(view, *transaction, m_force, decision));
+            addConsequence(what.agrees(decision) ? theme::Glyph::Check : theme::Glyph::Damage, condition, consequenceText(view, *m_payment, m_force, decision));
         };
         QStringList evidence;
-        for (const auto& row : evidenceRows(view, *transaction, context.feed->nowHlc(), *context.session)) evidence << QStringLiteral("%1 %2 (%3)").arg(row.cells[0].plate, row.cells[2].text, row.cells[3].text);
+        for (const auto& row : evidenceRows(view, *m_payment, context.feed->nowHlc(), *context.session)) evidence << QStringLiteral("%1 %2 (%3)").arg(row.cells[0].plate, row.cells[2].text, row.cells[3].text);
         addWords(tr("Evidence, read %1: %2.").arg(feed::timeText(context.feed->nowHlc(), context.session->zone(), feed::Precision::Seconds), evidence.join(QStringLiteral("; "))));
         const QString T = qs(xid.coordinator.name());
         addBooks(what, T);
         add(events::Outcome::abort, tr("If %1 decided rollback").arg(T));
         add(events::Outcome::commit, tr("If %1 decided commit").arg(T));
-        m_verdict = feed::advise(view, *transaction).verdict;
+        m_verdict = feed::advise(view, *m_payment).verdict;
     }
     beginRow();
-    m_reason = addField(tr("Reason"));
-    m_reason->setObjectName(QStringLiteral("forceReason"));
-    m_ticket = addField(tr("Ticket"), false);
-    m_ticket->setObjectName(QStringLiteral("forceTicket"));
+    m_reason = addInput("Reason", tr("Reason"));
+    m_ticket = addInput("Ticket", tr("Ticket"), false);
     m_ticket->setMaximumWidth(220);
     beginRow();
     m_told = addField(tr("What the customer was told"), false);
-    if (transaction && transaction->payment) {
-        const auto& amount = transaction->payment->amount;
+    if (m_payment && m_payment->payment) {
+        const auto& amount = m_payment->payment->amount;
         auto* typed = addTypeToContinue(tr("Type the amount in %1 to continue").arg(qs(amount.currency.code())), qs(base::decimal_text(amount.minor, amount.currency.minor_digits(), true)), [amount](const QString& text) {
             const auto read = base::typed_amount(text.toStdString(), amount.currency);
             return read.ok() && read->minor == amount.minor;
@@ -265,6 +259,29 @@ void ForceDialog::carryOut() {
         else sayAsked();
         accept();
     });
+}
+
+SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent)
+    : CaseDialog(context, xid, "settle", outcome == events::Outcome::commit ? tr("Commit it at every server") : tr("Roll it back at every server"), parent) {
+    const bool commits = outcome == events::Outcome::commit;
+    addWords(Markup::of(QStringLiteral("<b>%1</b><br>%2"), m_reference,
+                        tr("The servers carry it out at once, and it cannot be undone. If its manager decided otherwise, the data of its "
+                           "other databases will "
+                           "contradict these.")));
+    if (m_payment)
+        for (const auto& branch : m_payment->branches)
+            if (branch.in_doubt())
+                addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
+                               commits ? tr("will keep its changes, and free its locks") : tr("will undo its changes, and free its locks"));
+    if (commits && m_payment && m_payment->manager_log && m_payment->decision != outcome)
+        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), feed::localized(m_payment->reason));
+    beginRow();
+    auto* reason = addInput("Reason", tr("Reason: how you know"));
+    auto* ticket = addField(tr("Ticket"), false);
+    ticket->setMaximumWidth(220);
+    endRow();
+    setButtons(tr("Keep waiting"), commits ? tr("Commit") : tr("Roll back"), true);
+    confirmWith(reason, ticket);
 }
 
 }  // namespace indoubt::console::desk

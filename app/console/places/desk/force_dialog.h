@@ -9,17 +9,32 @@ class QLineEdit;
 
 namespace indoubt::console::desk {
 
-class AbortDialog : public widgets::DialogFrame {
+// The common part of these dialogs. The object names of the dialog, its fields and its act button begin with `name`.
+class CaseDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  signals:
+    void confirmed(const QString& reason, const QString& ticket);
+
+  protected:
+    CaseDialog(const feed::Context& context, const base::Xid& xid, const char* name, const QString& title, QWidget* parent);
+    QLineEdit* addInput(const char* part, const QString& label, bool required = true);
+    void setButtons(const QString& safe, const QString& act, bool dangerous);
+    void confirmWith(const QLineEdit* reason, const QLineEdit* ticket = nullptr);  // the act emits confirmed() and closes the dialog
+
+    const feed::Context m_context;
+    const base::Xid m_xid;
+    const view::TransactionPtr m_payment;  // when the dialog was opened; null: not in the view
+    const QString m_reference, m_name;
+};
+
+class AbortDialog : public CaseDialog {
     Q_OBJECT
   public:
     AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
-
-  signals:
-    void confirmed(const QString& reason);
 };
 
 // A remark on a payment; it changes nothing but the log.
-class NoteDialog : public widgets::DialogFrame {
+class NoteDialog : public CaseDialog {
     Q_OBJECT
   public:
     NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
@@ -30,16 +45,20 @@ class NoteDialog : public widgets::DialogFrame {
 };
 
 // Takes a forced branch off the lists; who did so says what was compared, or how the damage was made good.
-class ForgetDialog : public widgets::DialogFrame {
+class ForgetDialog : public CaseDialog {
     Q_OBJECT
   public:
     ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent);
-
-  signals:
-    void confirmed(const QString& reason);
 };
 
-class ForceDialog : public widgets::DialogFrame {
+// Ends a transaction that another program has left prepared, at all of its databases.
+class SettleDialog : public CaseDialog {
+    Q_OBJECT
+  public:
+    SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent);
+};
+
+class ForceDialog : public CaseDialog {
     Q_OBJECT
   public:
     ForceDialog(const feed::Context& context, const base::Xid& xid, const Force& force, QWidget* parent);
@@ -54,8 +73,6 @@ class ForceDialog : public widgets::DialogFrame {
     void carryOut();
     void sayAsked();
     void addBooks(const WhatIf& what, const QString& coordinator);
-    feed::Context m_context;
-    base::Xid m_xid;
     Force m_force;
     commit::Verdict m_verdict = commit::Verdict::undetermined;
     bool m_asks = false;  // a second person has to approve it, as the button and these words say

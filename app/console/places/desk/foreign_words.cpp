@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places/desk/foreign_words.h"
-
 #include <algorithm>
 
 #include "base/text.h"
 #include "feed/text/evidence.h"
 #include "feed/text/localized.h"
+#include "places/desk/advice_words.h"
 #include "places/desk/words.h"
 #include "view/advice/foreign.h"
 
@@ -28,8 +27,7 @@ AdviceAction carryOut(const view::View& view, const commit::Advice& advised, boo
     const QString resolution = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");
     AdviceAction action{Act::Deliver, count == 1 ? tr("%1 at 1 server").arg(resolution) : tr("%1 at %2 servers").arg(resolution).arg(count),
                         advised.node};
-    const auto away =
-        std::find_if(advised.to_tell.begin(), advised.to_tell.end(), [&](const base::NodeId& node) { return !feed::reached(view, node); });
+    const auto away = std::ranges::find_if(advised.to_tell, [&](const base::NodeId& node) { return !feed::reached(view, node); });
     if (count == 1 && away != advised.to_tell.end()) action.whyNot = tr("%1 does not answer.").arg(qs(away->name()));
     return action;
 }

@@ -2,13 +2,13 @@
 // A claim that is released or taken over, with a remark for the other one. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
-#include "ui/widgets/dialog_frame.h"
+#include "places/desk/force_dialog.h"
 
 class QLineEdit;
 
 namespace indoubt::console::desk {
 
-class HandOverDialog : public widgets::DialogFrame {
+class HandOverDialog : public CaseDialog {
     Q_OBJECT
   public:
     // `from`: whoever has the payment; the one who asks releases it, everybody else takes it over.

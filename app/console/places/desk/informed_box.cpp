@@ -12,7 +12,6 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/rest_focus.h"
 #include "view/advice/customer.h"
-#include "view/advice/customer_informed.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::console::desk {

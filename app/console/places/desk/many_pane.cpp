@@ -244,9 +244,9 @@ void ManyPane::refresh() {
             looked.order = order;
             looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
             for (const auto& group : looked.summary.groups())
-                looked.unreported = looked.unreported || (ordered && group.order &&
-                                                          std::any_of(group.payments.begin(), group.payments.end(),
-                                                                      [&](const auto& one) { return ordered->contains(one.xid); }));
+                looked.unreported =
+                    looked.unreported || (ordered && group.order &&
+                                          std::ranges::any_of(group.payments, [&](const auto& one) { return ordered->contains(one.xid); }));
             return looked;
         },
         [this, payments = m_payments, came = m_came, ordered = m_not_delivered](const Looked& looked) {
@@ -308,8 +308,8 @@ void ManyPane::showSummary(const Looked& looked) {
     const bool over = actions.isEmpty() && summary.rest_is_over();
     const Ordered these(m_payments->begin(), m_payments->end());
     const auto causes = over ? m_context.feed->causes() : std::vector<view::Cause>();
-    const bool others = std::any_of(causes.begin(), causes.end(), [&](const view::Cause& cause) {
-        return std::any_of(cause.payments.begin(), cause.payments.end(), [&](const auto& xid) { return !these.contains(xid); });
+    const bool others = std::ranges::any_of(causes, [&](const view::Cause& cause) {
+        return std::ranges::any_of(cause.payments, [&](const auto& xid) { return !these.contains(xid); });
     });
     m_words->setText(over && looked.claimed ? tr("Each of them is over. Release those whose customers know.")
                      : over && looked.awaited
@@ -325,7 +325,7 @@ void ManyPane::showSummary(const Looked& looked) {
     giveWordsRoom();
     showRun();
     if (!m_asking) return;
-    const bool stays = std::any_of(actions.begin(), actions.end(), [this](const auto& one) { return one.words == m_askingWords; });
+    const bool stays = std::ranges::any_of(actions, [this](const auto& one) { return one.words == m_askingWords; });
     m_asking->setBlockedWhy(stays                                              ? QString()
                             : summary.ordered() == 0 && summary.rest_is_over() ? tr("Each of them has ended by now.")
                                                                                : tr("None of them can be ended in this way any more."));
@@ -369,7 +369,7 @@ void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& 
     }
     goOnInPlace(actions);
     for (const ManyAction& action : actions) {
-        if (std::any_of(m_buttons.begin(), m_buttons.end(), [&](const auto* button) { return wordsOn(button) == action.words; })) continue;
+        if (std::ranges::any_of(m_buttons, [&](const auto* button) { return wordsOn(button) == action.words; })) continue;
         auto* button = m_buttons.isEmpty() ? widgets::primaryButton({}, this) : widgets::secondaryButton({}, this);
         button->setObjectName(QStringLiteral("manyAct.%1").arg(m_buttons.size()));
         button->setProperty("words", action.words);
@@ -379,7 +379,7 @@ void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& 
     }
     const bool aimed = widgets::isAimedAt(m_buttons.first()->parentWidget());
     for (auto* button : std::as_const(m_buttons)) {
-        const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& one) { return one.words == wordsOn(button); });
+        const auto action = std::ranges::find_if(actions, [&](const auto& one) { return one.words == wordsOn(button); });
         const bool offered = action != actions.end();
         if (offered) button->setText(action->button());
         if (!offered) widgets::restFocus(button);
@@ -396,10 +396,9 @@ const ManyAction* ManyPane::secondStep(const QList<ManyAction>& actions) const {
     Ordered ordered;
     for (const auto& [payment, outcome] : *m_came) ordered.insert(payment.xid);
     const auto isFor = [&](const batch::Group& group) {
-        return std::any_of(group.payments.begin(), group.payments.end(), [&](const auto& one) { return ordered.contains(one.xid); });
+        return std::ranges::any_of(group.payments, [&](const auto& one) { return ordered.contains(one.xid); });
     };
-    const auto step = std::find_if(actions.begin(), actions.end(),
-                                   [&](const ManyAction& one) { return std::any_of(one.groups.begin(), one.groups.end(), isFor); });
+    const auto step = std::ranges::find_if(actions, [&](const ManyAction& one) { return std::ranges::any_of(one.groups, isFor); });
     return step == actions.end() ? nullptr : &*step;
 }
 
@@ -409,7 +408,7 @@ void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
     if (!second || m_secondInPlace || m_buttons.isEmpty()) return;
     auto* main = m_buttons.first();
     const auto offersIt = [&](const ManyAction& one) { return one.words == wordsOn(main); };
-    if (std::any_of(actions.begin(), actions.end(), offersIt)) return;
+    if (std::ranges::any_of(actions, offersIt)) return;
     const QString next = second->words;
     for (auto* other : m_buttons.mid(1)) {
         if (wordsOn(other) != next) continue;
@@ -432,7 +431,7 @@ QString ManyPane::nextStepText(const QList<ManyAction>& actions) const {
 
 // No focus proxy: Tab would follow it, past all that stands before the first step.
 QWidget* ManyPane::nextStep() const {
-    const auto step = std::find_if(m_buttons.begin(), m_buttons.end(), [](const auto* button) { return button->isEnabled(); });
+    const auto step = std::ranges::find_if(m_buttons, [](const auto* button) { return button->isEnabled(); });
     return step == m_buttons.end() ? firstBack() : *step;
 }
 
@@ -448,7 +447,7 @@ void ManyPane::showRun() {
     m_off->setText(off);
     m_off->setVisible(!off.isEmpty());
     for (auto* button : std::as_const(m_buttons)) {
-        const bool offered = std::any_of(m_offered.begin(), m_offered.end(), [&](const auto& one) { return one.words == wordsOn(button); });
+        const bool offered = std::ranges::any_of(m_offered, [&](const auto& one) { return one.words == wordsOn(button); });
         if (!offered || busy || !off.isEmpty()) widgets::restFocus(button);
         button->setEnabled(offered && !busy && off.isEmpty());
     }
@@ -501,7 +500,7 @@ void ManyPane::showResults() {
 // Each bulk action applies to the payments that were shown when its button was pressed.
 
 void ManyPane::act(const QString& words) {
-    const auto offered = std::find_if(m_offered.begin(), m_offered.end(), [&](const auto& one) { return one.words == words; });
+    const auto offered = std::ranges::find_if(m_offered, [&](const auto& one) { return one.words == words; });
     if (offered == m_offered.end()) return;
     emit ordering();
     if (offered->asks()) return askForAbort(m_payments, words);
@@ -547,14 +546,14 @@ void ManyPane::offerBack(const QStringList& nodes) {
 
 QWidget* ManyPane::firstBack() const {
     const auto buttons = m_back->findChildren<QPushButton*>();
-    const auto first = std::find_if(buttons.begin(), buttons.end(), [](const auto* button) { return button->isEnabled(); });
+    const auto first = std::ranges::find_if(buttons, [](const auto* button) { return button->isEnabled(); });
     return first == buttons.end() ? nullptr : *first;
 }
 
 void ManyPane::judgeAnew(const Payments& payments, const QString& words, const std::function<void(const ManyAction&)>& then) {
     const auto look = [view = m_context.feed->newest(), payments, words, wanted = batch::Wanted{std::nullopt, m_context.session->actor()}] {
         const auto actions = actionsOf(feed::summaryOf(view, *payments, wanted));
-        const auto now = std::find_if(actions.begin(), actions.end(), [&](const auto& one) { return one.words == words; });
+        const auto now = std::ranges::find_if(actions, [&](const auto& one) { return one.words == words; });
         return now == actions.end() ? std::nullopt : std::optional(*now);
     };
     const auto go = [this, then](const std::optional<ManyAction>& now) {

@@ -7,7 +7,6 @@
 #include <QTimer>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <unordered_set>
 #include <vector>
 

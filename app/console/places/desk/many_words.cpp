@@ -110,7 +110,7 @@ QList<ManyAction> actionsOf(const batch::Summary& summary) {
     QList<ManyAction> actions;
     for (const auto& group : summary.groups()) {
         if (!group.order) continue;
-        auto same = std::find_if(actions.begin(), actions.end(), [&](const ManyAction& one) { return alike(one.groups.front(), group); });
+        auto same = std::ranges::find_if(actions, [&](const ManyAction& one) { return alike(one.groups.front(), group); });
         if (same == actions.end()) same = actions.insert(actions.end(), ManyAction{actionWords(group), {}});
         same->groups.push_back(group);
     }
@@ -118,7 +118,7 @@ QList<ManyAction> actionsOf(const batch::Summary& summary) {
 }
 
 QString byItselfText(const QList<ManyAction>& actions, const feed::Session& session) {
-    const bool aborts = std::any_of(actions.begin(), actions.end(), [](const ManyAction& one) { return one.asks(); });
+    const bool aborts = std::ranges::any_of(actions, [](const ManyAction& one) { return one.asks(); });
     return aborts ? u' ' + feed::givesUpText(session) : QString();
 }
 
@@ -176,7 +176,7 @@ QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrd
     const std::size_t left = leftOut.payments;
     if (results.empty() && left == 0) return tr("There was nothing to do.");
     const auto count = [&results](const auto& which) {
-        return static_cast<std::size_t>(std::count_if(results.begin(), results.end(), [&](const auto& one) { return which(one.outcome); }));
+        return static_cast<std::size_t>(std::ranges::count_if(results, [&](const auto& one) { return which(one.outcome); }));
     };
     const auto done = count([](const auto& one) { return one.end == batch::End::done; });
     const auto aborted = count([](const auto& one) { return one.by_itself == events::Outcome::abort; });

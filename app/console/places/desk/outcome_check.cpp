@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/outcome_check.h"
 
-#include <QCoreApplication>
 #include <QStringList>
 #include <algorithm>
 

@@ -18,7 +18,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/labels.h"
-#include "view/audit/past_requests.h"
+#include "view/fold/force_request.h"
 #include "view/queries/approval_threshold.h"
 
 namespace indoubt::console::desk {
@@ -49,7 +49,7 @@ bool canSettleSafely(const view::View& view, const view::Transaction& payment, b
     const commit::Advice advice = feed::advise(view, payment);
     const bool asking = advice.verdict != commit::Verdict::undetermined || feed::reached(view, payment.xid.coordinator);
     const auto steps = wordsOf(view, payment, advice, faultsAllowed).actions;
-    return std::any_of(steps.begin(), steps.end(), [asking](const AdviceAction& step) {
+    return std::ranges::any_of(steps, [asking](const AdviceAction& step) {
         const bool settles = step.act == Act::Restart || step.act == Act::Deliver || step.act == Act::AbortAtCoordinator ||
                              step.act == Act::AskToRefuse || (step.act == Act::AskCoordinator && asking);
         return settles && step.whyNot.isEmpty();
@@ -189,40 +189,30 @@ void RequestBox::answer(bool approves) { (approves ? m_approve : m_decline)->cli
 void RequestBox::ask(events::OrderKind action) {
     const AnswerDialog::Request request{m_xid, m_askedHlc, m_title->text() + u'\n' + m_words->text(), m_own};
     auto* dialog = new AnswerDialog(m_context, request, action == events::OrderKind::approve_request, this);
-    connect(dialog, &AnswerDialog::decided, this,
+    connect(dialog, &AnswerDialog::confirmed, this,
             [this, xid = m_xid, asked = m_askedHlc, action](const QString& reason) { emit answered(xid, asked, action, reason); });
     dialog->open();
 }
 
 AnswerDialog::AnswerDialog(const feed::Context& context, const Request& request, bool approves, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(),
-                  approves      ? tr("Approve")
-                  : request.own ? tr("Withdraw")
-                                : tr("Decline"),
-                  parent),
-      m_context(context),
+    : CaseDialog(context, request.xid, "answer",
+                 approves      ? tr("Approve")
+                 : request.own ? tr("Withdraw")
+                               : tr("Decline"),
+                 parent),
       m_request(request),
       m_approves(approves) {
-    setObjectName(QStringLiteral("answerDialog"));
-    setAttribute(Qt::WA_DeleteOnClose);
     const bool own = request.own;
-    const auto payment = context.feed->view().find(request.xid);
-    addWords(Markup::of(QStringLiteral("<b>%1</b>"), referenceOf(payment, request.xid)));
-    if (payment && payment->payment)
-        addWords(feed::amountText(payment->payment->amount.minor, payment->payment->amount.currency) + QStringLiteral("  ·  ") +
-                 feed::partiesText(*payment));
+    addWords(Markup::of(QStringLiteral("<b>%1</b>"), m_reference));
+    if (m_payment && m_payment->payment)
+        addWords(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency) + QStringLiteral("  ·  ") +
+                 feed::partiesText(*m_payment));
     addWords(request.about);
     if (approves) addWords(tr("The evidence is read again before anything is forced. Your name will stand beside theirs."));
-    auto* reason = addField(tr("Reason"), !approves && !own);
-    reason->setObjectName(QStringLiteral("answerReason"));
+    auto* reason = addInput("Reason", tr("Reason"), !approves && !own);
     reason->setMaxLength(120);  // 500 bytes in any script
-    setSafeButton(tr("Not now"));
-    setActButton(approves ? tr("Approve") : own ? tr("Withdraw") : tr("Decline"), approves);
-    actButton()->setObjectName(QStringLiteral("answerConfirm"));
-    connect(this, &DialogFrame::acted, this, [this, reason] {
-        emit decided(reason->text().trimmed());
-        accept();
-    });
+    setButtons(tr("Not now"), approves ? tr("Approve") : own ? tr("Withdraw") : tr("Decline"), approves);
+    confirmWith(reason);
     connect(context.feed, &feed::Feed::advanced, this, &AnswerDialog::review);
     review();
 }

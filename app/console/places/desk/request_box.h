@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "feed/stream/place.h"
-#include "ui/widgets/dialog_frame.h"
+#include "places/desk/force_dialog.h"
 #include "ui/widgets/fwd.h"
 
 class QPushButton;
@@ -50,7 +50,7 @@ class RequestBox : public FramedBox {
 };
 
 // Bound to one request: when it no longer stands, or another one has taken its place, nothing can be confirmed, and it says why.
-class AnswerDialog : public widgets::DialogFrame {
+class AnswerDialog : public CaseDialog {
     Q_OBJECT
   public:
     struct Request {
@@ -61,13 +61,9 @@ class AnswerDialog : public widgets::DialogFrame {
     };
     AnswerDialog(const feed::Context& context, const Request& request, bool approves, QWidget* parent);
 
-  signals:
-    void decided(const QString& reason);
-
   private:
     void review();
 
-    feed::Context m_context;
     Request m_request;
     bool m_approves;
 };

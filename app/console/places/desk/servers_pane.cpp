@@ -58,7 +58,7 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
     const auto evidence = advice::evidence_at_servers(events);
     QList<Line> lines;
     for (const auto& branch : t.branches) {
-        const auto there = std::find_if(evidence.begin(), evidence.end(), [&](const auto& one) { return one.node == branch.node; });
+        const auto there = std::ranges::find_if(evidence, [&](const auto& one) { return one.node == branch.node; });
         const bool reached = feed::reached(view, branch.node), prepared = branch.in_doubt();
         const QString asked = there == evidence.end()
                                   ? QString()
@@ -85,7 +85,7 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
 }
 
 void ServersPane::showFor(const view::Transaction& transaction, const std::vector<events::Event>& events) {
-    const bool held = std::any_of(transaction.branches.begin(), transaction.branches.end(), [](const auto& b) { return b.in_doubt(); });
+    const bool held = std::ranges::any_of(transaction.branches, [](const auto& b) { return b.in_doubt(); });
     m_held = held ? transaction.xid : base::Xid{};
     const QList<Line> lines = linesOf(transaction, events);
     if (lines == m_lines) return;

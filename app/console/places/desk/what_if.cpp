@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What would happen to the money if an outcome was forced, and what the order does: the part of case_facts.h that looks ahead.
-#include <QCoreApplication>
 #include <algorithm>
 
 #include "base/reason_code.h"
@@ -66,7 +65,7 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
             return ((fixed == Outcome::none ? decision : fixed) == Outcome::commit ? moves : 0) - (posted ? moves : 0);
         };
         const auto same_account = [&](const WhatIf::Line& one) { return one.leg.node == leg.node && one.leg.name() == leg.name(); };
-        auto line = std::find_if(what.lines.begin(), what.lines.end(), same_account);
+        auto line = std::ranges::find_if(what.lines, same_account);
         if (line == what.lines.end()) {
             const QString holder = qs(account->holder.empty() ? leg.account : account->holder);
             const std::int64_t now = account->posted_minor;
@@ -110,7 +109,7 @@ QString toVoteText(const view::View& view, const WhatIf& what) {
 
 QList<CellRow> whatIfRows(const WhatIf& what) {
     QList<CellRow> rows;
-    const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
+    const bool mixed = std::ranges::any_of(what.lines, [&](const auto& line) { return line.currency != what.currency; });
     const auto number = [mixed](std::int64_t minor, base::Currency currency, Tone tone) {
         return text(
             mixed ? widgets::amountText(feed::amountOf({minor, currency})) : widgets::amountNumber(feed::amountOf({minor, currency})),

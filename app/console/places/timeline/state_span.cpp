@@ -3,7 +3,7 @@
 
 #include "feed/text/wording.h"
 #include "view/fold/forced_outcomes.h"
-#include "view/queries/state_since.h"
+#include "view/queries/waited.h"
 
 namespace indoubt::console::timeline {
 

@@ -14,7 +14,7 @@
 #include "shell/notifications/open_look.h"
 #include "shell/notifications/taken_over.h"
 #include "ui/widgets/alert_bar.h"
-#include "view/audit/past_requests.h"
+#include "view/fold/force_request.h"
 
 namespace indoubt::console::shell {
 

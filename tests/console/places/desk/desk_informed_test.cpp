@@ -9,7 +9,6 @@
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "view/advice/customer.h"
-#include "view/advice/customer_informed.h"
 
 using namespace indoubt;
 using namespace indoubt::console;
