@@ -74,15 +74,12 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     m_split->setChildrenCollapsible(false);
     layout->addWidget(m_head);
     layout->addWidget(m_split, 1);
-    connect(m_hex, &HexView::byteChosen, this, [this](int offset) {
-        const int field = m_recorded.fieldAt(offset);
+    const auto choose = [this](int field) {
         setField(field);
         if (field >= 0) emit fieldChosen(m_recorded.fields[field].path);
-    });
-    connect(m_text, &RecordTextView::fieldChosen, this, [this](int field) {
-        setField(field);
-        if (field >= 0) emit fieldChosen(m_recorded.fields[field].path);
-    });
+    };
+    connect(m_hex, &HexView::byteChosen, this, [this, choose](int offset) { choose(m_recorded.fieldAt(offset)); });
+    connect(m_text, &RecordTextView::fieldChosen, this, choose);
     if (!full) {
         m_text->hide();
         return;

@@ -69,11 +69,8 @@ void FactView::setFacts(const QList<Fact>& facts) {
 // Before it had its place nobody can have scrolled it: what is chosen is in sight, with as much before it as there is room.
 void FactView::resizeEvent(QResizeEvent* event) {
     QTreeView::resizeEvent(event);
-    if (!currentIndex().isValid() || event->size().height() <= event->oldSize().height()) {
-        if (currentIndex().isValid()) scrollTo(currentIndex());
-        return;
-    }
-    scrollToTop();
+    if (!currentIndex().isValid()) return;
+    if (event->size().height() > event->oldSize().height()) scrollToTop();
     scrollTo(currentIndex());
 }
 
@@ -107,7 +104,7 @@ void FactView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, co
     painter->save();
     const bool chosen =
         selectionModel()->isRowSelected(index.row(), index.parent()) && currentIndex().siblingAtColumn(0) == index.siblingAtColumn(0);
-    painter->fillRect(row, chosen ? (hasFocus() ? t.selection : t.selection) : t.surface);
+    painter->fillRect(row, chosen ? t.selection : t.surface);
     if (chosen) painter->fillRect(QRect(row.left(), row.top(), 2, row.height()), t.accent);
     const bool head = !index.parent().isValid();
     const QRectF name(nameX, row.top(), valueX - nameX - 6, row.height()), value(valueX, row.top(), row.width() - valueX - 8, row.height());

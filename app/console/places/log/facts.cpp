@@ -2,6 +2,7 @@
 #include "places/log/facts.h"
 
 #include <QCoreApplication>
+#include <QMap>
 
 #include "events/notes.h"
 #include "events/replication.h"
@@ -373,70 +374,46 @@ QString detailText(const events::Event& e, const feed::Session* session) {
 }
 
 Glyph eventGlyph(const events::Event& e) {
-    switch (e.kind) {
-        case EventKind::submit:
-            return Glyph::Play;
-        case EventKind::send:
-            return Glyph::Send;
-        case EventKind::receive:
-            return Glyph::Receive;
-        case EventKind::drop:
-            return Glyph::Lost;
-        case EventKind::append:
-            if (!e.durable && e.record() && e.record()->forced) return Glyph::Durable;  // from a log: it is there
-            return e.durable ? Glyph::Syncing : Glyph::LazyWrite;
-        case EventKind::durable:
-        case EventKind::sync:
-            return Glyph::Durable;
-        case EventKind::vote:
-            if (e.note() && e.note()->vote == events::Vote::no) return Glyph::VoteNo;
-            return e.note() && e.note()->vote == events::Vote::read_only ? Glyph::VoteReadOnly : Glyph::VoteYes;
-        case EventKind::decide:
-        case EventKind::answer:
-            if (e.note() && e.note()->outcome == events::Outcome::commit) return Glyph::Committed;
-            return e.note() && e.note()->outcome == events::Outcome::abort ? Glyph::Aborted : Glyph::Dot;
-        case EventKind::lock:
-        case EventKind::unlock:
-            return Glyph::Lock;
-        case EventKind::wait:
-            return Glyph::Clock;
-        case EventKind::timer:
-            return Glyph::Clock;
-        case EventKind::crash:
-            return Glyph::Crash;
-        case EventKind::restart:
-            return Glyph::Restart;
-        case EventKind::fault_on:
-        case EventKind::fault_off:
-            return Glyph::FaultTag;
-        case EventKind::order:
-        case EventKind::approval:
-            return Glyph::Person;
-        case EventKind::heuristic:
-            return Glyph::Heuristic;
-        case EventKind::damage:
-            return Glyph::Damage;
-        case EventKind::suspend:
-            return Glyph::Suspended;
-        case EventKind::resume:
-            return Glyph::Play;
-        case EventKind::hold:
-        case EventKind::release:
-            return Glyph::HeldBack;
-        case EventKind::ask:
-            return Glyph::Undetermined;
-        case EventKind::end:
-            return Glyph::Check;
-        case EventKind::apply:
-        case EventKind::undo:
-            return Glyph::Dot;
-        case EventKind::refuse:
-            return Glyph::VoteNo;
-        case EventKind::gap:
-            return Glyph::Lost;
-        default:
-            return Glyph::Dot;  // every line has a sign: their words stand in one column
+    const events::Note* note = e.note();
+    if (e.kind == EventKind::append) {
+        if (!e.durable && e.record() && e.record()->forced) return Glyph::Durable;  // from a log: it is there
+        return e.durable ? Glyph::Syncing : Glyph::LazyWrite;
     }
+    if (e.kind == EventKind::vote) {
+        if (note && note->vote == events::Vote::no) return Glyph::VoteNo;
+        return note && note->vote == events::Vote::read_only ? Glyph::VoteReadOnly : Glyph::VoteYes;
+    }
+    if ((e.kind == EventKind::decide || e.kind == EventKind::answer) && note && note->outcome != events::Outcome::none)
+        return note->outcome == events::Outcome::commit ? Glyph::Committed : Glyph::Aborted;
+    static const QMap<EventKind, Glyph> glyphs{
+        {EventKind::submit, Glyph::Play},
+        {EventKind::resume, Glyph::Play},
+        {EventKind::send, Glyph::Send},
+        {EventKind::receive, Glyph::Receive},
+        {EventKind::drop, Glyph::Lost},
+        {EventKind::gap, Glyph::Lost},
+        {EventKind::durable, Glyph::Durable},
+        {EventKind::sync, Glyph::Durable},
+        {EventKind::lock, Glyph::Lock},
+        {EventKind::unlock, Glyph::Lock},
+        {EventKind::wait, Glyph::Clock},
+        {EventKind::timer, Glyph::Clock},
+        {EventKind::crash, Glyph::Crash},
+        {EventKind::restart, Glyph::Restart},
+        {EventKind::fault_on, Glyph::FaultTag},
+        {EventKind::fault_off, Glyph::FaultTag},
+        {EventKind::order, Glyph::Person},
+        {EventKind::approval, Glyph::Person},
+        {EventKind::heuristic, Glyph::Heuristic},
+        {EventKind::damage, Glyph::Damage},
+        {EventKind::suspend, Glyph::Suspended},
+        {EventKind::hold, Glyph::HeldBack},
+        {EventKind::release, Glyph::HeldBack},
+        {EventKind::ask, Glyph::Undetermined},
+        {EventKind::end, Glyph::Check},
+        {EventKind::refuse, Glyph::VoteNo},
+    };
+    return glyphs.value(e.kind, Glyph::Dot);  // every line has a sign: their words stand in one column
 }
 
 }  // namespace indoubt::console::log

@@ -196,9 +196,4 @@ void HexView::keyPressEvent(QKeyEvent* event) {
 
 void HexView::resizeEvent(QResizeEvent*) { measure(); }
 
-void HexView::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) viewport()->update();
-    QAbstractScrollArea::changeEvent(event);
-}
-
 }  // namespace indoubt::console::log

@@ -29,7 +29,6 @@ class HexView : public QAbstractScrollArea {
     void resizeEvent(QResizeEvent*) override;
     void mousePressEvent(QMouseEvent*) override;
     void keyPressEvent(QKeyEvent*) override;
-    void changeEvent(QEvent*) override;
 
   private:
     struct Metrics;

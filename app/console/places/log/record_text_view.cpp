@@ -98,9 +98,4 @@ void RecordTextView::mousePressEvent(QMouseEvent* event) {
 
 void RecordTextView::resizeEvent(QResizeEvent*) { measure(); }
 
-void RecordTextView::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::PaletteChange) viewport()->update();
-    QAbstractScrollArea::changeEvent(event);
-}
-
 }  // namespace indoubt::console::log

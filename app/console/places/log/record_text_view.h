@@ -24,7 +24,6 @@ class RecordTextView : public QAbstractScrollArea {
     void paintEvent(QPaintEvent*) override;
     void resizeEvent(QResizeEvent*) override;
     void mousePressEvent(QMouseEvent*) override;
-    void changeEvent(QEvent*) override;
 
   private:
     struct Line {

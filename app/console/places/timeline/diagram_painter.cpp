@@ -109,11 +109,6 @@ void paintSpans(QPainter& p, const DiagramFrame& f, const Tokens& t) {
             case SceneSpan::Kind::Waiting:
                 paintWaiting(p, box, t);
                 break;
-            case SceneSpan::Kind::Cut: {
-                const double gap = f.geometry.pitch - 30;
-                theme::drawPartition(p, t, QRectF(box.left(), y + 15 + gap / 2 - 8, std::max(12.0, box.width()), 16));
-                break;
-            }
             case SceneSpan::Kind::Down:
             case SceneSpan::Kind::Suspended:
                 break;
@@ -248,37 +243,17 @@ void paintTexts(QPainter& p, const DiagramFrame& f, const Tokens& t) {
             p.drawLine(text.leader);
             p.restore();
         }
-        const auto cut = [&](TextRole role, const QColor& ink) {
-            p.fillRect(text.box, t.surface);
-            p.setFont(theme::font(role));
-            p.setPen(ink);
-            theme::drawTabular(p, text.box, Qt::AlignCenter, text.text);
-        };
-        switch (text.style) {
-            case PlacedText::Style::Fault:
-                theme::drawFaultTag(p, t, text.box.topLeft(), text.text);
-                break;
-            case PlacedText::Style::Verdict:
-                cut(TextRole::AxisStrong, t.text);
-                break;
-            case PlacedText::Style::BandWord: {
-                const double cutHeight = text.cut > 0 ? text.cut : 14;
-                const QRectF inner(text.box.left(), text.box.center().y() - cutHeight / 2, text.box.width(), cutHeight);
-                p.fillRect(inner, t.surface);
-                p.setFont(theme::font(TextRole::AxisStrong));
-                p.setPen(t.text);
-                theme::drawTabular(p, text.box, Qt::AlignCenter, text.text);
-                break;
-            }
-            case PlacedText::Style::FoldWord:
-                cut(TextRole::AxisStrong, t.muted);
-                break;
-            case PlacedText::Style::Message:
-            case PlacedText::Style::Remark:
-            case PlacedText::Style::RailWord:
-                cut(TextRole::Axis, t.muted);
-                break;
+        using Style = PlacedText::Style;
+        if (text.style == Style::Fault) {
+            theme::drawFaultTag(p, t, text.box.topLeft(), text.text);
+            continue;
         }
+        const bool loud = text.style == Style::Verdict || text.style == Style::BandWord;
+        const double high = text.style != Style::BandWord ? text.box.height() : text.cut > 0 ? text.cut : 14;
+        p.fillRect(QRectF(text.box.left(), text.box.center().y() - high / 2, text.box.width(), high), t.surface);
+        p.setFont(theme::font(loud || text.style == Style::FoldWord ? TextRole::AxisStrong : TextRole::Axis));
+        p.setPen(loud ? t.text : t.muted);
+        theme::drawTabular(p, text.box, Qt::AlignCenter, text.text);
     }
 }
 

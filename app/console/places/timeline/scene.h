@@ -35,7 +35,7 @@ struct SceneMessage {
 };
 
 struct SceneSpan {
-    enum class Kind { InDoubt, Blocked, Heuristic, Damage, Lock, Sync, Down, Suspended, Waiting, Cut };
+    enum class Kind { InDoubt, Blocked, Heuristic, Damage, Lock, Sync, Down, Suspended, Waiting };
     Kind kind = Kind::InDoubt;
     int lane = 0;
     int from = 0, to = -1;

@@ -13,14 +13,12 @@
 namespace indoubt::console::timeline {
 namespace {
 
-ScenePtr emptyScene() {
-    static const auto scene = std::make_shared<const Scene>();
-    return scene;
-}
+constexpr double zoomStep = 1.25;
+constexpr int leastDrag = 4;
 
 }  // namespace
 
-TimelineCanvas::TimelineCanvas(QWidget* parent) : QWidget(parent), m_scene(emptyScene()) {
+TimelineCanvas::TimelineCanvas(QWidget* parent) : QWidget(parent), m_scene(std::make_shared<const Scene>()) {
     setObjectName(QStringLiteral("timelineCanvas"));
     setFocusPolicy(Qt::StrongFocus);
     setProperty("indoubtEnds", true);
@@ -38,7 +36,7 @@ TimelineCanvas::TimelineCanvas(QWidget* parent) : QWidget(parent), m_scene(empty
 void TimelineCanvas::setScene(ScenePtr scene, const QString& key) {
     const bool other = key != m_key;
     const bool follow = !other && atEnd();
-    m_scene = scene ? std::move(scene) : emptyScene();
+    m_scene = scene ? std::move(scene) : std::make_shared<const Scene>();
     m_key = key;
     if (other) {
         m_marks.clear();
@@ -311,11 +309,6 @@ void TimelineCanvas::paintWhole(QPainter& painter, const QSize& size, const them
     paintLaneHeads(painter, frame, tokens, m_axisKind == AxisKind::Clock);
 }
 
-namespace {
-constexpr double zoomStep = 1.25;
-constexpr int leastDrag = 4;
-}  // namespace
-
 void TimelineCanvas::drawStatic(const theme::Tokens& tokens, qreal ratio) {
     const QSize pixels(static_cast<int>(std::ceil(width() * ratio)), static_cast<int>(std::ceil(height() * ratio)));
     if (m_static.size() != pixels) m_static = QPixmap(pixels);
@@ -471,12 +464,7 @@ void TimelineCanvas::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void TimelineCanvas::mouseDoubleClickEvent(QMouseEvent* event) {
-    if (m_scene->events.empty()) return;
-    const int hit = hitEvent(frameNow(), event->position());
-    if (hit >= 0)
-        emit eventActivated(hit);
-    else
-        fit();
+    if (!m_scene->events.empty() && hitEvent(frameNow(), event->position()) < 0) fit();
 }
 
 void TimelineCanvas::leaveEvent(QEvent*) {
@@ -486,89 +474,45 @@ void TimelineCanvas::leaveEvent(QEvent*) {
 }
 
 void TimelineCanvas::keyPressEvent(QKeyEvent* event) {
+    if (event->matches(QKeySequence::Copy)) return emit copyRequested();
+    const int key = event->key();
     const bool plain = !(event->modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier));
-    if (event->matches(QKeySequence::Copy)) {
-        emit copyRequested();
-        return;
+    const bool letter = (key >= Qt::Key_A && key <= Qt::Key_Z) || key == Qt::Key_Comma || key == Qt::Key_Period;  // they can be switched off
+    if (!plain || (letter && !m_singleKeys)) return QWidget::keyPressEvent(event);
+    switch (key) {
+        case Qt::Key_W:
+        case Qt::Key_Plus:
+            return zoomBy(zoomStep);
+        case Qt::Key_S:
+        case Qt::Key_Minus:
+            return zoomBy(1 / zoomStep);
+        case Qt::Key_A:
+        case Qt::Key_D:
+            return panBy(geometryNow().plotWidth() * (key == Qt::Key_A ? -0.15 : 0.15));
+        case Qt::Key_F:
+            return fit();
+        case Qt::Key_X:
+            return setAxisKind(static_cast<AxisKind>((static_cast<int>(m_axisKind) + 1) % 3));
+        case Qt::Key_M:
+            return addMark();
+        case Qt::Key_Comma:
+        case Qt::Key_Left:
+            return stepEvent(-1);
+        case Qt::Key_Period:
+        case Qt::Key_Right:
+            return stepEvent(1);
+        case Qt::Key_Home:
+        case Qt::Key_End:
+            return stepEvent(key == Qt::Key_Home ? -1'000'000 : 1'000'000);
+        case Qt::Key_Up:
+        case Qt::Key_Down:
+            return scrollLanes(key == Qt::Key_Up ? -27 : 27);
+        case Qt::Key_Return:
+        case Qt::Key_Enter:
+            return;
+        default:
+            QWidget::keyPressEvent(event);
     }
-    if (plain && m_singleKeys) {
-        const double step = geometryNow().plotWidth() * 0.15;
-        switch (event->key()) {
-            case Qt::Key_W:
-                zoomBy(zoomStep);
-                return;
-            case Qt::Key_S:
-                zoomBy(1 / zoomStep);
-                return;
-            case Qt::Key_A:
-                panBy(-step);
-                return;
-            case Qt::Key_D:
-                panBy(step);
-                return;
-            case Qt::Key_F:
-                fit();
-                return;
-            case Qt::Key_X:
-                setAxisKind(static_cast<AxisKind>((static_cast<int>(m_axisKind) + 1) % 3));
-                return;
-            case Qt::Key_M:
-                addMark();
-                return;
-            case Qt::Key_Comma:
-                stepEvent(-1);
-                return;
-            case Qt::Key_Period:
-                stepEvent(1);
-                return;
-            default:
-                break;
-        }
-    }
-    if (plain) {
-        // The same without letters, for whoever switched them off.
-        switch (event->key()) {
-            case Qt::Key_Left:
-                stepEvent(-1);
-                return;
-            case Qt::Key_Right:
-                stepEvent(1);
-                return;
-            case Qt::Key_Home:
-                stepEvent(-1'000'000);
-                return;
-            case Qt::Key_End:
-                stepEvent(1'000'000);
-                return;
-            case Qt::Key_Up:
-            case Qt::Key_Down:
-                scrollLanes(event->key() == Qt::Key_Up ? -27 : 27);
-                return;
-            case Qt::Key_Plus:
-                zoomBy(zoomStep);
-                return;
-            case Qt::Key_Minus:
-                zoomBy(1 / zoomStep);
-                return;
-            case Qt::Key_Return:
-            case Qt::Key_Enter:
-                if (m_highlight.event >= 0) emit eventActivated(m_highlight.event);
-                return;
-            default:
-                break;
-        }
-    }
-    QWidget::keyPressEvent(event);
-}
-
-void TimelineCanvas::focusInEvent(QFocusEvent* event) {
-    QWidget::focusInEvent(event);
-    update();
-}
-
-void TimelineCanvas::focusOutEvent(QFocusEvent* event) {
-    QWidget::focusOutEvent(event);
-    update();
 }
 
 }  // namespace indoubt::console::timeline

@@ -54,7 +54,6 @@ class TimelineCanvas : public QWidget {
 
   signals:
     void eventChosen(int event);
-    void eventActivated(int event);  // double click, Enter
     void axisKindChanged(indoubt::console::timeline::AxisKind kind);
     void copyRequested();
 
@@ -69,8 +68,6 @@ class TimelineCanvas : public QWidget {
     void mouseDoubleClickEvent(QMouseEvent*) override;
     void leaveEvent(QEvent*) override;
     void keyPressEvent(QKeyEvent*) override;
-    void focusInEvent(QFocusEvent*) override;
-    void focusOutEvent(QFocusEvent*) override;
 
   private:
     Geometry geometryNow() const;

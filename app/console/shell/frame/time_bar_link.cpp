@@ -62,7 +62,6 @@ TimeBarLink::TimeBarLink(const feed::Context& context, widgets::TimeBar* bar, QO
         drawSpan();
         emit spanChosen(m_spanFrom, m_spanUntil);
     });
-    bar->setStepKeys(QStringLiteral("F8"));
     m_tick.setInterval(100);
     connect(&m_tick, &QTimer::timeout, this, &TimeBarLink::tick);
     m_tick.start();

@@ -34,8 +34,6 @@ QColor inkOf(SeriesInk ink, const theme::Tokens& t) {
         case SeriesInk::Committed: return t.committed;
         case SeriesInk::Aborted: return t.aborted;
         case SeriesInk::InDoubt: return t.inDoubt;
-        case SeriesInk::Blocked: return t.blocked;
-        case SeriesInk::Active: return t.active;
         case SeriesInk::Text: return t.text;
         case SeriesInk::Muted: return t.muted;
     }

@@ -48,47 +48,31 @@ const Families& families() {
 }
 
 struct RoleType {
+    TextRole role;
     int px;
     QFont::Weight weight;
     bool mono = false;
     double spacing = 0;
 };
 
-RoleType typeOf(TextRole role) {
-    switch (role) {
-        case TextRole::Body:
-            return {13, QFont::Normal};
-        case TextRole::Reference:
-            return {13, QFont::Medium};
-        case TextRole::Strong:
-            return {13, QFont::DemiBold};
-        case TextRole::Small:
-            return {12, QFont::Normal};
-        case TextRole::SmallStrong:
-            return {12, QFont::DemiBold};
-        case TextRole::Head:
-            return {11, QFont::Medium};
-        case TextRole::Axis:
-            return {11, QFont::Normal};
-        case TextRole::AxisStrong:
-            return {11, QFont::DemiBold};
-        case TextRole::Caps:
-            return {11, QFont::DemiBold, false, 0.66};
-        case TextRole::Name:
-            return {15, QFont::DemiBold};
-        case TextRole::Parties:
-            return {15, QFont::Normal};
-        case TextRole::Title:
-            return {18, QFont::DemiBold};
-        case TextRole::Counter:
-            return {20, QFont::DemiBold};
-        case TextRole::Mono:
-            return {12, QFont::Normal, true};
-        case TextRole::MonoStrong:
-            return {12, QFont::DemiBold, true};
-    }
-    return {13, QFont::Normal};
-}
+constexpr RoleType roleTypes[] = {
+    {TextRole::Body, 13, QFont::Normal},
+    {TextRole::Reference, 13, QFont::Medium},
+    {TextRole::Strong, 13, QFont::DemiBold},
+    {TextRole::Small, 12, QFont::Normal},
+    {TextRole::SmallStrong, 12, QFont::DemiBold},
+    {TextRole::Head, 11, QFont::Medium},
+    {TextRole::Axis, 11, QFont::Normal},
+    {TextRole::AxisStrong, 11, QFont::DemiBold},
+    {TextRole::Caps, 11, QFont::DemiBold, false, 0.66},
+    {TextRole::Name, 15, QFont::DemiBold},
+    {TextRole::Parties, 15, QFont::Normal},
+    {TextRole::Title, 18, QFont::DemiBold},
+    {TextRole::Counter, 20, QFont::DemiBold},
+    {TextRole::Mono, 12, QFont::Normal, true},
+    {TextRole::MonoStrong, 12, QFont::DemiBold, true},
+};
+static_assert(std::size(roleTypes) == static_cast<std::size_t>(TextRole::MonoStrong) + 1);
 
 // Words as they were shaped once: a list repaints the same ones many times a second, and shaping is most of what a text costs.
 struct Shaped {
@@ -200,7 +184,7 @@ CopyableText::CopyableText() { ++copyable_texts; }
 CopyableText::~CopyableText() { --copyable_texts; }
 
 QFont font(TextRole role) {
-    const RoleType type = typeOf(role);
+    const RoleType& type = *std::ranges::find(roleTypes, role, &RoleType::role);
     QFont f;
     f.setFamilies(type.mono ? families().mono : families().sans);
     f.setPixelSize(type.px);

@@ -7,123 +7,67 @@
 namespace indoubt::console::theme {
 
 QString glyphWord(Glyph glyph) {
-    const auto word = [](const char* text) { return QCoreApplication::translate("Glyph", text); };
-    switch (glyph) {
-        case Glyph::None:
-            return {};
-        case Glyph::Active:
-            return word(QT_TRANSLATE_NOOP("Glyph", "active"));
-        case Glyph::Preparing:
-            return word(QT_TRANSLATE_NOOP("Glyph", "preparing"));
-        case Glyph::InDoubt:
-            return word(QT_TRANSLATE_NOOP("Glyph", "in doubt"));
-        case Glyph::Blocked:
-            return word(QT_TRANSLATE_NOOP("Glyph", "blocked"));
-        case Glyph::Committing:
-            return word(QT_TRANSLATE_NOOP("Glyph", "committing"));
-        case Glyph::Committed:
-            return word(QT_TRANSLATE_NOOP("Glyph", "committed"));
-        case Glyph::Aborting:
-            return word(QT_TRANSLATE_NOOP("Glyph", "aborting"));
-        case Glyph::Aborted:
-            return word(QT_TRANSLATE_NOOP("Glyph", "aborted"));
-        case Glyph::Heuristic:
-            return word(QT_TRANSLATE_NOOP("Glyph", "heuristic"));
-        case Glyph::Damage:
-            return word(QT_TRANSLATE_NOOP("Glyph", "damage"));
-        case Glyph::VoteYes:
-            return word(QT_TRANSLATE_NOOP("Glyph", "YES"));
-        case Glyph::VoteNo:
-            return word(QT_TRANSLATE_NOOP("Glyph", "NO"));
-        case Glyph::VoteReadOnly:
-            return word(QT_TRANSLATE_NOOP("Glyph", "read-only"));
-        case Glyph::VotePending:
-            return word(QT_TRANSLATE_NOOP("Glyph", "no vote yet"));
-        case Glyph::VoteNotEnrolled:
-            return word(QT_TRANSLATE_NOOP("Glyph", "not enrolled"));
-        case Glyph::Durable:
-            return word(QT_TRANSLATE_NOOP("Glyph", "durable"));
-        case Glyph::Syncing:
-            return word(QT_TRANSLATE_NOOP("Glyph", "syncing"));
-        case Glyph::LazyWrite:
-            return word(QT_TRANSLATE_NOOP("Glyph", "lazy write"));
-        case Glyph::Crash:
-            return word(QT_TRANSLATE_NOOP("Glyph", "crash"));
-        case Glyph::Restart:
-            return word(QT_TRANSLATE_NOOP("Glyph", "restart"));
-        case Glyph::Suspended:
-            return word(QT_TRANSLATE_NOOP("Glyph", "suspended"));
-        case Glyph::HeldBack:
-            return word(QT_TRANSLATE_NOOP("Glyph", "held back"));
-        case Glyph::Lock:
-            return word(QT_TRANSLATE_NOOP("Glyph", "lock"));
-        case Glyph::Lost:
-            return word(QT_TRANSLATE_NOOP("Glyph", "lost"));
-        case Glyph::Undetermined:
-            return word(QT_TRANSLATE_NOOP("Glyph", "undetermined"));
-        case Glyph::FaultTag:
-            return word(QT_TRANSLATE_NOOP("Glyph", "injected fault"));
-        case Glyph::Check:
-            return word(QT_TRANSLATE_NOOP("Glyph", "done"));
-        case Glyph::Bell:
-            return word(QT_TRANSLATE_NOOP("Glyph", "watched"));
-        case Glyph::Clock:
-            return word(QT_TRANSLATE_NOOP("Glyph", "due"));
-        case Glyph::Send:
-            return word(QT_TRANSLATE_NOOP("Glyph", "send"));
-        case Glyph::Receive:
-            return word(QT_TRANSLATE_NOOP("Glyph", "receive"));
-        case Glyph::Partition:
-            return word(QT_TRANSLATE_NOOP("Glyph", "link cut"));
-        case Glyph::Person:
-            return word(QT_TRANSLATE_NOOP("Glyph", "person"));
-        case Glyph::Dot:
-            return word(QT_TRANSLATE_NOOP("Glyph", "live"));
-        case Glyph::Watch:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Watch"));
-        case Glyph::Desk:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Desk"));
-        case Glyph::Timeline:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Timeline"));
-        case Glyph::Log:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Log"));
-        case Glyph::Money:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Money"));
-        case Glyph::Lab:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Lab"));
-        case Glyph::Search:
-            return word(QT_TRANSLATE_NOOP("Glyph", "search"));
-        case Glyph::Pin:
-            return word(QT_TRANSLATE_NOOP("Glyph", "pin"));
-        case Glyph::Copy:
-            return word(QT_TRANSLATE_NOOP("Glyph", "copy"));
-        case Glyph::TearOff:
-            return word(QT_TRANSLATE_NOOP("Glyph", "open in its own window"));
-        case Glyph::More:
-            return word(QT_TRANSLATE_NOOP("Glyph", "more"));
-        case Glyph::Close:
-            return word(QT_TRANSLATE_NOOP("Glyph", "close"));
-        case Glyph::ChevronDown:
-            return word(QT_TRANSLATE_NOOP("Glyph", "open"));
-        case Glyph::ChevronRight:
-            return word(QT_TRANSLATE_NOOP("Glyph", "closed"));
-        case Glyph::ChevronUp:
-            return word(QT_TRANSLATE_NOOP("Glyph", "up"));
-        case Glyph::ChevronLeft:
-            return word(QT_TRANSLATE_NOOP("Glyph", "back"));
-        case Glyph::StepFirst:
-            return word(QT_TRANSLATE_NOOP("Glyph", "first"));
-        case Glyph::StepBack:
-            return word(QT_TRANSLATE_NOOP("Glyph", "step back"));
-        case Glyph::StepForward:
-            return word(QT_TRANSLATE_NOOP("Glyph", "step"));
-        case Glyph::StepLast:
-            return word(QT_TRANSLATE_NOOP("Glyph", "last"));
-        case Glyph::Pause:
-            return word(QT_TRANSLATE_NOOP("Glyph", "pause"));
-        case Glyph::Play:
-            return word(QT_TRANSLATE_NOOP("Glyph", "resume"));
-    }
+    static constexpr std::pair<Glyph, const char*> words[] = {
+        {Glyph::Active, QT_TRANSLATE_NOOP("Glyph", "active")},
+        {Glyph::Preparing, QT_TRANSLATE_NOOP("Glyph", "preparing")},
+        {Glyph::InDoubt, QT_TRANSLATE_NOOP("Glyph", "in doubt")},
+        {Glyph::Blocked, QT_TRANSLATE_NOOP("Glyph", "blocked")},
+        {Glyph::Committing, QT_TRANSLATE_NOOP("Glyph", "committing")},
+        {Glyph::Committed, QT_TRANSLATE_NOOP("Glyph", "committed")},
+        {Glyph::Aborting, QT_TRANSLATE_NOOP("Glyph", "aborting")},
+        {Glyph::Aborted, QT_TRANSLATE_NOOP("Glyph", "aborted")},
+        {Glyph::Heuristic, QT_TRANSLATE_NOOP("Glyph", "heuristic")},
+        {Glyph::Damage, QT_TRANSLATE_NOOP("Glyph", "damage")},
+        {Glyph::VoteYes, QT_TRANSLATE_NOOP("Glyph", "YES")},
+        {Glyph::VoteNo, QT_TRANSLATE_NOOP("Glyph", "NO")},
+        {Glyph::VoteReadOnly, QT_TRANSLATE_NOOP("Glyph", "read-only")},
+        {Glyph::VotePending, QT_TRANSLATE_NOOP("Glyph", "no vote yet")},
+        {Glyph::VoteNotEnrolled, QT_TRANSLATE_NOOP("Glyph", "not enrolled")},
+        {Glyph::Durable, QT_TRANSLATE_NOOP("Glyph", "durable")},
+        {Glyph::Syncing, QT_TRANSLATE_NOOP("Glyph", "syncing")},
+        {Glyph::LazyWrite, QT_TRANSLATE_NOOP("Glyph", "lazy write")},
+        {Glyph::Crash, QT_TRANSLATE_NOOP("Glyph", "crash")},
+        {Glyph::Restart, QT_TRANSLATE_NOOP("Glyph", "restart")},
+        {Glyph::Suspended, QT_TRANSLATE_NOOP("Glyph", "suspended")},
+        {Glyph::HeldBack, QT_TRANSLATE_NOOP("Glyph", "held back")},
+        {Glyph::Lock, QT_TRANSLATE_NOOP("Glyph", "lock")},
+        {Glyph::Lost, QT_TRANSLATE_NOOP("Glyph", "lost")},
+        {Glyph::Undetermined, QT_TRANSLATE_NOOP("Glyph", "undetermined")},
+        {Glyph::FaultTag, QT_TRANSLATE_NOOP("Glyph", "injected fault")},
+        {Glyph::Check, QT_TRANSLATE_NOOP("Glyph", "done")},
+        {Glyph::Bell, QT_TRANSLATE_NOOP("Glyph", "watched")},
+        {Glyph::Clock, QT_TRANSLATE_NOOP("Glyph", "due")},
+        {Glyph::Send, QT_TRANSLATE_NOOP("Glyph", "send")},
+        {Glyph::Receive, QT_TRANSLATE_NOOP("Glyph", "receive")},
+        {Glyph::Partition, QT_TRANSLATE_NOOP("Glyph", "link cut")},
+        {Glyph::Person, QT_TRANSLATE_NOOP("Glyph", "person")},
+        {Glyph::Dot, QT_TRANSLATE_NOOP("Glyph", "live")},
+        {Glyph::Watch, QT_TRANSLATE_NOOP("Glyph", "Watch")},
+        {Glyph::Desk, QT_TRANSLATE_NOOP("Glyph", "Desk")},
+        {Glyph::Timeline, QT_TRANSLATE_NOOP("Glyph", "Timeline")},
+        {Glyph::Log, QT_TRANSLATE_NOOP("Glyph", "Log")},
+        {Glyph::Money, QT_TRANSLATE_NOOP("Glyph", "Money")},
+        {Glyph::Lab, QT_TRANSLATE_NOOP("Glyph", "Lab")},
+        {Glyph::Search, QT_TRANSLATE_NOOP("Glyph", "search")},
+        {Glyph::Pin, QT_TRANSLATE_NOOP("Glyph", "pin")},
+        {Glyph::Copy, QT_TRANSLATE_NOOP("Glyph", "copy")},
+        {Glyph::TearOff, QT_TRANSLATE_NOOP("Glyph", "open in its own window")},
+        {Glyph::More, QT_TRANSLATE_NOOP("Glyph", "more")},
+        {Glyph::Close, QT_TRANSLATE_NOOP("Glyph", "close")},
+        {Glyph::ChevronDown, QT_TRANSLATE_NOOP("Glyph", "open")},
+        {Glyph::ChevronRight, QT_TRANSLATE_NOOP("Glyph", "closed")},
+        {Glyph::ChevronUp, QT_TRANSLATE_NOOP("Glyph", "up")},
+        {Glyph::ChevronLeft, QT_TRANSLATE_NOOP("Glyph", "back")},
+        {Glyph::StepFirst, QT_TRANSLATE_NOOP("Glyph", "first")},
+        {Glyph::StepBack, QT_TRANSLATE_NOOP("Glyph", "step back")},
+        {Glyph::StepForward, QT_TRANSLATE_NOOP("Glyph", "step")},
+        {Glyph::StepLast, QT_TRANSLATE_NOOP("Glyph", "last")},
+        {Glyph::Pause, QT_TRANSLATE_NOOP("Glyph", "pause")},
+        {Glyph::Play, QT_TRANSLATE_NOOP("Glyph", "resume")},
+    };
+    static_assert(std::size(words) == static_cast<std::size_t>(lastGlyph), "every sign but None has a word");
+    for (const auto& [sign, word] : words)
+        if (sign == glyph) return QCoreApplication::translate("Glyph", word);
     return {};
 }
 

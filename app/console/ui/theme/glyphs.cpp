@@ -115,15 +115,13 @@ void line(QPainter& p, const QPainterPath& path, const QColor& colour, qreal wid
     p.drawPath(path);
 }
 
-void solid(QPainter& p, const QPainterPath& path, const QColor& colour) { p.fillPath(path, colour); }
-
 void voteSquare(QPainter& p, const QColor& edge, const QColor& fill) {
     p.setPen(QPen(edge, 1.5));
     p.setBrush(fill.isValid() ? QBrush(fill) : QBrush(Qt::NoBrush));
     p.drawRoundedRect(QRectF(1.75, 1.75, 12.5, 12.5), 2.6, 2.6);
 }
 
-void triangle(QPainter& p, std::initializer_list<QPointF> points, const QColor& colour) { solid(p, polygon(points), colour); }
+void triangle(QPainter& p, std::initializer_list<QPointF> points, const QColor& colour) { p.fillPath(polygon(points), colour); }
 
 void paintState(QPainter& p, Glyph glyph, const Tokens& t) {
     const Shapes& s = shapes();
@@ -135,20 +133,20 @@ void paintState(QPainter& p, Glyph glyph, const Tokens& t) {
             line(p, s.leftRing, t.active, 2);
             return;
         case Glyph::InDoubt:
-            solid(p, diamond(0.9), t.inDoubtTint);
+            p.fillPath(diamond(0.9), t.inDoubtTint);
             line(p, diamond(0.9), t.inDoubt, 1.4);
             line(p, s.question, t.inDoubt, 1.6);
             p.fillRect(QRectF(7.2, 10.7, 1.6, 1.6), t.inDoubt);
             return;
         case Glyph::Blocked:
-            solid(p, s.octagonWithBar, t.blocked);
+            p.fillPath(s.octagonWithBar, t.blocked);
             return;
         case Glyph::Committing:
             line(p, circle(6.4), t.committed, 1.2);
-            solid(p, s.halfDisc, t.committed);
+            p.fillPath(s.halfDisc, t.committed);
             return;
         case Glyph::Committed:
-            solid(p, s.discWithTick, t.committed);
+            p.fillPath(s.discWithTick, t.committed);
             return;
         case Glyph::Aborting:
             line(p, s.leftRing, t.aborted, 2);
@@ -159,11 +157,11 @@ void paintState(QPainter& p, Glyph glyph, const Tokens& t) {
             line(p, pathFrom("M4.1 11.9L11.9 4.1"), t.aborted, 1.6);
             return;
         case Glyph::Heuristic:
-            solid(p, s.diamondWithH, t.heuristic);
+            p.fillPath(s.diamondWithH, t.heuristic);
             return;
         case Glyph::Damage:
             for (const QPainterPath* half : {&s.damageLeft, &s.damageRight}) {
-                solid(p, *half, t.heuristic);
+                p.fillPath(*half, t.heuristic);
                 line(p, *half, t.blocked, 1);
             }
             return;
@@ -248,7 +246,7 @@ bool paintMark(QPainter& p, Glyph glyph, const Tokens& t, const QColor& text, co
         case Glyph::FaultTag: {
             QPainterPath tag;
             tag.addRect(1, 3, 14, 10);
-            solid(p, tag.subtracted(strokeArea(pathFrom("M6.2 11V5H10.4M6.2 8H9.6"), 1.6)), text);
+            p.fillPath(tag.subtracted(strokeArea(pathFrom("M6.2 11V5H10.4M6.2 8H9.6"), 1.6)), text);
             return true;
         }
         case Glyph::Dot:

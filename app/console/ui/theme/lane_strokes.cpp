@@ -221,20 +221,6 @@ void drawEndTick(QPainter& painter, const Tokens& t, qreal x, qreal laneY) {
     painter.fillRect(QRectF(std::round(x), laneY - 5, 1, 10), t.muted);
 }
 
-void drawPartition(QPainter& painter, const Tokens& t, const QRectF& strip) {
-    const Saved saved(painter);
-    painter.fillRect(strip, t.track);
-    const QRectF seen = visiblePart(painter, strip);
-    const qreal period = 12, high = std::min<qreal>(4, strip.height() / 3), y = strip.center().y();
-    QPolygonF zigzag;
-    const qreal first = strip.left() + std::floor((seen.left() - strip.left()) / period) * period;
-    for (qreal x = first; x <= seen.right() + period; x += period)
-        zigzag << QPointF(x, y) << QPointF(x + period / 4, y - high) << QPointF(x + 3 * period / 4, y + high);
-    painter.setClipRect(seen, Qt::IntersectClip);
-    painter.setPen(QPen(t.text, 1.4));
-    painter.drawPolyline(zigzag);
-}
-
 void drawFold(QPainter& painter, const Tokens& t, qreal x, qreal top, qreal bottom) {
     const Saved saved(painter, false);
     QPen pen(t.muted, 2, Qt::SolidLine, Qt::FlatCap);

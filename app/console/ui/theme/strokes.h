@@ -45,7 +45,6 @@ void drawRestart(QPainter& painter, const Tokens& tokens, QPointF at);
 void drawSuspended(QPainter& painter, const Tokens& tokens, qreal x0, qreal x1, qreal laneY);
 void drawHeldBack(QPainter& painter, const Tokens& tokens, QPointF at);
 void drawEndTick(QPainter& painter, const Tokens& tokens, qreal x, qreal laneY);
-void drawPartition(QPainter& painter, const Tokens& tokens, const QRectF& strip);
 
 // Folded time: two dotted verticals 14 apart about x.
 void drawFold(QPainter& painter, const Tokens& tokens, qreal x, qreal top, qreal bottom);

@@ -11,73 +11,39 @@ QColor withAlpha(QColor colour, double alpha) {
     return colour;
 }
 
-Tokens makeLight() {
+Tokens makeTokens(bool dark) {
+    const auto pick = [dark](uint onLight, uint onDark) { return rgb(dark ? onDark : onLight); };
     Tokens t;
-    t.surface = rgb(0xFFFFFF);
-    t.panel = rgb(0xF3F5F7);
-    t.border = rgb(0xD3D9E0);
-    t.divider = rgb(0xE9EDF1);
-    t.fieldEdge = rgb(0x7F8A99);
-    t.buttonEdge = rgb(0xB7BFC9);
-    t.buttonPressed = rgb(0xE4E8EC);
-    t.selection = rgb(0xEDEBFC);
-    t.selectionIdle = rgb(0xE9ECF0);
-    t.rowHover = rgb(0xF0F2F5);
-    t.track = rgb(0xDFE4E9);
-    t.text = rgb(0x1B2128);
-    t.muted = rgb(0x5A6472);
-    t.faint = rgb(0x98A1AC);
-    t.accent = rgb(0x120657);
-    t.accentHover = rgb(0x2A1C80);
-    t.accentPressed = rgb(0x0A0338);
-    t.onAccent = rgb(0xFFFFFF);
-    t.disabled = rgb(0xE4E8EC);
-    t.onDisabled = rgb(0x98A1AC);
-    t.active = rgb(0x123F8C);
-    t.inDoubt = rgb(0xB97A00);
-    t.blocked = rgb(0x7F1010);
-    t.committed = rgb(0x149A6E);
-    t.aborted = rgb(0x6B7480);
-    t.heuristic = rgb(0xD32FCF);
-    t.blockedTint = rgb(0xF6ECEC);
-    t.inDoubtTint = rgb(0xFBF4E6);
-    t.activeTint = rgb(0xEAEFF7);
-    t.lock = withAlpha(t.text, 0.45);
-    return t;
-}
-
-Tokens makeDark() {
-    Tokens t;
-    t.dark = true;
-    t.surface = rgb(0x14181D);
-    t.panel = rgb(0x1C2229);
-    t.border = rgb(0x303944);
-    t.divider = rgb(0x222931);
-    t.fieldEdge = rgb(0x6D7987);
-    t.buttonEdge = rgb(0x45505D);
-    t.buttonPressed = rgb(0x2B343E);
-    t.selection = rgb(0x262340);
-    t.selectionIdle = rgb(0x262D35);
-    t.rowHover = rgb(0x1E252C);
-    t.track = rgb(0x2B343E);
-    t.text = rgb(0xE6EAEE);
-    t.muted = rgb(0x9AA5B1);
-    t.faint = rgb(0x5F6B78);
-    t.accent = rgb(0xD9D2FF);
-    t.accentHover = rgb(0xE9E4FF);
-    t.accentPressed = rgb(0xB9AFEE);
-    t.onAccent = rgb(0x14181D);
-    t.disabled = rgb(0x262D35);
-    t.onDisabled = rgb(0x5F6B78);
-    t.active = rgb(0x6FA0FA);
-    t.inDoubt = rgb(0xF2B640);
-    t.blocked = rgb(0xE0301E);
-    t.committed = rgb(0xA9F0DC);
-    t.aborted = rgb(0x8E959C);
-    t.heuristic = rgb(0xB83FB0);
-    t.blockedTint = rgb(0x2A1A1B);
-    t.inDoubtTint = rgb(0x2C271F);
-    t.activeTint = rgb(0x1D2735);
+    t.dark = dark;
+    t.surface = pick(0xFFFFFF, 0x14181D);
+    t.panel = pick(0xF3F5F7, 0x1C2229);
+    t.border = pick(0xD3D9E0, 0x303944);
+    t.divider = pick(0xE9EDF1, 0x222931);
+    t.fieldEdge = pick(0x7F8A99, 0x6D7987);
+    t.buttonEdge = pick(0xB7BFC9, 0x45505D);
+    t.buttonPressed = pick(0xE4E8EC, 0x2B343E);
+    t.selection = pick(0xEDEBFC, 0x262340);
+    t.selectionIdle = pick(0xE9ECF0, 0x262D35);
+    t.rowHover = pick(0xF0F2F5, 0x1E252C);
+    t.track = pick(0xDFE4E9, 0x2B343E);
+    t.text = pick(0x1B2128, 0xE6EAEE);
+    t.muted = pick(0x5A6472, 0x9AA5B1);
+    t.faint = pick(0x98A1AC, 0x5F6B78);
+    t.accent = pick(0x120657, 0xD9D2FF);
+    t.accentHover = pick(0x2A1C80, 0xE9E4FF);
+    t.accentPressed = pick(0x0A0338, 0xB9AFEE);
+    t.onAccent = pick(0xFFFFFF, 0x14181D);
+    t.disabled = pick(0xE4E8EC, 0x262D35);
+    t.onDisabled = pick(0x98A1AC, 0x5F6B78);
+    t.active = pick(0x123F8C, 0x6FA0FA);
+    t.inDoubt = pick(0xB97A00, 0xF2B640);
+    t.blocked = pick(0x7F1010, 0xE0301E);
+    t.committed = pick(0x149A6E, 0xA9F0DC);
+    t.aborted = pick(0x6B7480, 0x8E959C);
+    t.heuristic = pick(0xD32FCF, 0xB83FB0);
+    t.blockedTint = pick(0xF6ECEC, 0x2A1A1B);
+    t.inDoubtTint = pick(0xFBF4E6, 0x2C271F);
+    t.activeTint = pick(0xEAEFF7, 0x1D2735);
     t.lock = withAlpha(t.text, 0.45);
     return t;
 }
@@ -85,12 +51,12 @@ Tokens makeDark() {
 }  // namespace
 
 const Tokens& Tokens::light() {
-    static const Tokens tokens = makeLight();
+    static const Tokens tokens = makeTokens(false);
     return tokens;
 }
 
 const Tokens& Tokens::darkTokens() {
-    static const Tokens tokens = makeDark();
+    static const Tokens tokens = makeTokens(true);
     return tokens;
 }
 

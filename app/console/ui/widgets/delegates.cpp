@@ -32,24 +32,15 @@ bool readAtAGlance(const QString& text) {
 
 // Made once: a QFont per cell and repaint would be most of the work.
 const QFont& toneFont(Tone tone) {
-    static const std::array<QFont, 9> fonts = {
+    static const std::array<QFont, 8> fonts = {
         theme::font(TextRole::Body),   theme::font(TextRole::Body),  theme::font(TextRole::Reference),
         theme::font(TextRole::Strong), theme::font(TextRole::Mono),  theme::font(TextRole::Mono),
-        theme::font(TextRole::Body),   theme::font(TextRole::Small), theme::font(TextRole::Small)};
+        theme::font(TextRole::Small), theme::font(TextRole::Small)};
     return fonts[static_cast<size_t>(tone)];
 }
 
 const QColor& toneInk(Tone tone, const theme::Tokens& t) {
-    switch (tone) {
-        case Tone::Muted:
-        case Tone::MonoMuted:
-        case Tone::SmallMuted:
-            return t.muted;
-        case Tone::Faint:
-            return t.faint;
-        default:
-            return t.text;
-    }
+    return tone == Tone::Muted || tone == Tone::MonoMuted || tone == Tone::SmallMuted ? t.muted : t.text;
 }
 
 Tone toneOf(const QModelIndex& index) {

@@ -25,7 +25,7 @@ enum CellRole : int {
     RowTintRole                     // int(RowTint) in column 0
 };
 
-enum class Tone { Text, Muted, Reference, Strong, Mono, MonoMuted, Faint, Small, SmallMuted };
+enum class Tone { Text, Muted, Reference, Strong, Mono, MonoMuted, Small, SmallMuted };
 enum class RowTint { None, Marked, Blocked, Sum };  // Marked: selection fill without the edge; Sum: panel fill, 500
 
 using Votes = QList<theme::Glyph>;  // one per participant column, in lane order

@@ -248,7 +248,6 @@ TimeBar::TimeBar(QWidget* parent)
         else
             emit stepForwardRequested();
     });
-    setStepKeys(QStringLiteral("F8"));
     m_paused = true;
     setPaused(false);
 }
@@ -261,11 +260,6 @@ void TimeBar::setPaused(bool paused) {
     m_pause->setAccessibleName(m_pause->text());
     place();
     update();
-}
-
-void TimeBar::setStepKeys(const QString& pauseKey) {
-    m_key = pauseKey;
-    place();
 }
 
 void TimeBar::setRange(const QString& text) {
@@ -375,7 +369,7 @@ int TimeBar::stripRight() const {
 void TimeBar::place() {
     for (const Spared spared : {Nothing, KeyAndZone, RangeToo, StripToo}) {
         m_spared = spared;
-        static_cast<PauseButton*>(m_pause)->key = spared >= KeyAndZone ? QString() : m_key;
+        static_cast<PauseButton*>(m_pause)->key = spared >= KeyAndZone ? QString() : QStringLiteral("F8");
         if (stripRight() - stripLeft() >= stripLeast) break;
     }
     int x = grid::pad;

@@ -40,7 +40,6 @@ class TimeBar : public QWidget {
     void setLag(const QString& text, bool strong = false);   // "0.2 s behind, nothing sampled"; "+1,204 events since"
     const QString& lag() const { return m_lag; }
     void setRange(const QString& text);                      // "15 min": how much time the strip spans
-    void setStepKeys(const QString& pauseKey);               // "F8"
     // A stretch that somebody chooses, for a report: both ends can be dragged. Before setSpan and after clearSpan there is none.
     void setSpan(double from, double until);
     void clearSpan();
@@ -73,7 +72,7 @@ class TimeBar : public QWidget {
     int stripRight() const;
     QPushButton *m_first, *m_back, *m_pause, *m_forward, *m_last, *m_range, *m_report;
     TimeStrip* m_strip;
-    QString m_time, m_zone, m_lag, m_key;
+    QString m_time, m_zone, m_lag;
     // What a narrow bar does without, the least needed first: each goes whole, and nothing stands over anything.
     enum Spared { Nothing, KeyAndZone, RangeToo, StripToo } m_spared = Nothing;
     bool m_lagStrong = false, m_paused = false, m_noContact = false, m_past = false;

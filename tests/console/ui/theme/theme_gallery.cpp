@@ -134,7 +134,6 @@ void lanes(QPainter& p, const theme::Tokens& t) {
     theme::drawRestart(p, t, {282, z});
     theme::drawLaneLine(p, t, 288, 350, z);
     theme::drawSuspended(p, t, 370, 447, z);
-    theme::drawPartition(p, t, {472, z - 7, 96, 14});
     theme::drawFold(p, t, 639, z - 16, z + 16);
     p.setFont(theme::font(TextRole::SmallStrong));
     p.setPen(t.muted);

@@ -62,7 +62,6 @@ void ThemeGalleryTest::sheet_shows_tokens_at_their_places() {
     QCOMPARE(at(300, 737), t.blocked);  // edge of the blocked band
     QCOMPARE(at(515, 750), t.heuristic);
     QCOMPARE(at(160, 781), t.text);   // FAULT, inverse
-    QCOMPARE(at(500, 782), t.track);  // partition strip
 }
 
 void ThemeGalleryTest::sheets_of_both_themes_side_by_side() {
