@@ -92,18 +92,23 @@ struct Tell { Xid xid; Told told;  friend bool operator==(const Tell&, const Tel
 using Effect = std::variant<Send, Append, SetTimer, CancelTimer, AskVote, Apply, Undo, Decide, Answer, Observe, Finish, Tell>;
 using Effects = std::vector<Effect>;
 
-// What an instance knows from its birth; equal for all steps.
-struct Context {
-    NodeId self;
-    Incarnation incarnation = 0;
-    NodeId coordinator;
-    std::shared_ptr<const events::ClusterShape> shape = nullptr;  // never null inside a core
+// The timeouts and log sizes that a node is configured with.
+struct Tuning {
     std::int64_t prepare_timeout_ms = base::limits::prepare_timeout_ms;
     std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
     std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
     std::int64_t retry_first_ms = base::limits::retry_first_ms;
     std::uint64_t raft_compact_entries = base::limits::raft_compact_entries;
     std::uint64_t raft_keep_entries = base::limits::raft_keep_entries;
+    friend bool operator==(const Tuning&, const Tuning&) = default;
+};
+
+// What an instance knows from its birth; equal for all steps.
+struct Context : Tuning {
+    NodeId self;
+    Incarnation incarnation = 0;
+    NodeId coordinator;
+    std::shared_ptr<const events::ClusterShape> shape = nullptr;  // never null inside a core
     friend bool operator==(const Context&, const Context&) = default;
 };
 

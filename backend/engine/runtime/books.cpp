@@ -70,11 +70,6 @@ base::Result<> Books::hold_compensation(const Xid& xid, const std::vector<events
             self.name(), holder, verdict.blocking - 1));
 }
 
-base::Result<> Books::open(const std::vector<events::AccountLine>& lines) {
-    if (auto opened = m_ledger.open(lines); !opened) return opened.error();
-    return base::Ok{};
-}
-
 void Books::open_again(const events::AccountLine& line) {
     events::AccountLine opened = line;
     if (base::add_minor(opened.posted_minor, m_ledger.find(line.name())->posted_minor)) m_ledger.restore_accounts({opened});

@@ -55,7 +55,7 @@ class Books {
     base::Result<std::vector<events::AccountLine>> unopened(const std::vector<events::AccountLine>& lines) const {
         return m_ledger.unopened(lines);
     }
-    base::Result<> open(const std::vector<events::AccountLine>& lines);
+    base::Result<std::size_t> open(const std::vector<events::AccountLine>& lines) { return m_ledger.open(lines); }
     base::Result<> may_set(const std::string& account, const events::AccountLine& line) const { return m_ledger.may_set(account, line); }
     void set(const std::string& account, const events::AccountLine& line, Granted& granted) { m_ledger.set(account, line, granted); }
     // Its opening was lost, and somebody says what it was: that is added to what payments have proved since.

@@ -319,9 +319,8 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     OutAnswer answer;
     answer.request = order.request;
     answer.xid = order.xid;
-    auto turn_away = [&](base::ErrorCode code, Text text) {
-        answer.code = code;
-        answer.text = std::move(text);
+    auto turn_away = [&](const base::Error& error) {
+        answer.reject(error);
         events::Note note;
         note.text = msg("%1: %2", base::term(events::word(order.kind)), answer.text);
         note.order = order.note;
@@ -330,23 +329,22 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     };
     const commit::Order asked{order.kind, order.note, order.proof_lsn, order.proof_node, order.enrolled};
     if (!m_instances.contains(key) && order.kind == OrderKind::refuse && !at_coordinator && !m_finished.contains(order.xid)) {
-        if (m_losses.cover(order.xid, m_config.self)) return turn_away(base::ErrorCode::failed_precondition, msg("node %1 has lost its records of that time: it may have said YES, and can refuse nothing any more", m_config.self.name()));
+        if (m_losses.cover(order.xid, m_config.self)) return turn_away(base::failed_precondition(msg("node %1 has lost its records of that time: it may have said YES, and can refuse nothing any more", m_config.self.name())));
         const auto protocol = commit::find_protocol(m_config.shape->protocol.name);
         if (protocol) m_instances[key].machine = (*protocol)->make_participant(context(order.xid.coordinator), order.xid, m_config.shape->protocol);
     }
     const auto found = m_instances.find(key);
     if (found == m_instances.end() || order.xid.empty()) {
-        return turn_away(base::ErrorCode::failed_precondition,
-                         at_coordinator ? msg("coordinator %1 has no open transaction %2: it has ended, or never began", m_config.self.name(), order.xid.short_text())
-                                        : msg("node %1 has no open branch of %2", m_config.self.name(), order.xid.short_text()));
+        return turn_away(base::failed_precondition(at_coordinator ? msg("coordinator %1 has no open transaction %2: it has ended, or never began", m_config.self.name(), order.xid.short_text())
+                                        : msg("node %1 has no open branch of %2", m_config.self.name(), order.xid.short_text())));
     }
     if (auto allowed = found->second.machine->permits(asked); !allowed) {
         if (found->second.machine->phase() == commit::Phase::none) m_instances.erase(found);  // made for this order alone
-        return turn_away(allowed.error().code, allowed.error().message);
+        return turn_away(allowed.error());
     }
-    if (auto can = can_book(*this, asked, order.xid); !can) return turn_away(can.error().code, can.error().message);
+    if (auto can = can_book(*this, asked, order.xid); !can) return turn_away(can.error());
     if (order.kind == OrderKind::compensate)
-        if (auto held = m_books.hold_compensation(order.xid, found->second.records, m_config.self); !held) return turn_away(held.error().code, held.error().message);
+        if (auto held = m_books.hold_compensation(order.xid, found->second.records, m_config.self); !held) return turn_away(held.error());
 
     // The order itself is on disk before anything it causes leaves. It is chained to the one before as it is appended, for only
     // then is it sure to come behind that one (core_effects.cpp).
@@ -376,7 +374,7 @@ void Core::on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outpu
     answer.request = open.request;
     auto unopened = m_books.unopened(open.lines);
     if (const auto agree = can_open(*this, open.lines); unopened && !agree) unopened = agree.error();
-    if (const auto opened = unopened ? m_books.open(*unopened) : base::Result<>(unopened.error()); !opened) {
+    if (const auto opened = unopened ? m_books.open(*unopened) : base::Result<std::size_t>(unopened.error()); !opened) {
         answer.reject(opened.error());
         outputs.push_back({std::move(answer), 0, token});
         return;
@@ -447,21 +445,6 @@ void Core::on_audit(const AuditOrder& audit, std::uint64_t token, Outputs& outpu
     answer.xid = audit.xid;
     answer.text = note->action;
     m_answers.push_back({append(std::move(record), {}, token, 0, outputs), std::move(answer), token});
-}
-
-commit::Context Core::context(NodeId coordinator) const {
-    commit::Context context;
-    context.self = m_config.self;
-    context.incarnation = m_incarnation;
-    context.coordinator = coordinator;
-    context.shape = m_config.shape;
-    context.prepare_timeout_ms = m_config.prepare_timeout_ms;
-    context.lock_timeout_ms = m_config.lock_timeout_ms;
-    context.inquiry_first_ms = m_config.inquiry_first_ms;
-    context.retry_first_ms = m_config.retry_first_ms;
-    context.raft_compact_entries = m_config.raft_compact_entries;
-    context.raft_keep_entries = m_config.raft_keep_entries;
-    return context;
 }
 
 std::vector<Core::Key> Core::sorted_keys() const {

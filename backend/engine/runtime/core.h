@@ -33,7 +33,7 @@ using base::Incarnation;
 using base::NodeId;
 using base::Xid;
 
-struct CoreConfig {
+struct CoreConfig : commit::Tuning {
     NodeId self;
     std::shared_ptr<const events::ClusterShape> shape;
     Voter voter = Voter::ledger;
@@ -44,12 +44,6 @@ struct CoreConfig {
     // that no two states differ in nothing else.
     bool wordless = false;
     bool counter_examples = false;  // lessons: x-* protocols may carry this cluster's payments
-    std::int64_t prepare_timeout_ms = base::limits::prepare_timeout_ms;
-    std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
-    std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
-    std::int64_t retry_first_ms = base::limits::retry_first_ms;
-    std::uint64_t raft_compact_entries = base::limits::raft_compact_entries;
-    std::uint64_t raft_keep_entries = base::limits::raft_keep_entries;
     std::size_t paid_list_keys = ports::paid_list_keys;
     // At least this one: the shell has seen lives whose INCARNATION never reached the disk, and no two lives share a number.
     Incarnation least_incarnation = 1;
@@ -312,7 +306,7 @@ class Core {
     void chain(events::Record& order);
     std::uint64_t append(events::RecordPtr record, std::vector<NodeId> quorum, std::uint64_t token, std::uint64_t after, Outputs& outputs);
     std::uint64_t low_water() const;
-    commit::Context context(NodeId coordinator) const;
+    commit::Context context(NodeId coordinator) const { return {m_config, m_config.self, m_incarnation, coordinator, m_config.shape}; }
     base::Result<> replay(const events::RecordPtr& record, std::uint64_t lsn);  // 0: from a snapshot
     void resume_instances(Outputs& outputs);
 

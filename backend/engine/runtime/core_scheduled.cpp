@@ -217,25 +217,24 @@ void Core::scheduled_answered(const base::Digest128& key, const OutAnswer& answe
 void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs) {
     OutAnswer answer;
     answer.request = withdraw.request;
-    const auto turn_away = [&](base::ErrorCode code, Text text) {
-        answer.code = code;
-        answer.text = std::move(text);
+    const auto turn_away = [&](const base::Error& error) {
+        answer.reject(error);
         outputs.push_back({std::move(answer), 0, token});
     };
     if (!may_begin_payments()) {
         answer.refusal = events::Refusal::not_leader;
         want_leader(token, outputs);
-        return turn_away(base::ErrorCode::unavailable,
-                         msg("node %1 does not keep payments that wait now: it does not lead; ask again", m_config.self.name()));
+        return turn_away(
+            base::unavailable(msg("node %1 does not keep payments that wait now: it does not lead; ask again", m_config.self.name())));
     }
     const auto key = key_digest(withdraw.idempotency_key);
     const auto* entry = m_scheduled.find(key);
-    if (!entry) return turn_away(base::ErrorCode::not_found, msg("no payment waits under the key \"%1\"", withdraw.idempotency_key));
+    if (!entry) return turn_away(base::not_found(msg("no payment waits under the key \"%1\"", withdraw.idempotency_key)));
     if (!entry->waits()) {
         const ParkedEnd end = entry->over->parking->end;
         if (end != ParkedEnd::withdrawn)
-            return turn_away(base::ErrorCode::failed_precondition,
-                             msg("this payment waits no more: it is %1, and nothing was paid", base::term(events::word(end))));
+            return turn_away(base::failed_precondition(
+                msg("this payment waits no more: it is %1, and nothing was paid", base::term(events::word(end)))));
         answer.duplicate = true;
         answer.text = msg("withdrawn before");
         return answer_when_durable(entry->lsn, std::move(answer), token, outputs);
@@ -253,8 +252,8 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     const auto open = m_open_keys.find(key);  // perhaps since a life or a leader of before
     const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
     if (begun || entry->step == Step::begins || entry->step == Step::ends)
-        return turn_away(base::ErrorCode::failed_precondition,
-                         msg("its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it"));
+        return turn_away(
+            base::failed_precondition(msg("its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it")));
     auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
     if (note->action.empty()) note->action = msg("withdraw parked");
     observe_order({}, note, token, outputs);

@@ -42,15 +42,10 @@ class LabelJudge {
   private:
     template <class Fits>
     bool happened(Fits&& fits) const {
-        return std::any_of(m_story.events.begin(), m_story.events.end(),
-                           [&](Index i) { return m_trace[i].hlc <= m_label.hlc && fits(m_trace[i]); });
+        return std::ranges::any_of(m_story.events, [&](Index i) { return m_trace[i].hlc <= m_label.hlc && fits(m_trace[i]); });
     }
-    bool answers(NodeId node) const {
-        return std::find(m_label.answering.begin(), m_label.answering.end(), node) != m_label.answering.end();
-    }
-    bool leads(NodeId leader, NodeId other) const {
-        return std::find(m_label.pairs.begin(), m_label.pairs.end(), std::pair{leader, other}) != m_label.pairs.end();
-    }
+    bool answers(NodeId node) const { return std::ranges::count(m_label.answering, node) > 0; }
+    bool leads(NodeId leader, NodeId other) const { return std::ranges::count(m_label.pairs, std::pair{leader, other}) > 0; }
 
     bool by_managers() {
         if (m_rules.acceptors && m_context.managers.size() > 1) return by_acceptors();
@@ -71,12 +66,11 @@ class LabelJudge {
     // One of them that reaches enough others can take over; one that knows the end may have forgotten it since.
     bool by_acceptors() {
         const auto reaches_majority = [&](NodeId manager) {
-            const auto others =
-                std::count_if(m_context.managers.begin(), m_context.managers.end(), [&](NodeId other) { return leads(manager, other); });
+            const auto others = std::ranges::count_if(m_context.managers, [&](NodeId other) { return leads(manager, other); });
             return answers(manager) && 2 * (static_cast<std::size_t>(others) + 1) > m_context.managers.size();
         };
         m_hidden = m_hidden || happened([&](const Event& e) { return e.kind == EventKind::decide && answers(e.node); });
-        return std::any_of(m_context.managers.begin(), m_context.managers.end(), reaches_majority);
+        return std::ranges::any_of(m_context.managers, reaches_majority);
     }
 
     // Whoever leads the replicas may tell, unless it leads in a term before this transaction.
@@ -194,7 +188,7 @@ void check_blocked_label(const Trace& trace, const CheckContext& context, Findin
         if (!blocked) continue;
         finding.exercised();
         if (*blocked == label.shown) continue;
-        const Index at = story->events.empty() ? never : story->events.back();
+        const Index at = story->events.back();
         const std::string xid = label.xid.short_text(), branch = label.branch.name();
         const std::int64_t ms = label.hlc % 1'000'000'000'000 / 1'000'000;
         finding.broken(at, *blocked ? msg("the branch of %1 at %2 is blocked and not shown so, %3 ms after the start", xid, branch, ms)

@@ -59,12 +59,9 @@ std::vector<CheckResult> check_all(const std::vector<Event>& events, const Check
     return results;
 }
 
-const std::vector<std::string_view>& check_names() {
-    static const std::vector<std::string_view> names = [] {
-        std::vector<std::string_view> list;
-        for (const Checker& checker : checkers) list.push_back(checker.name);
-        return list;
-    }();
+std::vector<std::string_view> check_names() {
+    std::vector<std::string_view> names;
+    for (const Checker& checker : checkers) names.push_back(checker.name);
     return names;
 }
 

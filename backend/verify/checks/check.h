@@ -55,7 +55,7 @@ struct CheckContext {
 std::vector<CheckResult> check_all(const std::vector<Event>& events, const CheckContext& context);
 
 // The names, in the order of check_all.
-const std::vector<std::string_view>& check_names();
+std::vector<std::string_view> check_names();
 // The number of this invariant in the list of DESIGN.md; the two of forgetting are one there.
 int check_number(std::string_view name);
 inline constexpr int invariants = 25;

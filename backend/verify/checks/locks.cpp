@@ -35,12 +35,6 @@ struct NodeLocks {
     std::map<Xid, Index> bound;  // prepared, from the append of PREPARED until a decision frees it
 };
 
-using DebitsAlone = std::map<std::string, bool>;  // by account of one node; lasts across its lives
-
-void learn_settings(const events::Record& record, DebitsAlone& alone) {
-    for (const events::AccountLine& line : record.accounts) alone[record.kind == RecordKind::account_set ? record.text.english() : line.name()] = line.alone;
-}
-
 // Whatever this branch debits or checks is its own.
 bool locked(const NodeLocks& locks, const Xid& xid, const events::Record& prepared) {
     if (!prepared.payment) return true;
@@ -79,7 +73,6 @@ void rebuild(const Trace& trace, NodeLocks& locks, NodeId node, Index restart) {
 
 void check_locks(const Trace& trace, const CheckContext&, Finding& finding) {
     std::vector<NodeLocks> nodes(trace.nodes().size());
-    std::vector<DebitsAlone> alone(trace.nodes().size());
     AccountLines lines;
     for (const Story& story : trace.stories())
         if (!story.told && !story.prepared.empty()) finding.untraced();
@@ -91,10 +84,8 @@ void check_locks(const Trace& trace, const CheckContext&, Finding& finding) {
         switch (event.kind) {
             case EventKind::crash: locks = {}; break;
             case EventKind::restart: rebuild(trace, locks, event.node, i); break;
-            case EventKind::balance: learn_settings(*event.record(), alone[trace.node_index(event.node)]); break;
             case EventKind::append: {
                 const events::Record& record = *event.record();
-                if (record.kind == RecordKind::account || record.kind == RecordKind::account_set) learn_settings(record, alone[trace.node_index(event.node)]);
                 if (record.kind == RecordKind::prepared) {
                     locks.bound[event.xid] = i;
                     finding.exercised();
@@ -116,7 +107,7 @@ void check_locks(const Trace& trace, const CheckContext&, Finding& finding) {
                 if (debit) holders.hold(event.xid, note.amount.minor);
                 if (check) holders.checks.insert(event.xid);
                 const auto others = [&](const auto& list) { return list.size() > (list.contains(event.xid) ? 1u : 0u); };
-                const bool excludes = trace.whole() && alone[trace.node_index(event.node)][note.account];  // else a change of it may be missing
+                const bool excludes = trace.whole() && lines.of(event.node, note.account).alone;  // else a change of it may be missing
                 if (excludes && ((debit && (others(holders.debits) || others(holders.checks))) || (check && others(holders.debits))))
                     finding.broken(i, msg("%1 gets a lock %2 had given away", event.xid.short_text(), event.node.name()));
                 if (debit && trace.whole() && holders.held > note.balance_minor - lines.floor(event.node, note.account))

@@ -116,10 +116,9 @@ bool claims(const Story& story, const events::Message& message) {
 void check_log_before_send(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
         if (!finding.can_judge(story, !story.prepared.empty())) continue;
-        const bool updates = std::any_of(story.enrolled.begin(), story.enrolled.end(), [](const Enrolled& e) { return e.updater; });
         for (Index i : story.events) {
             const Event& event = trace[i];
-            if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && updates) {
+            if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && story.updaters() > 0) {
                 finding.exercised();
                 if (!commits_before(story, event.node, i)) finding.broken(i, msg("the client of %1 hears COMMIT before the decision is durable", story.xid.short_text()));
             }

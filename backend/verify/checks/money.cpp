@@ -2,7 +2,6 @@
 // Where the money is. Balances are taken from what the nodes report after each posting, so that a ledger that posts
 // something else than the legs is found out.
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <set>
 #include <tuple>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What was decided, by whom, on what ground. Happens-before is the yardstick, never a clock.
 #include <algorithm>
-#include <map>
 
 #include "base/text.h"
 #include "verify/checks/checkers.h"

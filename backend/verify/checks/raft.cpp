@@ -220,8 +220,7 @@ class Watch {
     void leaves(Index i) {
         const Event& event = m_trace[i];
         const Story* story = m_trace.story(event.xid);
-        const bool updates = story && std::any_of(story->enrolled.begin(), story->enrolled.end(), [](const Enrolled& e) { return e.updater; });
-        if (!updates || story->prepared.empty() || !rules_of(story->protocol).replicates) return;  // a payment may use another protocol
+        if (!story || story->updaters() == 0 || story->prepared.empty() || !rules_of(story->protocol).replicates) return;  // a payment may use another protocol
         if (std::find(m_story.managers().begin(), m_story.managers().end(), event.node) == m_story.managers().end()) return;
         m_rules.exercised();
         if (m_story.committed_before(m_trace, event.xid, i)) return;

@@ -41,15 +41,14 @@ Stand standing(const Trace& trace, const Story& story, NodeId node, std::int64_t
 
 bool tied(const Trace& trace, const Story& story) {
     if (rules_of(story.protocol).termination != Rules::quorum || trace.size() == 0) return false;
-    std::size_t updaters = 0, pre_committed = 0, pre_aborted = 0;
+    std::size_t pre_committed = 0, pre_aborted = 0;
     for (const Enrolled& peer : story.enrolled) {
         if (!peer.updater) continue;
-        ++updaters;
         const Stand last = standing(trace, story, peer.node, trace[trace.size() - 1].hlc);
         pre_committed += last.pre_committed ? 1 : 0;
         pre_aborted += last.pre_aborted ? 1 : 0;
     }
-    const std::size_t most_other = updaters - (updaters / 2 + 1);
+    const std::size_t most_other = story.updaters() - (story.updaters() / 2 + 1);
     return pre_committed > most_other && pre_aborted > most_other;
 }
 

@@ -35,15 +35,12 @@ Summary summarize(const std::vector<CheckResult>& results) {
         if (own == Standing::broken && summary.first.name.empty()) summary.first = result;
         if (result.holds && summary.except.empty()) summary.except = result.why;
     }
-    for (int number = 1; number <= invariants; ++number) {
-        switch (by_number[static_cast<std::size_t>(number)]) {
-            case Standing::not_exercised: ++summary.not_exercised; break;
-            case Standing::not_traced: ++summary.not_traced; break;
-            case Standing::in_part: ++summary.in_part; break;
-            case Standing::holds: ++summary.holds; break;
-            case Standing::broken: ++summary.broken; break;
-        }
-    }
+    const auto count = [&](Standing standing) { return static_cast<int>(std::count(by_number.begin() + 1, by_number.end(), standing)); };
+    summary.not_exercised = count(Standing::not_exercised);
+    summary.not_traced = count(Standing::not_traced);
+    summary.in_part = count(Standing::in_part);
+    summary.holds = count(Standing::holds);
+    summary.broken = count(Standing::broken);
     return summary;
 }
 

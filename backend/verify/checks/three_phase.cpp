@@ -14,10 +14,6 @@ namespace {
 
 bool commits(const Written& decision) { return decision.record->outcome == Outcome::commit; }
 
-std::size_t updaters_of(const Story& story) {
-    return static_cast<std::size_t>(std::count_if(story.enrolled.begin(), story.enrolled.end(), [](const Enrolled& e) { return e.updater; }));
-}
-
 // Faults that the site-failure rule does not promise for.
 bool outside_its_assumptions(const Trace& trace) {
     for (Index i = 0; i < trace.size(); ++i) {
@@ -124,7 +120,7 @@ class Quorums {
         for (const Written& w : m_story.prepared)
             if (m_trace.before(w.append, at)) voters.insert(w.node);
         m_finding.exercised();
-        if (quorum_before(RecordKind::pre_committed, at) < std::min(voters.size(), updaters_of(m_story) / 2 + 1))
+        if (quorum_before(RecordKind::pre_committed, at) < std::min(voters.size(), m_story.updaters() / 2 + 1))
             m_finding.broken(at, msg("%1 is committed at %2 and no quorum was pre-committed", m_story.xid.short_text(), m_trace[at].node.name()));
     }
 
@@ -139,7 +135,7 @@ class Quorums {
         // A branch that an operator forced the other way learns the outcome in its DAMAGE record.
         const bool decided = std::any_of(m_story.decisions.begin(), m_story.decisions.end(), aborted) || std::any_of(m_story.damages.begin(), m_story.damages.end(), aborted);
         const bool refused = std::any_of(m_story.refused.begin(), m_story.refused.end(), past);
-        if (decided || refused || quorum_before(RecordKind::pre_aborted, at) >= updaters_of(m_story) / 2 + 1) return;
+        if (decided || refused || quorum_before(RecordKind::pre_aborted, at) >= m_story.updaters() / 2 + 1) return;
         m_finding.broken(at, msg("%1 is aborted at %2 and no quorum was pre-aborted", m_story.xid.short_text(), m_trace[at].node.name()));
     }
 

@@ -4,6 +4,7 @@
 // A simulated trace is whole. A live one holds parts: messages are sampled, old events folded away, a viewer joined late or fell behind.
 // Then the trace says itself what it may be asked, by the causes that its events name: see Story::told and Trace::whole.
 #pragma once
+#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <map>
@@ -54,6 +55,7 @@ struct Story {
     // in the trace can be held against anybody.
     bool told = true;
 
+    std::size_t updaters() const { return static_cast<std::size_t>(std::ranges::count_if(enrolled, &Enrolled::updater)); }
     bool enrolled_as_updater(NodeId node) const;
     bool decided(Outcome outcome) const;             // by any DECISION record, in force or not
     const Written* heuristic_at(NodeId node) const;  // durable, the first; null: none

@@ -41,7 +41,7 @@ base::Result<Readiness> measure_readiness(const ReadinessSetup& setup) {
     World world(made);
     for (const NodeId node : world.nodes()) world.start(node);
     world.run_until(1000 * ms);
-    const std::vector<NodeId> participants = world.participants();
+    const std::vector<NodeId>& participants = world.participants();
     for (const NodeId node : participants) world.open_accounts(node, {{"rich", "", eur, 1'000'000, -1}, {"empty", "", eur, 0, -1}, {"sink", "", eur, 0, -1}});
     world.run_until(1500 * ms);
 

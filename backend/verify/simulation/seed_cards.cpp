@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "verify/simulation/seed_cards.h"
 
-#include <algorithm>
-
 #include "payments/types/file.h"
 #include "payments/types/fill.h"
 #include "verify/simulation/scheduler.h"

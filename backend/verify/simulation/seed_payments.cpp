@@ -5,7 +5,6 @@ namespace indoubt::simulation {
 
 using base::Currency;
 using base::NodeId;
-using events::Leg;
 using events::LegKind;
 
 namespace {

@@ -51,12 +51,7 @@ World::World(const WorldSetup& setup)
     if (setup.by_hand) m_config.voter = runtime::Voter::outside;
     m_config.notices_lost_branches = !setup.by_hand;  // the way was found so
     m_config.counter_examples = true;  // no money here but made-up money
-    m_config.prepare_timeout_ms = setup.prepare_timeout_ms;
-    m_config.lock_timeout_ms = setup.lock_timeout_ms;
-    m_config.inquiry_first_ms = setup.inquiry_first_ms;
-    m_config.retry_first_ms = setup.retry_first_ms;
-    m_config.raft_compact_entries = setup.raft_compact_entries;
-    m_config.raft_keep_entries = setup.raft_keep_entries;
+    static_cast<commit::Tuning&>(m_config) = setup;
     if (setup.busy_index) m_config.paid_list_keys = 1 + setup.seed % 5;
     m_loses_disks = setup.loses_disks;
     for (const NodeId node : m_order) {

@@ -17,7 +17,7 @@ namespace indoubt::simulation {
 using base::Xid;
 using events::Event;
 
-struct WorldSetup {
+struct WorldSetup : commit::Tuning {
     std::vector<NodeId> participants;
     NodeId coordinator = NodeId::of("T");
     std::uint32_t faults = 0;  // F: 2F+1 managers, the coordinator first, then T2, T3...
@@ -29,12 +29,6 @@ struct WorldSetup {
     bool reports_failures = false;          // also to protocols that need no failure detector, as a live cluster does
     bool by_hand = false;                   // it will be: votes come from outside
     bool loses_disks = false;               // a node may come back with an older disk, or an empty one: lost_disk.cpp
-    std::int64_t prepare_timeout_ms = base::limits::prepare_timeout_ms;
-    std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
-    std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
-    std::int64_t retry_first_ms = base::limits::retry_first_ms;
-    std::uint64_t raft_compact_entries = base::limits::raft_compact_entries;
-    std::uint64_t raft_keep_entries = base::limits::raft_keep_entries;
     bool busy_index = false;                // idempotency keys soon move to the index on disk, which is asked more often than need be
 };
 

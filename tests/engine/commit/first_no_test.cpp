@@ -24,7 +24,7 @@ struct Half {
         shape->protocol = choice;
         shape->coordinator = T;
         shape->members = {{T, "", ""}, {A, "", ""}, {B, "", ""}, {C, "", ""}};
-        Context context{T, 1, T};
+        Context context{{}, T, 1, T};
         context.shape = shape;
         machine = find_protocol(name).value()->make_coordinator(context, xid, choice);
         auto payment = std::make_shared<Payment>();

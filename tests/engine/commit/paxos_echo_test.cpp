@@ -24,7 +24,7 @@ class PaxosEchoTest : public QObject {
         shape.coordinator = T;
         for (const char* name : {"T", "T2", "T3"})
             if (managers-- > 0) shape.members.push_back({NodeId::of(name), "", "", ClusterShape::manager});
-        Context context{T, 1, T};
+        Context context{{}, T, 1, T};
         context.shape = std::make_shared<const ClusterShape>(shape);
         Manager manager(context, {T, 1, 1}, {"paxos-commit", false}, false);
         auto payment = std::make_shared<Payment>();

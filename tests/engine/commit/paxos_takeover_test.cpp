@@ -16,7 +16,7 @@ Context context(NodeId self) {
     ClusterShape shape;
     shape.coordinator = T;
     for (const NodeId manager : {T, T2, T3}) shape.members.push_back({manager, "", "", ClusterShape::manager});
-    Context context{self, 1, T};
+    Context context{{}, self, 1, T};
     context.shape = std::make_shared<const ClusterShape>(shape);
     return context;
 }

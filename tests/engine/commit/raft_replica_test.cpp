@@ -19,7 +19,7 @@ Group replica(NodeId self) {
     ClusterShape shape;
     shape.coordinator = T;
     shape.members = {{T, "", "", ClusterShape::manager}, {T2, "", "", ClusterShape::manager}, {T3, "", "", ClusterShape::manager}};
-    Context context{self, 1, T};
+    Context context{{}, self, 1, T};
     context.shape = std::make_shared<const ClusterShape>(shape);
     return Group(context, {"raft-2pc", false});
 }

@@ -10,7 +10,6 @@ namespace indoubt::commit::three_phase {
 
 namespace {
 
-using events::Knowledge;
 using events::MessageKind;
 
 // As in presumed abort, with one difference: any branch may bring a COMMIT, and its ACK is the coordinator's. What a branch that is

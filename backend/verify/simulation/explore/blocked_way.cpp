@@ -14,8 +14,7 @@ class Finder {
 
     void run(std::uint32_t states_max) {
         Successors next(m_model.words());
-        m_model.initial(next);
-        for (std::size_t i = 0; i < next.size(); ++i) m_seen.insert(next.state(i), StateSet::none, next.action(i));
+        m_seen.insert(m_model.start().data(), StateSet::none, 0);
         for (std::uint32_t id = 0; id < m_seen.size() && m_seen.size() < states_max && !all_shown(); ++id) {
             if (!m_progress.tell({m_seen.size(), 0, id, m_seen.memory_bytes(), 0, Stage::blocking})) return;
             look_at(id);

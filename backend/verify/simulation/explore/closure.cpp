@@ -43,11 +43,10 @@ class Closing {
         m_out.inbox.resize(m_out.nodes);
         m_out.sets.push_back({});
         m_numbers.emplace(std::vector<std::uint32_t>{}, 0);
-        Successors first(m_model.words());
-        m_model.initial(first);
-        m_out.initially_sent = m_model.under_way(first.state(0));
+        const std::vector<std::uint32_t> first = m_model.start();
+        m_out.initially_sent = m_model.under_way(first.data());
         for (const std::uint32_t message : m_out.initially_sent) heard_of(message, {});
-        for (std::uint32_t node = 0; node < m_out.nodes; ++node) m_out.initial.push_back(reached(first.state(0)[2 + node], node, {}));
+        for (std::uint32_t node = 0; node < m_out.nodes; ++node) m_out.initial.push_back(reached(first[2 + node], node, {}));
         // A state is done with once it has met every message; both grow while others are met.
         for (bool grows = true; grows;) {
             grows = false;

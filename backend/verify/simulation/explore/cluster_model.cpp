@@ -276,8 +276,10 @@ LocalStep ClusterModel::introduced(LocalStep&& step, std::uint32_t node) const {
     return {std::move(step.next), std::move(sent), step.elected};
 }
 
-void ClusterModel::initial(Successors& out) {
-    std::uint32_t* state = out.add(0);
+void ClusterModel::initial(Successors& out) { std::ranges::copy(start(), out.add(0)); }
+
+std::vector<std::uint32_t> ClusterModel::start() {
+    std::vector<std::uint32_t> state(words());
     std::uint32_t set = m_sets.number({}, 0);
     state[1] = m_setup.crashes * crash_unit + m_setup.restarts * restart_unit + (m_setup.watched ? order_unit : 0);
     std::vector<std::uint32_t> sent;
@@ -304,6 +306,7 @@ void ClusterModel::initial(Successors& out) {
     m_first_sent = sent;
     if (m_setup.accurate_detector) std::stable_sort(sent.begin(), sent.end(), [&](std::uint32_t a, std::uint32_t b) { return m_sender[a] * 16 + m_addressee[a] < m_sender[b] * 16 + m_addressee[b]; });
     state[0] = m_setup.accurate_detector ? intern(m_sets, std::move(sent)) : add(set, sent);
+    return state;
 }
 
 void ClusterModel::move(const std::uint32_t* state, const Action& action, std::uint32_t budget, Successors& out) {

@@ -66,6 +66,7 @@ class ClusterModel final : public Model {
 
     std::size_t words() const override { return m_configs.size() + 2; }
     void initial(Successors& out) override;
+    std::vector<std::uint32_t> start();  // the one initial state
     void successors(const std::uint32_t* state, Successors& out) override;
     std::string violated(const std::uint32_t* state) override;
     std::uint64_t memory_bytes() const override;

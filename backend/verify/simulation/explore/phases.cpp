@@ -25,11 +25,6 @@ class Collecting final : public Model {
 
     void initial(Successors& out) override {
         m_model.initial(out);
-        for (std::uint32_t node = 0; node < m_model.nodes(); ++node) {
-            const LocalState& local = m_model.local(out.state(0), node);
-            for (const Xid& xid : local.core->open())
-                if (!(xid == Xid{})) m_xid = xid;
-        }
         if (const auto* begun = machine(m_model.local(out.state(0), 0), true)) arrows[{true, false, Phase::none, begun->phase()}].insert(msg("payment"));
     }
 
@@ -45,7 +40,7 @@ class Collecting final : public Model {
     }
 
   private:
-    const commit::Machine* machine(const LocalState& local, bool coordinator) const { return local.core ? local.core->instance(m_xid, coordinator) : nullptr; }
+    const commit::Machine* machine(const LocalState& local, bool coordinator) const { return local.core ? local.core->instance(m_model.xid(), coordinator) : nullptr; }
 
     static commit::Input input_of(const LocalState& before, const Action& action, const ClusterModel& model) {
         switch (action.move) {
@@ -96,7 +91,6 @@ class Collecting final : public Model {
 
     ClusterModel m_model;
     const std::function<bool()>& m_go_on;
-    Xid m_xid;
     std::set<std::pair<std::uint32_t, std::uint32_t>> m_seen;  // a node's step, once
 };
 

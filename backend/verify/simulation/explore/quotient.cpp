@@ -13,8 +13,7 @@ using base::mix64;
 
 class Refining {
   public:
-    Refining(const Closure& closure, const Teller& progress) : m_from(closure), m_progress(progress), m_class(closure.node_of.size()), m_message(closure.place.size(), 0), m_set(closure.sets.size(), 0) {
-        for (std::uint32_t node = 0; node < closure.nodes; ++node) m_states.emplace_back();
+    Refining(const Closure& closure, const Teller& progress) : m_from(closure), m_progress(progress), m_class(closure.node_of.size()), m_message(closure.place.size(), 0), m_set(closure.sets.size(), 0), m_states(closure.nodes) {
         for (std::uint32_t state = 0; state < m_class.size(); ++state) m_states[closure.node_of[state]].push_back(state);
     }
 

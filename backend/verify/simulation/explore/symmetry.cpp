@@ -13,6 +13,12 @@ namespace {
 
 constexpr std::uint32_t none = UINT32_MAX;
 
+std::vector<std::uint32_t> in_order(std::size_t count) {
+    std::vector<std::uint32_t> numbers(count);
+    std::iota(numbers.begin(), numbers.end(), 0u);
+    return numbers;
+}
+
 // One exchange of two participants, tried.
 class Exchange {
   public:
@@ -20,8 +26,7 @@ class Exchange {
         : m_model(model), m_q(quotient), m_a(a), m_b(b) {}
 
     std::optional<Renaming> go() {
-        m_out.node.resize(m_q.nodes);
-        std::iota(m_out.node.begin(), m_out.node.end(), 0u);
+        m_out.node = in_order(m_q.nodes);
         std::swap(m_out.node[m_a], m_out.node[m_b]);
         if (!guess_messages() || !find_classes() || !checked()) return {};
         return m_out;
@@ -165,22 +170,11 @@ Renaming then(const Renaming& first, const Renaming& second) {
     return out;
 }
 
-Renaming identity(const Quotient& quotient) {
-    Renaming out;
-    out.node.resize(quotient.nodes);
-    out.klass.resize(quotient.node_of.size());
-    out.message.resize(quotient.messages);
-    std::iota(out.node.begin(), out.node.end(), 0u);
-    std::iota(out.klass.begin(), out.klass.end(), 0u);
-    std::iota(out.message.begin(), out.message.end(), 0u);
-    return out;
-}
-
 }  // namespace
 
 Symmetry symmetry_of(const ClusterModel& model, const Quotient& quotient) {
     Symmetry out;
-    out.renamings.push_back(identity(quotient));
+    out.renamings.push_back({in_order(quotient.nodes), in_order(quotient.node_of.size()), in_order(quotient.messages)});
     std::vector<std::uint32_t> open;
     for (std::uint32_t node = 1; node < quotient.nodes; ++node)
         if (model.participates(node)) open.push_back(node);

@@ -16,9 +16,7 @@ Walks walk(ClusterModel& model, const WalkBounds& bounds) {
     std::vector<std::uint32_t> state, way;
     std::vector<std::size_t> moving, crashing;
     while (out.walks < bounds.walks && out.invariant.empty() && out.stopped.empty()) {
-        next.clear();
-        model.initial(next);
-        state.assign(next.state(0), next.state(0) + model.words());
+        state = model.start();
         way.clear();
         while (way.size() < bounds.steps_max) {
             next.clear();

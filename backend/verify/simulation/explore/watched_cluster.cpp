@@ -16,8 +16,7 @@ void WatchedCluster::start(const ClusterSetup& setup) {
     ClusterSetup watched = setup;
     watched.watched = true;
     m_cluster = std::make_unique<ClusterModel>(watched);
-    Successors first(m_cluster->words());
-    m_cluster->initial(first);
+    m_cluster->start();  // which gives the payment its XID
     m_sights = std::make_unique<Sights>(m_cluster->shape(), m_cluster->xid());
 }
 
@@ -73,9 +72,7 @@ std::vector<std::uint32_t> WatchedCluster::trace_to(const StateSet& seen, std::u
     if (!m_reduced) return seen.path(id);
     std::vector<std::uint32_t> through, trace_steps;
     for (; seen.parent(id) != StateSet::none; id = seen.parent(id)) through.push_back(id);
-    Successors first(m_cluster->words());
-    m_cluster->initial(first);
-    std::vector<std::uint32_t> state(first.state(0), first.state(0) + m_cluster->words());
+    std::vector<std::uint32_t> state = m_cluster->start();
     for (auto next = through.rbegin(); next != through.rend(); ++next) go_on_to(seen.state(*next), state, trace_steps);
     return trace_steps;
 }

@@ -13,12 +13,6 @@ namespace {
 
 using State = std::vector<std::uint32_t>;
 
-State start_of(ClusterModel& model) {
-    Successors out(model.words());
-    model.initial(out);
-    return {out.state(0), out.state(0) + model.words()};
-}
-
 bool step(ClusterModel& model, State& state, std::uint32_t action) {
     Successors out(model.words());
     model.successors(state.data(), out);
@@ -85,7 +79,7 @@ std::string amount_text(std::int64_t minor) { return in_quotes(std::to_string(mi
 }  // namespace
 
 std::optional<Broken> follow(ClusterModel& model, const std::vector<std::uint32_t>& way) {
-    State state = start_of(model);
+    State state = model.start();
     for (std::size_t i = 0; i < way.size(); ++i) {
         if (!step(model, state, way[i])) return {};
         if (std::string broken = model.violated(state.data()); !broken.empty()) return Broken{std::move(broken), i + 1};
@@ -121,7 +115,7 @@ std::vector<std::uint32_t> shortened(ClusterModel& model, std::vector<std::uint3
 
 std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t>& way) {
     std::vector<Text> words;
-    State state = start_of(model);
+    State state = model.start();
     std::set<std::uint32_t> delivered;
     for (const std::uint32_t packed : way) {
         const Action action = ClusterModel::unpack(packed);
@@ -172,7 +166,7 @@ std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>&
         text += "  legs { kind: " + in_quotes(events::word(leg.kind)) + " node: " + in_quotes(leg.node.name()) + " account: " + in_quotes(leg.account) + " amount: " + amount_text(leg.amount.minor) + " }\n";
     text += "} }\n";
 
-    State state = start_of(model);
+    State state = model.start();
     Sent sent(model);
     sent.add(model.first_sent());
     for (const std::uint32_t packed : way) {
