@@ -17,10 +17,10 @@ class SettlementTest : public QObject {
                                                     std::int64_t minor = 0) {
         client::SettleOrder order{
             action, bank, {minor, action == SettleAction::fund || action == SettleAction::cap ? eur : base::Currency()}, "ana", {}, {}};
-        return client::settlement(live.client()).settle(order);
+        return live.client().settlement().settle(order);
     }
     static client::CurrencyPositions euros(tests::LiveCluster& live) {
-        const auto list = client::settlement(live.client()).positions();
+        const auto list = live.client().settlement().positions();
         if (list)
             for (const auto& one : list->currencies)
                 if (one.currency == eur) return one;
@@ -42,7 +42,7 @@ class SettlementTest : public QObject {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         QCOMPARE(pay(live, "before"), events::Outcome::commit);
-        QVERIFY(client::settlement(live.client()).positions()->agent.empty());
+        QVERIFY(live.client().settlement().positions()->agent.empty());
         QVERIFY(!order(live, SettleAction::close_window).ok());
         const auto agent = order(live, SettleAction::agent, c);
         QVERIFY2(agent.ok(), agent ? "" : agent.error().message.c_str());

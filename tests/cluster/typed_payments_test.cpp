@@ -102,7 +102,7 @@ class TypedPaymentsTest : public QObject {
         agent.action = client::SettleAction::agent;
         agent.bank = base::NodeId::of("C");
         agent.actor = "ana";
-        QVERIFY(client::settlement(cards.client()).settle(agent).ok());
+        QVERIFY(cards.client().settlement().settle(agent).ok());
         const auto authorised = cards.begin("card-authorise", "BIKE-8", 10'000);
         QVERIFY(paid(authorised));
         for (const std::int64_t minor : {3'000, 3'000, 4'000}) QVERIFY(paid(cards.go_on(authorised->xid, "card-capture-part", minor)));

@@ -78,7 +78,7 @@ class UnfitPaymentsTest : public QObject {
         return error(m_live->client().rules().types().load(text, {"ana", "a reason", "load-" + std::to_string(++m_count)}));
     }
     QString settle(client::SettleAction action, base::NodeId bank = {}, base::Amount amount = {}) {
-        return error(client::settlement(m_live->client()).settle({action, bank, amount, "ana"}));
+        return error(m_live->client().settlement().settle({action, bank, amount, "ana"}));
     }
     std::int64_t posted(const char* account) { return m_live->posted(account); }
     // From here on only the logs know what is over.

@@ -40,10 +40,10 @@ class WindowHoursTest : public QObject {
         return m_live->start(options).ok();
     }
     base::Result<client::SettleResult> order(Action action, base::NodeId bank = {}, base::Amount amount = {}) {
-        return client::settlement(m_live->client()).settle({action, bank, amount, "ana"});
+        return m_live->client().settlement().settle({action, bank, amount, "ana"});
     }
     std::string state(base::Currency currency = eur) {
-        if (const auto list = client::settlement(m_live->client()).positions())
+        if (const auto list = m_live->client().settlement().positions())
             for (const auto& one : list->currencies)
                 if (one.currency == currency) return one.state;
         return {};

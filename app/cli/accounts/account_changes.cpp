@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/accounts/account_changes.h"
 
-#include <fmt/format.h>
-
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "cli/common/json.h"
@@ -22,16 +20,8 @@ struct ChangeOptions {
 };
 
 std::optional<client::AccountOrder> order_of(Context& context, const ChangeOptions& options) {
-    client::AccountOrder order;
-    order.account = base::account_number(options.account);
-    if (!options.node.empty()) {
-        auto node = base::NodeId::parse(options.node);
-        if (!context.take(node)) return std::nullopt;
-        order.node = *node;
-    }
-    order.actor = context.actor;
-    order.reason = options.reason;
-    order.ticket = options.ticket;
+    client::AccountOrder order{base::account_number(options.account), {}, {}, context.actor, options.reason, options.ticket, {}};
+    if (!context.take_node(options.node, order.node)) return std::nullopt;
     return order;
 }
 

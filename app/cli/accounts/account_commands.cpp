@@ -294,8 +294,7 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
 }  // namespace
 
 void add_account_commands(CLI::App& app, Context& context) {
-    auto* account = app.add_subcommand("account", "accounts: balances, holds, history");
-    account->require_subcommand(1);
+    auto* account = add_group(app, "account", "accounts: balances, holds, history");
     auto options = std::make_shared<AccountOptions>();
 
     auto* all = account->add_subcommand("list", "every account with its balance and what is on hold; the sums, where all are listed");

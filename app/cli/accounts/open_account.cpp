@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/accounts/open_account.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "cli/accounts/account_changes.h"
-#include "cli/common/json.h"
 #include "cli/common/render.h"
 
 namespace indoubt::cli {

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // audit: who did what, when and why.
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "cli/admin/audit_rows.h"

@@ -140,8 +140,7 @@ void verify_logs(Context& context, const std::string& data) {
 }  // namespace
 
 void add_log_commands(CLI::App& app, Context& context) {
-    auto* log = app.add_subcommand("log", "the nodes' logs, on which everything rests");
-    log->require_subcommand(1);
+    auto* log = add_group(app, "log", "the nodes' logs, on which everything rests");
     auto* command = log->add_subcommand("verify", "read every record of every node and say what is whole and what is not; changes nothing");
     auto data = std::make_shared<std::string>();
     command

@@ -2,8 +2,6 @@
 // node list|crash|restart|pause|resume|start|stop, fault add|list|clear.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 
@@ -97,8 +95,7 @@ void clear_faults(Context& context, client::OperatorClient& client, std::uint64_
 }
 
 void add_faults_group(CLI::App& app, Context& context) {
-    auto* fault = app.add_subcommand("fault", "break things on purpose, and heal them");
-    fault->require_subcommand(1);
+    auto* fault = add_group(app, "fault", "break things on purpose, and heal them");
     auto* add = fault->add_subcommand("add", "add a fault rule");
     auto words = std::make_shared<std::vector<std::string>>();
     add->add_option("rule", *words, "the rule, in words")->required()->expected(1, 40)->type_name("WORD");
@@ -122,8 +119,7 @@ void add_faults_group(CLI::App& app, Context& context) {
 }  // namespace
 
 void add_node_commands(CLI::App& app, Context& context) {
-    auto* node = app.add_subcommand("node", "the nodes of the cluster: list, crash, restart, pause, resume");
-    node->require_subcommand(1);
+    auto* node = add_group(app, "node", "the nodes of the cluster: list, crash, restart, pause, resume");
     node->add_subcommand("list", "every node, its state and its counts")->callback([&context] { context.connected(list_nodes); });
     const struct {
         const char* word;

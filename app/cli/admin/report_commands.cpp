@@ -91,8 +91,7 @@ void report_incident(Context& context, const ReportOptions& options) {
 }  // namespace
 
 void add_report_commands(CLI::App& app, Context& context) {
-    auto* report = app.add_subcommand("report", "what a colleague, a ticket or a file gets of it: text or HTML");
-    report->require_subcommand(1);
+    auto* report = add_group(app, "report", "what a colleague, a ticket or a file gets of it: text or HTML");
     auto options = std::make_shared<ReportOptions>();
     auto* payment = report->add_subcommand(
         "payment", "one payment: parties, state, advice, what to tell the customer, what happened, evidence, who did what");

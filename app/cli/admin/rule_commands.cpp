@@ -249,16 +249,6 @@ base::Result<std::string> line_of(const std::string& option, const std::string& 
     return line;
 }
 
-std::vector<std::string> parts_of(const std::string& list) {
-    std::vector<std::string> parts;
-    for (std::size_t from = 0; from <= list.size();) {
-        const std::size_t to = std::min(list.find(',', from), list.size());
-        parts.push_back(list.substr(from, to - from));
-        from = to + 1;
-    }
-    return parts;
-}
-
 // `given`: which of the two are to be changed.
 void set_ways(Context& context, const RuleOptions& options, bool webhook, bool mail) {
     auto address = line_of("--webhook", options.channels.webhook);
@@ -274,7 +264,7 @@ void set_ways(Context& context, const RuleOptions& options, bool webhook, bool m
     rules::ChannelsChange change;
     if (webhook) change.webhook = *address;
     if (mail) {
-        change.mail = parts_of(*people);
+        change.mail = CLI::detail::split(*people, ',');
         std::erase(*change.mail, std::string());
     }
     if (options.on) change.off = false;
@@ -302,8 +292,7 @@ void describe_rule(CLI::App& command, RuleOptions& options) {
 }
 
 void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr<RuleOptions>& options) {
-    auto* channel = app.add_subcommand("channel", "configure and test the notification channels for alerts");
-    channel->require_subcommand(1);
+    auto* channel = add_group(app, "channel", "configure and test the notification channels for alerts");
     channel->add_subcommand("list", "show the webhook URL and the mail recipients")->callback([&context] {
         set_ways(context, {}, false, false);
     });
@@ -335,8 +324,7 @@ void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr
 }  // namespace
 
 void add_rule_commands(CLI::App& app, Context& context) {
-    auto* rule = app.add_subcommand("alert-rule", "manage the rules that fire alerts");
-    rule->require_subcommand(1);
+    auto* rule = add_group(app, "alert-rule", "manage the rules that fire alerts");
     auto options = std::make_shared<RuleOptions>();
     const std::string limits = "the condition: 'refused>20%', 'took>2s', 'age>10m', 'amount>100000 EUR' or 'count>1000'";
 

@@ -151,8 +151,7 @@ void approval_threshold(Context& context, const PersonOptions& options) {
 }  // namespace
 
 void add_person_commands(CLI::App& app, Context& context) {
-    auto* person = app.add_subcommand("user", "manage users, their permissions and four-eyes approval");
-    person->require_subcommand(1);
+    auto* person = add_group(app, "user", "manage users, their permissions and four-eyes approval");
     auto options = std::make_shared<PersonOptions>();
     const auto command = [&](const char* name, const char* help, PeopleChange what) {
         auto* one = person->add_subcommand(name, help);

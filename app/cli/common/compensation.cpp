@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/compensation.h"
 
-#include <fmt/format.h>
-
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
 

@@ -89,6 +89,13 @@ void Context::fail(const base::Error& error) {
     if (json) print({{"error", error_json(error)}});
 }
 
+bool Context::take_node(const std::string& name, std::optional<base::NodeId>& node) {
+    if (name.empty()) return true;
+    const auto parsed = base::NodeId::parse(name);
+    if (take(parsed)) node = *parsed;
+    return parsed.ok();
+}
+
 void Context::message(const std::string& text) const {
     if (!text.empty()) tell("{}\n", Lines{text});
 }
@@ -119,6 +126,8 @@ std::string Context::new_key() {
     std::random_device device;
     return fmt::format("ctl-{:08x}{:08x}{:08x}{:08x}", device(), device(), device(), device());
 }
+
+CLI::App* add_group(CLI::App& parent, const std::string& name, const std::string& help) { return parent.add_subcommand(name, help)->require_subcommand(1); }
 
 std::int64_t now_ns() {
     return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();

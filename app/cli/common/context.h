@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -71,6 +72,9 @@ class Context {
         return nullptr;
     }
 
+    // Sets `node` if `name` is not empty. False after fail().
+    bool take_node(const std::string& name, std::optional<base::NodeId>& node);
+
     // With --json the one document; the human form is printed by the command itself.
     void print(const Json& document) const;
     // The same with a list that is too long for memory: `list` names it, and it is empty in the document. `each` hands over one after another,
@@ -90,6 +94,9 @@ class Context {
 std::int64_t now_ns();
 // The cluster's, by which its events are dated: ahead of ours after a clock was set back.
 std::int64_t now_ns_of(client::OperatorClient& client);
+
+// A command that only holds others, one of which must be given.
+CLI::App* add_group(CLI::App& parent, const std::string& name, const std::string& help);
 
 // One function per group of commands; each adds its subcommands.
 void add_payment_commands(CLI::App& app, Context& context);      // submit, import, traffic

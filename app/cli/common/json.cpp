@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/json.h"
 
-#include <algorithm>
 #include <string>
 
 #include "base/account_number.h"

@@ -2,7 +2,6 @@
 #include "cli/common/output.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cerrno>

@@ -2,7 +2,7 @@
 #include "cli/help/man_page.h"
 
 #include <cctype>
-#include <sstream>
+#include <map>
 
 #include "view/filter/filter.h"
 
@@ -12,25 +12,14 @@ namespace {
 
 // As it is read, whatever it begins with or holds.
 std::string roff(const std::string& text) {
+    static const std::map<char, std::string> escapes{{'\\', "\\e"},  {'-', "\\-"},   {'\'', "\\(aq"},
+                                                     {'`', "\\(ga"}, {'^', "\\(ha"}, {'~', "\\(ti"}};
     std::string out;
     bool fresh = true;
     for (const char c : text) {
         if (fresh && (c == '.' || c == '\'')) out += "\\&";
         fresh = c == '\n';
-        if (c == '\\')
-            out += "\\e";
-        else if (c == '-')
-            out += "\\-";
-        else if (c == '\'')
-            out += "\\(aq";
-        else if (c == '`')
-            out += "\\(ga";
-        else if (c == '^')
-            out += "\\(ha";
-        else if (c == '~')
-            out += "\\(ti";
-        else
-            out += c;
+        out += escapes.contains(c) ? escapes.at(c) : std::string(1, c);
     }
     return out;
 }

@@ -40,8 +40,7 @@ Machine machine(const std::string& directory) {
 }
 
 void add_bench_commands(CLI::App& app, Context& context) {
-    auto* bench = app.add_subcommand("bench", "measure: payments through a live cluster, or the event store");
-    bench->require_subcommand(1);
+    auto* bench = add_group(app, "bench", "measure: payments through a live cluster, or the event store");
     add_bench_commit(*bench, context);
     add_bench_log(*bench, context);
 }

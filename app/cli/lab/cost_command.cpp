@@ -2,7 +2,7 @@
 // cost: every row of a protocol's cost table, run and counted, beside the formula.
 #include <fmt/format.h>
 
-#include "cli/common/json.h"
+#include "cli/common/context.h"
 #include "cli/common/render.h"
 #include "verify/simulation/cost_run.h"
 

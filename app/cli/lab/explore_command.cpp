@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // explore: every reachable state of a protocol's real machines within a budget.
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // ready: how likely a payment commits when each participant is ready with a given probability, measured beside the theory.
 #include <fmt/format.h>
 
-#include "cli/common/json.h"
+#include "cli/common/context.h"
 #include "cli/common/render.h"
 #include "verify/simulation/readiness.h"
 

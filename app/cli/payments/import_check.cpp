@@ -4,6 +4,8 @@
 
 #include <unistd.h>
 
+#include <array>
+
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_command.h"
@@ -20,21 +22,8 @@ constexpr std::size_t ordinary_most = 20;  // payments without anything to say, 
 
 // For scripts, which need a word that stays; people read workload::word().
 const char* name_of(Fate fate) {
-    switch (fate) {
-        case Fate::refused:
-            return "refused";
-        case Fate::unknown:
-            return "unknown";
-        case Fate::suspected:
-            return "suspected";
-        case Fate::paid_before:
-            return "paid_before";
-        case Fate::ahead:
-            return "ahead";
-        case Fate::now:
-            return "now";
-    }
-    return "unknown";
+    constexpr std::array words{"refused", "unknown", "suspected", "paid_before", "ahead", "now"};
+    return words.at(static_cast<std::size_t>(fate));
 }
 
 Json sums_json(const events::Sums& sums) {

@@ -2,7 +2,6 @@
 // submit, traffic.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <optional>

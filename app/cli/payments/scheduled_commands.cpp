@@ -1,9 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scheduled commands: payments with a future execution date.
-#include <fmt/format.h>
-
-#include <algorithm>
-
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "events/references.h"
@@ -108,8 +104,7 @@ void withdraw(Context& context, client::OperatorClient& client, const ScheduledO
 }  // namespace
 
 void add_scheduled_commands(CLI::App& app, Context& context) {
-    auto* scheduled = app.add_subcommand("scheduled", "list and cancel payments with a future execution date");
-    scheduled->require_subcommand(1);
+    auto* scheduled = add_group(app, "scheduled", "list and cancel payments with a future execution date");
     auto options = std::make_shared<ScheduledOptions>();
 
     auto* all = scheduled->add_subcommand("list", "list scheduled payments by date, including those that ended in the last 30 days");

@@ -83,7 +83,7 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
 }
 
 void show_positions(Context& context, client::OperatorClient& client, const std::string& filter) {
-    auto list = client::settlement(client).positions_of(filter);
+    auto list = client.settlement().positions_of(filter);
     if (!context.take(list)) return;
     if (context.json)
         return context.print(with_coverage(
@@ -154,17 +154,9 @@ Json payment_json(const client::SettlementPayment& payment) {
 }
 
 void order_settlement(Context& context, const SettleOptions& options, SettleAction action) {
-    client::SettleOrder order;
-    order.action = action;
-    order.actor = context.actor;
-    order.reason = options.reason;
-    order.idempotency_key = options.key;
-    if (!options.bank.empty()) {
-        auto bank = base::NodeId::parse(options.bank);
-        if (!context.take(bank)) return;
-        order.bank = *bank;
-    }
-    order.cover = options.cover;
+    std::optional<base::NodeId> bank;
+    if (!context.take_node(options.bank, bank)) return;
+    client::SettleOrder order{action, bank.value_or(base::NodeId()), {}, context.actor, options.reason, options.key, options.cover};
     if (!options.amount.empty() || options.stop) {
         const auto currency = base::Currency::parse(options.currency);
         if (!currency) return context.fail(currency.error());
@@ -175,7 +167,7 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
     }
     auto* client = context.client();
     if (!client) return;
-    auto done = client::settlement(*client).settle(order);
+    auto done = client->settlement().settle(order);
     if (!context.take(done)) return;
     for (const auto& payment : done->payments)
         if (payment.outcome != events::Outcome::commit) context.fail_expectation();
@@ -202,8 +194,7 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
 }  // namespace
 
 void add_settle_commands(CLI::App& app, Context& context) {
-    auto* settle = app.add_subcommand("settle", "what banks owe each other, and paying it");
-    settle->require_subcommand(1);
+    auto* settle = add_group(app, "settle", "what banks owe each other, and paying it");
     auto options = std::make_shared<SettleOptions>();
     const auto add = [&](const char* name, const char* help, SettleAction action) {
         auto* command = settle->add_subcommand(name, help);

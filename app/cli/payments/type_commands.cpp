@@ -46,8 +46,7 @@ void load_types(Context& context, const std::string& path, const std::string& re
 }  // namespace
 
 void add_type_commands(CLI::App& app, Context& context) {
-    auto* type = app.add_subcommand("type", "kinds of payments, as lines of legs: list them, load your own");
-    type->require_subcommand(1);
+    auto* type = add_group(app, "type", "kinds of payments, as lines of legs: list them, load your own");
     auto* list = type->add_subcommand("list", "all of them, as a file has them");
     auto filter = std::make_shared<std::string>();
     list->add_option("--filter", *filter, "for example: type:card-*, follows:card-authorise, account:fees")->type_name("EXPR");

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tx/advise.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "view/advice/evidence.h"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tx/advise_foreign.h"
 
-#include <cctype>
-
 #include "cli/common/render.h"
 #include "cli/common/say.h"
 #include "view/advice/foreign.h"

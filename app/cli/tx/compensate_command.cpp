@@ -65,14 +65,8 @@ void compensate(Context& context, client::OperatorClient& client, const Compensa
     Json done = Json::array();
     bool booked = false;
     for (const auto node : branches) {
-        client::OrderRequest request;
-        request.xid = *xid;
-        request.action = client::Action::compensate;
-        request.branch = node;
-        request.actor = context.actor;
-        request.reason = options.reason;
-        request.ticket = options.ticket;
-        request.idempotency_key = (options.key.empty() ? Context::new_key() : options.key) + "-" + node.name();
+        const std::string key = (options.key.empty() ? Context::new_key() : options.key) + "-" + node.name();
+        const client::OrderRequest request{*xid, client::Action::compensate, node, context.actor, options.reason, options.ticket, key};
         auto reply = client.order(request);
         if (!reply && branches.size() == 1) return context.fail(reply.error());
         // What one cannot do does not keep the others from it.

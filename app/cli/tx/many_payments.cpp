@@ -5,9 +5,7 @@
 #include <fmt/ranges.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
-#include <cctype>
 #include <csignal>
 
 #include "base/bounded_read.h"

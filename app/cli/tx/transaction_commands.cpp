@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // tx list|show|timeline|advise|abort|resolve|forget|retry|refuse|deliver|note|claim.
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <optional>
 
@@ -250,19 +248,9 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     const bool annotates = action == client::Action::note || action == client::Action::claim || action == client::Action::release_claim;
     auto xid = find_payment(context, *client, options.reference, annotates ? For::annotating : tells ? For::telling : For::acting, options.key);
     if (!context.take(xid)) return;
-    client::OrderRequest request;
-    request.xid = *xid;
-    request.action = action;
-    if (!options.branch.empty()) {
-        auto node = base::NodeId::parse(options.branch);
-        if (!context.take(node)) return;
-        request.branch = *node;
-    }
-    request.actor = context.actor;
-    request.reason = options.reason;
+    client::OrderRequest request{*xid, action, {}, context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
+    if (!context.take_node(options.branch, request.branch)) return;
     request.informed = options.informed_words;
-    request.ticket = options.ticket;
-    request.idempotency_key = options.key.empty() ? Context::new_key() : options.key;
     request.look_again_ns = *look_again;
     if (action == events::OrderKind::approve_request || action == events::OrderKind::decline_request) request.asked_hlc = options.asked_at != 0 ? options.asked_at : asked_at(*client, *xid);
     std::optional<Consequence> consequence;
@@ -364,8 +352,7 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
 }  // namespace
 
 void add_transaction_commands(CLI::App& app, Context& context) {
-    auto* tx = app.add_subcommand("tx", "payments: list, show, timeline, and what an operator may do about them");
-    tx->require_subcommand(1);
+    auto* tx = add_group(app, "tx", "payments: list, show, timeline, and what an operator may do about them");
     auto options = std::make_shared<PaymentOptions>();
 
     auto* all = tx->add_subcommand("list", "payments, newest first");

@@ -360,18 +360,9 @@ void resolve_branch(Context& context, const BranchOptions& options) {
         return context.fail(base::failed_precondition("no branch was resolved: " + logged.why));
     if (options.server.empty())
         if (const auto covered = covers_all_servers(transaction, *found, *all); !covered) return context.fail(covered.error());
-    client::OrderRequest request;
-    request.xid = transaction.xid;
-    request.action = options.commit ? client::Action::force_commit : client::Action::force_rollback;
-    if (!options.server.empty()) {
-        auto node = base::NodeId::parse(options.server);
-        if (!context.take(node)) return;
-        request.branch = *node;
-    }
-    request.actor = context.actor;
-    request.reason = options.reason;
-    request.ticket = options.ticket;
-    request.idempotency_key = Context::new_key();
+    const auto action = options.commit ? client::Action::force_commit : client::Action::force_rollback;
+    client::OrderRequest request{transaction.xid, action, {}, context.actor, options.reason, options.ticket, Context::new_key()};
+    if (!context.take_node(options.server, request.branch)) return;
     auto reply = client->order(request);
     if (!context.take(reply)) return;
     std::set<std::string> unresolved;
@@ -394,9 +385,7 @@ void resolve_branch(Context& context, const BranchOptions& options) {
 
 void add_branch_commands(CLI::App& app, Context& context) {
     constexpr const char* named_by = "as `branches list` has it, the name that a server lists, or the xid that the console shows";
-    auto* group =
-        app.add_subcommand("branches", "transactions that are prepared at your databases: whose they are and what to do with them");
-    group->require_subcommand(1);
+    auto* group = add_group(app, "branches", "transactions that are prepared at your databases: whose they are and what to do with them");
     auto options = std::make_shared<BranchOptions>();
     const auto decisions = [&](CLI::App* command) {
         command

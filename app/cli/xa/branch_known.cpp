@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "cli/common/find_payment.h"
-#include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"

@@ -156,8 +156,7 @@ Json server_json(const databases::Surveyed& one) {
 }
 
 void add_database_commands(CLI::App& app, Context& context) {
-    auto* group = app.add_subcommand("database", "PostgreSQL and MariaDB servers of your own, whose prepared transactions you want to see");
-    group->require_subcommand(1);
+    auto* group = add_group(app, "database", "PostgreSQL and MariaDB servers of your own, whose prepared transactions you want to see");
     auto options = std::make_shared<DatabaseOptions>();
 
     auto* add = group->add_subcommand("add", "attach a server; it is only read");

@@ -2,7 +2,6 @@
 // What the commands about attached databases share.
 #pragma once
 #include <optional>
-#include <string>
 
 #include "cli/common/context.h"
 #include "xa/databases/survey.h"

@@ -18,12 +18,14 @@
 
 namespace indoubt::client {
 
+using Stub = v1::OperatorService::Stub;
+
 class Target {
   public:
     explicit Target(Connection connection);
 
     const std::string& name() const { return m_connection.target; }
-    v1::OperatorService::Stub& stub() { return *m_stub; }
+    Stub& stub() { return *m_stub; }
     // Adds the token, and says which. It is read from its file when first needed, and again after the service turned it away: the cluster
     // writes a new one at each start.
     Result<std::string> sign(grpc::ClientContext& context);
@@ -32,7 +34,7 @@ class Target {
     bool has_other_token(const std::string& refused);
 
     template <class Request, class Reply>
-    using Method = grpc::Status (v1::OperatorService::Stub::*)(grpc::ClientContext*, const Request&, Reply*);
+    using Method = grpc::Status (Stub::*)(grpc::ClientContext*, const Request&, Reply*);
 
     // One call. `coverage` receives that of the reply.
     template <class Request, class Reply>
@@ -47,7 +49,7 @@ class Target {
     }
     // An answer that comes in several parts, of which the last is complete(); `take` may refuse one.
     template <class Request, class Reply>
-    using Stream = std::unique_ptr<grpc::ClientReader<Reply>> (v1::OperatorService::Stub::*)(grpc::ClientContext*, const Request&);
+    using Stream = std::unique_ptr<grpc::ClientReader<Reply>> (Stub::*)(grpc::ClientContext*, const Request&);
     template <class Request, class Reply, class Take>
     Result<> read(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
                   const std::stop_token& stop = {}) {
@@ -87,7 +89,7 @@ class Target {
     };
     const Connection m_connection;
     const std::shared_ptr<grpc::Channel> m_channel;
-    const std::unique_ptr<v1::OperatorService::Stub> m_stub;
+    const std::unique_ptr<Stub> m_stub;
     std::mutex m_mutex;
     std::string m_token;
     mutable std::mutex m_calls_mutex;

@@ -22,7 +22,6 @@ Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
         connection = targets.front();
     }
     Target target(std::move(connection));
-    using Stub = v1::OperatorService::Stub;
     const auto info = target.ask(&Stub::GetInfo, v1::GetInfoRequest(), cut_most);
     if (!info) return info.error();
     auto facts = from_message(*info);

@@ -21,7 +21,6 @@
 namespace indoubt::client {
 namespace {
 using namespace std::chrono_literals;
-using Stub = v1::OperatorService::Stub;
 // How long a call may take before its caller is told that nothing is known.
 constexpr auto question_most = 10s;
 constexpr auto clock_most = 4s;  // the answer would be too old
@@ -40,7 +39,7 @@ void sign(Request& request, const Order& order, const char* prefix) {
     request.set_idempotency_key(key_or_fresh(order.idempotency_key, prefix));
 }
 
-class GrpcClient final : public OperatorClient, public HasSettlement {
+class GrpcClient final : public OperatorClient {
   public:
     explicit GrpcClient(Connection connection) : m_target(std::make_shared<Target>(std::move(connection))), m_rules(make_rule_calls(m_target)), m_settlement(make_settlement_calls(m_target)) {}
 

@@ -7,13 +7,12 @@
 
 #include "client/api/merged_parts.h"
 #include "client/api/past.h"
-#include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
 
 namespace indoubt::client {
 namespace {
 
-class MergedClient final : public OperatorClient, public HasSettlement {
+class MergedClient final : public OperatorClient {
   public:
     explicit MergedClient(std::vector<std::unique_ptr<OperatorClient>> parts) : m_parts(std::move(parts)) {}
 
@@ -103,7 +102,7 @@ class MergedClient final : public OperatorClient, public HasSettlement {
     RuleCalls& rules() override { return m_parts.front()->rules(); }  // each service has its own: those of the first that was named
     SettlementCalls& settlement() override {  // banks settle where payments are begun
         const auto host = host_of_coordinator();
-        return client::settlement(host ? **host : *m_parts.front());
+        return (host ? **host : *m_parts.front()).settlement();
     }
     Result<> keep_trace(const Xid& xid) override;
     // Each service keeps its own; whoever keeps the coordinator answers for all.

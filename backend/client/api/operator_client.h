@@ -219,7 +219,8 @@ class SubmitSession {  // many payments in flight over one stream
     virtual void allow_duplicates() = 0;
 };
 
-class RuleCalls;  // client/api/rule_calls.h
+class RuleCalls;        // client/api/rule_calls.h
+class SettlementCalls;  // client/api/settlement_calls.h
 
 class OperatorClient {
   public:
@@ -278,14 +279,14 @@ class OperatorClient {
     // that it can tell at once.
     virtual Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) = 0;
     virtual RuleCalls& rules();  // alerts that reach people; a source that has none says so at every call
+    virtual SettlementCalls& settlement();  // likewise
     // Keep this XID's trace, everywhere.
     virtual Result<> keep_trace(const Xid& xid) = 0;
 
     // Who has a token of their own, and whose token this client has. An older service knows nobody: UNIMPLEMENTED.
     virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, msg("this cluster knows no people")}; }
     // The answer is the token of whoever was added or gets a new one: it is told here and nowhere else.
-    virtual Result<std::string> change_users(const view::UserChange& order) {
-        static_cast<void>(order);
+    virtual Result<std::string> change_users(const view::UserChange& /*order*/) {
         return base::Error{base::ErrorCode::unimplemented, msg("this cluster knows no people")};
     }
 

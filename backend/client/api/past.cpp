@@ -11,7 +11,6 @@
 namespace indoubt::client {
 namespace {
 using namespace std::chrono_literals;
-using Stub = v1::OperatorService::Stub;
 constexpr auto past_most = 60s;  // a history that is not indexed yet is read from its beginning
 }  // namespace
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Pages of payments, each a call of its own that can be given up.
-#include <algorithm>
 #include <chrono>
 
 #include "client/api/channel.h"
@@ -12,7 +11,6 @@ namespace indoubt::client {
 namespace {
 
 using namespace std::chrono_literals;
-using Stub = v1::OperatorService::Stub;
 constexpr auto longest = 15s;                         // the service looks for a few seconds, and may have others before this one
 constexpr std::uint64_t passed_over_at_once = 10000;  // of an older service, see below
 

@@ -13,7 +13,6 @@
 namespace indoubt::client {
 namespace {
 using namespace std::chrono_literals;
-using Stub = v1::OperatorService::Stub;
 constexpr auto rule_question_most = 10s;
 constexpr auto rule_act_most = 20s;
 constexpr auto channel_timeout = 60s;  // a webhook has 10 seconds to answer, and others may be tried before

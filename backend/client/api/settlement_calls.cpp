@@ -12,7 +12,6 @@
 namespace indoubt::client {
 namespace {
 using namespace std::chrono_literals;
-using Stub = v1::OperatorService::Stub;
 constexpr auto positions_most = 20s;
 constexpr auto settle_most = 130s;  // a payment for each currency, and one may wait for a node
 
@@ -99,25 +98,15 @@ class GrpcSettlement final : public SettlementCalls {
     const std::shared_ptr<Target> m_target;
 };
 
-class NoSettlement final : public SettlementCalls {
-  public:
-    Result<PositionList> positions_of(const std::string&) override { return none(); }
-    Result<SettleResult> settle(const SettleOrder&) override { return none(); }
-
-  private:
-    static base::Error none() { return {base::ErrorCode::unimplemented, msg("banks do not settle here; that needs a running cluster")}; }
-};
-
 }  // namespace
 
 std::unique_ptr<SettlementCalls> make_settlement_calls(std::shared_ptr<Target> target) {
     return std::make_unique<GrpcSettlement>(std::move(target));
 }
 
-SettlementCalls& settlement(OperatorClient& client) {
-    static NoSettlement none;  // it has no state
-    auto* has = dynamic_cast<HasSettlement*>(&client);
-    return has ? has->settlement() : none;
+SettlementCalls& OperatorClient::settlement() {
+    static SettlementCalls none;  // it has no state
+    return none;
 }
 
 }  // namespace indoubt::client

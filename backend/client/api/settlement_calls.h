@@ -75,17 +75,11 @@ class SettlementCalls {
   public:
     virtual ~SettlementCalls() = default;
     Result<PositionList> positions() { return positions_of({}); }
-    virtual Result<PositionList> positions_of(const std::string& filter) = 0;  // of the banks that fit
-    virtual Result<SettleResult> settle(const SettleOrder& order) = 0;
-};
-// A simulation has none: it says so at every call.
-SettlementCalls& settlement(OperatorClient& client);
+    virtual Result<PositionList> positions_of(const std::string& /*filter*/) { return none(); }  // of the banks that fit
+    virtual Result<SettleResult> settle(const SettleOrder& /*order*/) { return none(); }
 
-// A client that has them.
-class HasSettlement {
-  public:
-    virtual ~HasSettlement() = default;
-    virtual SettlementCalls& settlement() = 0;
+  private:
+    static base::Error none() { return {base::ErrorCode::unimplemented, msg("banks do not settle here; that needs a running cluster")}; }
 };
 
 }  // namespace indoubt::client

@@ -8,7 +8,6 @@
 
 namespace indoubt::client {
 
-class SettlementCalls;
 class Target;
 class TypeCalls;
 

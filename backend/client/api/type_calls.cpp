@@ -15,7 +15,6 @@ namespace indoubt::client {
 namespace {
 
 using namespace std::chrono_literals;
-using Stub = v1::OperatorService::Stub;
 constexpr auto type_question_most = 10s;
 constexpr auto type_act_most = 20s;
 

@@ -2,7 +2,6 @@
 // A subscription over gRPC: a thread of its own that reads, and dials again from where it was. Once the service has turned its token away, it
 // asks no more until another one stands in the token's file. Internal to client.
 #pragma once
-#include <atomic>
 #include <condition_variable>
 #include <map>
 #include <memory>

@@ -2,8 +2,8 @@
 #include "client/batch/run.h"
 
 #include <algorithm>
+#include <array>
 #include <atomic>
-#include <iterator>
 #include <mutex>
 #include <thread>
 
@@ -90,16 +90,11 @@ class Run {
     // `unsure`: it was refused, and somebody may have been quicker: look_anew tells, once the view has caught up.
     Outcome order(const Member& member, bool& unsure) {
         if (auto changed = look_again(member)) return std::move(*changed);
-        client::OrderRequest request;
-        request.xid = member.xid;
-        request.action = m_group.order->order;
+        client::OrderRequest request{
+            member.xid, m_group.order->order, {}, m_intent.actor, m_intent.reason, m_intent.ticket, m_intent.key + "/" + member.xid.text()};
         if (!m_group.order->branch.empty()) request.branch = m_group.order->branch;
-        request.actor = m_intent.actor;
-        request.reason = m_intent.reason;
         request.informed = m_intent.informed;
-        request.ticket = m_intent.ticket;
         request.look_again_ns = m_intent.look_again_ns;
-        request.idempotency_key = m_intent.key + "/" + member.xid.text();
         auto reply = m_client.order(request);
         // The connection may have ended while the order was carried out. With the same key the cluster says what became of it.
         if (!reply && reply.error().code == ErrorCode::unavailable && !is_gone(reply.error())) reply = m_client.order(request);
@@ -166,21 +161,9 @@ bool is_settled(const Outcome& outcome, client::Action order) {
 }
 
 std::string_view word(End end) {
-    switch (end) {
-        case End::not_tried:
-            return translatable("not tried");
-        case End::done:
-            return translatable("done");
-        case End::in_part:
-            return translatable("done in part");
-        case End::refused:
-            return translatable("refused");
-        case End::changed:
-            return translatable("changed since");
-        case End::not_known:
-            return translatable("not known");
-    }
-    return "";
+    constexpr std::array words{translatable("not tried"), translatable("done"),          translatable("done in part"),
+                               translatable("refused"),   translatable("changed since"), translatable("not known")};
+    return words.at(static_cast<std::size_t>(end));
 }
 
 std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group,

@@ -2,7 +2,6 @@
 #include "client/import/import_plan.h"
 
 #include <algorithm>
-#include <set>
 #include <tuple>
 
 #include "base/written_amount.h"

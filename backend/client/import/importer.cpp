@@ -2,6 +2,7 @@
 #include "client/import/importer.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <condition_variable>
 #include <cstdio>
@@ -258,17 +259,8 @@ class Import {
 }  // namespace
 
 std::string_view word(OrderOutcome outcome) {
-    switch (outcome) {
-        case OrderOutcome::unknown:
-            return "unknown";
-        case OrderOutcome::committed:
-            return "committed";
-        case OrderOutcome::rejected:
-            return "rejected";
-        case OrderOutcome::scheduled:
-            return "parked";
-    }
-    return "unknown";
+    constexpr std::array words{"unknown", "committed", "rejected", "parked"};
+    return words.at(static_cast<std::size_t>(outcome));
 }
 
 std::string idempotency_key_of(const PaymentOrder& order) {

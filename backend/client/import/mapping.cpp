@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/import/mapping.h"
 
-#include <algorithm>
 #include <sstream>
 
 #include "base/bounded_read.h"

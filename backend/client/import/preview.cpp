@@ -2,6 +2,7 @@
 #include "client/import/preview.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <map>
 #include <numeric>
@@ -104,21 +105,8 @@ bool names_stranger(const Plan& plan, const PaymentOrder& order, const PreviewRo
 }  // namespace
 
 std::string_view word(Fate fate) {
-    switch (fate) {
-        case Fate::refused:
-            return "refused";
-        case Fate::unknown:
-            return "not clear";
-        case Fate::suspected:
-            return "suspected duplicate";
-        case Fate::paid_before:
-            return "paid before";
-        case Fate::ahead:
-            return "paid on its day";
-        case Fate::now:
-            return "paid now";
-    }
-    return "not clear";
+    constexpr std::array words{"refused", "not clear", "suspected duplicate", "paid before", "paid on its day", "paid now"};
+    return words.at(static_cast<std::size_t>(fate));
 }
 
 std::vector<std::size_t> Preview::exceptions_first() const {

@@ -2,7 +2,6 @@
 #include "client/report/flow_plots.h"
 
 #include <algorithm>
-#include <iterator>
 
 #include "base/duration_text.h"
 #include "view/export/flow_points.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Something that was wrong, with its own begin and end: they are the same whatever stretch of time a report is about.
 #pragma once
-#include <string>
 #include <vector>
 
 #include "base/text.h"

@@ -33,7 +33,7 @@ class WorkingDayTest : public QObject {
         client::SettleOrder order;
         order.action = action;
         if (*bank) order.bank = base::NodeId::of(bank);
-        return client::settlement(m_console->client()).settle(order).ok();
+        return m_console->client().settlement().settle(order).ok();
     }
     bool opens(const char* button, const char* dialog) {
         return m_console->press(button) && QTest::qWaitFor([&] { return m_console->find<QDialog>(dialog) != nullptr; }, 8'000);

@@ -48,7 +48,7 @@ class WorkingWordsTest : public QObject {
         client::SettleOrder order;
         order.action = action;
         if (*bank) order.bank = base::NodeId::of(bank);
-        return client::settlement(m_console->client()).settle(order).ok();
+        return m_console->client().settlement().settle(order).ok();
     }
     QString toCustomer(const base::Xid& xid) {
         const view::View& view = m_console->feed().newest();

@@ -263,7 +263,7 @@ void SettlementActs::settle(const clearing::Standing& standing) {
 void SettlementActs::order(client::SettleOrder wanted) {
     wanted.actor = m_context.session->actor();
     m_context.executor->run(
-        this, tr("settle"), [wanted](client::OperatorClient& client) { return client::settlement(client).settle(wanted); },
+        this, tr("settle"), [wanted](client::OperatorClient& client) { return client.settlement().settle(wanted); },
         [this, wanted](const base::Result<client::SettleResult>& answer) {
             if (answer.ok())
                 tell(wanted, *answer);
