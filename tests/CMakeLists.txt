@@ -69,6 +69,7 @@ set_tests_properties(model.service_model_test PROPERTIES LABELS model TIMEOUT 90
 set_tests_properties(model.service_model_long_test PROPERTIES LABELS "model;nightly" TIMEOUT 7200)
 add_executable(simulated_daemon model/simulated/main.cpp model/simulated/simulated_cluster.cpp)
 target_include_directories(simulated_daemon PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_compile_definitions(simulated_daemon PRIVATE INDOUBT_ENGLISH_ONLY)
 target_link_libraries(simulated_daemon PRIVATE cluster simulation indoubt_settings)
 add_test(NAME model.simulated_model_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/model/service_model_test.py --bin ${PROJECT_BINARY_DIR}/bin --simulated --seed 1 --steps 90)
 add_test(NAME model.simulated_model_long_test COMMAND ${model_test} --simulated --seed 26 --steps 170)
