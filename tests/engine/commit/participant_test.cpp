@@ -23,7 +23,7 @@ PaymentPtr at_a() {
 }
 
 MachineValue prepared() {
-    MachineValue machine = find_protocol("2pc-pa").value()->make_participant({A, 1, T}, xid, {});
+    MachineValue machine = find_protocol("2pc-pa").value()->make_participant({{}, A, 1, T}, xid, {});
     Message prepare;
     prepare.kind = MessageKind::prepare;
     prepare.xid = xid;
@@ -77,7 +77,7 @@ class ParticipantTest : public QObject {
         }
     }
     void only_a_branch_that_waits_takes_a_delivery() {
-        MachineValue fresh = find_protocol("2pc-pa").value()->make_participant({A, 1, T}, xid, {});
+        MachineValue fresh = find_protocol("2pc-pa").value()->make_participant({{}, A, 1, T}, xid, {});
         MachineValue told = prepared();
         Effects effects;
         Message commit;
@@ -103,7 +103,7 @@ class ParticipantTest : public QObject {
         QVERIFY(decision->node == B);
     }
     void a_refusal_says_which_operator_asked_for_it() {
-        MachineValue machine = find_protocol("2pc-pa").value()->make_participant({A, 1, T}, xid, {});
+        MachineValue machine = find_protocol("2pc-pa").value()->make_participant({{}, A, 1, T}, xid, {});
         auto note = std::make_shared<indoubt::events::OperatorNote>();
         note->actor = "ana";
         Effects effects;

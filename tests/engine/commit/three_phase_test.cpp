@@ -44,7 +44,7 @@ struct Node {
     Node(NodeId id, std::string_view name) : self(id), protocol(name) {
         ProtocolChoice choice;
         choice.name = name;
-        machine = find_protocol(name).value()->make_participant({id, 1, T}, xid, choice);
+        machine = find_protocol(name).value()->make_participant({{}, id, 1, T}, xid, choice);
     }
     void step(const Input& input) {
         Effects effects;
