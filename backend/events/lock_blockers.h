@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whom a branch waits for that cannot have its lock: read from its event (EventKind::wait), and said in words.
 #pragma once
-#include <string>
 #include <vector>
 
 #include "events/event.h"

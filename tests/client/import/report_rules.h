@@ -130,7 +130,8 @@ inline std::string broken_rule(const std::string& report) {
     for (const char c : report)
         if (static_cast<unsigned char>(c) < 0x20 && c != '\t' && c != '\n') return "a character that XML has no way to write";
     for (std::size_t at = report.find("&#"); at != report.npos; at = report.find("&#", at + 1))
-        if (const int code = std::atoi(report.c_str() + at + 2); code < 0x20 && code != '\t' && code != '\n' && code != '\r')
+        if (const long code = std::strtol(report.c_str() + at + 2, nullptr, 10);
+            code < 0x20 && code != '\t' && code != '\n' && code != '\r')
             return "a reference to a character that XML does not have";
     pugi::xml_document document;
     if (const auto parsed = document.load_buffer(report.data(), report.size(), pugi::parse_default | pugi::parse_ws_pcdata_single); !parsed)
