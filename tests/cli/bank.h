@@ -6,7 +6,7 @@
 // Runs a command line, and shows its output if the exit code differs.
 #define VERIFY_EXIT(answer, expected)                                       \
     do {                                                                    \
-        const indoubt::tests::Answer checked_answer = (answer);             \
+        const indoubt::tests::Answer& checked_answer = (answer);            \
         QVERIFY2(checked_answer.code == (expected), checked_answer.text()); \
     } while (false)
 
