@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "payments/files/csv_footers.h"
 
-#include <algorithm>
-
 #include "base/account_number.h"
 #include "base/plain_text.h"
 #include "payments/files/csv_dates.h"

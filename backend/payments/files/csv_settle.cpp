@@ -2,7 +2,6 @@
 #include "payments/files/csv_settle.h"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <set>
 

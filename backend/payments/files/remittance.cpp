@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "payments/files/remittance.h"
 
-#include <algorithm>
 #include <string_view>
 
 #include "base/limits.h"

@@ -136,7 +136,7 @@ class ShellIncidentTest : public QObject {
             newest.fold(event);
         };
         for (int i = 0; i < 40; ++i) {
-            const auto payment = static_cast<std::uint64_t>(i + 1);
+            const auto payment = static_cast<std::uint64_t>(i) + 1;
             write(4000 + i, "T", payment, events::RecordKind::begin);
             write(4000.01 + i, "B", payment, events::RecordKind::prepared);
             if (i < 3) continue;

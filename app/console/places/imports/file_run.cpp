@@ -5,7 +5,6 @@
 #include <QFileInfo>
 #include <QSaveFile>
 #include <QThreadPool>
-#include <algorithm>
 #include <chrono>
 #include <mutex>
 #include <thread>

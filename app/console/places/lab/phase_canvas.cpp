@@ -8,7 +8,6 @@
 #include <algorithm>
 
 #include "feed/text/localized.h"
-#include "feed/text/wording.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
 

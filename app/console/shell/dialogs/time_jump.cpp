@@ -4,7 +4,6 @@
 #include <QCoreApplication>
 #include <QInputDialog>
 #include <QRegularExpression>
-#include <algorithm>
 
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
