@@ -68,7 +68,7 @@ Cluster::Impl::~Impl() { stop(); }
 
 base::Result<> Cluster::Impl::start() {
     if (auto done = prepare(); !done) return done;
-    if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(copy, Remark::trouble);
+    if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
     if (auto done = m_node_control.open(); !done) return done;
     m_facts.shape = m_members.shape();  // now with its identity
     m_history_replay.tell_history();
@@ -129,7 +129,7 @@ void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const s
     if (m_options.disk) settings.disk = m_options.disk(id);
     settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
     settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
-    settings.log_line = [this](const std::string& line) { m_log(line, Remark::trouble); };
+    settings.log_line = [this](const std::string& line) { m_log(Remark::trouble, line); };
     Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, ring_events);
     m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));
 }
@@ -169,7 +169,7 @@ base::Result<> Cluster::Impl::serve() {
     if (!server) return server.error();
     m_server = std::move(server).value();
     m_facts.address = transport::bound_address(m_facts.address, port);
-    if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(why.english(), Remark::trouble);
+    if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(Remark::trouble, why.english());
     if (!m_options.metrics.empty()) {
         auto metrics = m_server->serve_metrics(m_options.metrics);
         if (!metrics) return metrics.error();
@@ -185,7 +185,7 @@ base::Result<> Cluster::Impl::serve() {
     entry.started_ns = m_clock.now_ns();
     auto registered = security::Registration::enter(std::move(entry));
     if (registered) m_registration.emplace(std::move(registered).value());
-    else m_log("not in the registry, name it with --connect: " + registered.error().message.english(), Remark::trouble);  // it runs all the same
+    else m_log(Remark::trouble, "not in the registry, name it with --connect: " + registered.error().message.english());  // it runs all the same
     return base::Ok{};
 }
 

@@ -26,6 +26,8 @@ inline constexpr int faults_max = 2;  // F: up to 2F+1 = 5 managers
 
 enum class Remark : std::uint8_t { progress, trouble };
 
+using ProgramLog = std::function<void(Remark, const std::string& line)>;  // the program's own log; called on any thread
+
 using OpenDatabase = std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)>;
 
 struct ClusterOptions {
@@ -58,7 +60,7 @@ struct ClusterOptions {
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
     base::Clock* service_clock = &base::real_clock();  // of the operator service's schedulers and deadlines; tests replace it
-    std::function<void(Remark, const std::string&)> log_line;  // any thread; may be empty
+    ProgramLog log_line = [](Remark, const std::string&) {};
 };
 
 inline base::NodeId participant_id(int index) { return base::NodeId::of(std::string(1, static_cast<char>('A' + index))); }  // from 0

@@ -29,8 +29,8 @@ bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId st
         const auto written = life->ask(runtime::AuditOrder{0, order});
         if (!written) continue;
         if (written->wait_for(audit_most) != std::future_status::ready)
-            m_log("node " + node->id().name() + " has not yet written down: " + order->action.english() + " by " + order->actor,
-                  Remark::trouble);
+            m_log(Remark::trouble,
+                  "node " + node->id().name() + " has not yet written down: " + order->action.english() + " by " + order->actor);
         return true;
     }
     return false;

@@ -3,7 +3,7 @@
 // for a disk.
 #pragma once
 #include "base/text.h"
-#include "cluster/config/program_log.h"
+#include "cluster/config/options.h"
 #include "cluster/node/members.h"
 
 namespace indoubt::cluster {

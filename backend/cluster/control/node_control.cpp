@@ -39,7 +39,7 @@ void NodeControl::run() {
     std::lock_guard lock(m_mutex);
     for (auto& node : m_members)
         if (node->life()) launch(*node);  // the others stay down until somebody restarts them
-    if (!m_links.wait(links_most_ms, nullptr)) m_log("some nodes are not linked yet", Remark::trouble);
+    if (!m_links.wait(links_most_ms, nullptr)) m_log(Remark::trouble, "some nodes are not linked yet");
 }
 
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
@@ -53,7 +53,7 @@ base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* acc
     m_history_replay.tell_books(node);
     launch(node);
     m_links.wait(relink_most_ms, &node);
-    m_log("node " + node.id().name() + " is up");
+    m_log(Remark::progress, "node " + node.id().name() + " is up");
     return base::Ok{};
 }
 
@@ -71,7 +71,7 @@ void NodeControl::report_failure(base::NodeId id) {
         auto life = other->life();
         if (!life || other->id() == id) continue;
         if (!life->network().wait_silent(id, silent_most_ms))
-            m_log("node " + other->id().name() + " still has a stream of node " + id.name() + ", which is down", Remark::trouble);
+            m_log(Remark::trouble, "node " + other->id().name() + " still has a stream of node " + id.name() + ", which is down");
         life->post(runtime::PeerDown{id});
     }
 }
@@ -82,7 +82,7 @@ void NodeControl::ended(base::NodeId id, base::Incarnation incarnation, const Te
         if (!broken) std::this_thread::sleep_for(10ms);
         std::lock_guard lock(m_mutex);
         Node* node = m_members.find(id);
-        m_log("node " + id.name() + " went down: " + why.english(), Remark::trouble);
+        m_log(Remark::trouble, "node " + id.name() + " went down: " + why.english());
         auto life = node->life();
         if (!life || life->incarnation() != incarnation) return;  // an operator has restarted it meanwhile
         take_down(*node, why, false, broken ? why : Text());

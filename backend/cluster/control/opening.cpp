@@ -69,7 +69,7 @@ base::Result<> NodeControl::open() {
     const bool any = std::any_of(begun.begin(), begun.end(), [](const auto& result) { return result.ok(); });
     if (const auto* failed = first_failure(begun); failed && (m_young || !any)) return *failed;
     for (const auto& node : m_members)
-        if (!node->life()) m_log("node " + node->id().name() + " stays down: " + node->facts().problem.english(), Remark::trouble);
+        if (!node->life()) m_log(Remark::trouble, "node " + node->id().name() + " stays down: " + node->facts().problem.english());
     tell_searches(all);
     return base::Ok{};
 }
@@ -80,8 +80,8 @@ void NodeControl::tell_searches(const std::vector<Node*>& started) const {
     for (Node* node : started)
         if (const auto life = node->life(); life && life->searches_log()) names += (names.empty() ? "" : ", ") + node->id().name();
     if (!names.empty())
-        m_log("the logs of these nodes are searched for earlier payments, so that none is paid twice: " + names +
-              ". New payments may take longer until that is done");
+        m_log(Remark::progress, "the logs of these nodes are searched for earlier payments, so that none is paid twice: " + names +
+                                    ". New payments may take longer until that is done");
 }
 
 // Whose the logs are: what most of them say. One that is new takes the name of the others, which is none where they were made before

@@ -94,7 +94,7 @@ void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
                 " were committed on its vote, and nobody knows what they were to book there, the first is " +
                 state.unproved.begin()->short_text();
     state.unproved.clear();
-    m_log(what, Remark::trouble);
+    m_log(Remark::trouble, what);
 }
 
 bool LogRepairer::ask(Node& witness, Node& node, Life& life, RepairState& state) {

@@ -90,7 +90,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
         order->actor = "indoubt", order->reason = msg("its files were removed or exchanged");
     order->action = msg("go on without lost records");
     loss.order = std::move(order);
-    m_log("node " + node.id().name() + " has lost records: " + what.english(), Remark::trouble);
+    m_log(Remark::trouble, "node " + node.id().name() + " has lost records: " + what.english());
     life.go_on_without(runtime::record_of(loss, life.recovered()));
 }
 
@@ -105,14 +105,14 @@ void LostRecords::tell_copies(const std::vector<Node*>& opened) const {
     if (names.empty()) return;
     const std::string what =
         "the database files of " + names + " are a copy that was made while their cluster ran, or after it had crashed";
-    if (fit) return m_log(what + "; as far as their logs tell, they are of one moment, and nothing is missing");
+    if (fit) return m_log(Remark::progress, what + "; as far as their logs tell, they are of one moment, and nothing is missing");
     m_log(
+        Remark::trouble,
         what +
             ". They are of different moments and do not fit each other: a payment can be booked at one node and unknown at another, and "
             "its money be missing or there twice. "
             "The next lines say which node misses what; `indoubtctl log verify` reads all of it, and `indoubtctl backup` makes copies that "
-            "fit",
-        Remark::trouble);
+            "fit");
 }
 
 }  // namespace indoubt::cluster

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "cluster/config/program_log.h"
+#include "cluster/config/options.h"
 #include "cluster/node/members.h"
 #include "cluster/repair/witnesses.h"
 
