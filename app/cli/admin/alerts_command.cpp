@@ -14,8 +14,8 @@
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
 #include "view/fold/cause_text.h"
+#include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
-#include "view/fold/other_program.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::cli {

@@ -5,7 +5,7 @@
 #include "cli/common/say.h"
 #include "view/advice/foreign.h"
 #include "view/fold/damage.h"
-#include "view/fold/other_program.h"
+#include "view/fold/foreign.h"
 
 namespace indoubt::cli {
 

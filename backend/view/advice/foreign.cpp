@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "events/notes.h"
 #include "view/advice/evidence.h"
+#include "view/fold/foreign.h"
 #include "view/fold/node_names.h"
-#include "view/fold/other_program.h"
 
 namespace indoubt::advice {
 

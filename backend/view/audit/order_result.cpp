@@ -32,19 +32,6 @@ bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
                                [&](const Branch& branch) { return (node.empty() || branch.node == node) && branch.heuristic == wanted; });
 }
 
-using Requests = std::vector<ForceRequest>;
-
-// The request for which `is_it` says so, and the one that took its place; null: there is none, or nobody knows of it.
-struct Found {
-    const ForceRequest *request = nullptr, *next = nullptr;
-};
-template <class IsIt>
-Found find(const Requests& requests, const IsIt& is_it) {
-    const auto one = std::ranges::find_if(requests, is_it);
-    if (one == requests.end()) return {};
-    return {&*one, one + 1 == requests.end() ? nullptr : &*(one + 1)};
-}
-
 // The later request rests on what had been forced by then.
 bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
     using Kind = events::EvidenceFact::Kind;
@@ -66,23 +53,18 @@ Became end_of(const ForceRequest& request, const ForceRequest* next, const Trans
     return was_carried_out(request, next, payment) ? became::approved : became::no_effect;
 }
 
-Became asked_result(const GivenOrder& order, const Transaction& payment, const std::function<Requests()>& requests) {
-    if (payment.request && payment.request->asked_hlc == order.hlc) return end_of(*payment.request, nullptr, payment);
-    const Requests all = requests();
-    const Found found = find(all, [&](const ForceRequest& one) { return one.asked_hlc == order.hlc; });
-    return found.next ? end_of(*found.request, found.next, payment) : became::not_known;
-}
-
-// Whether what it allowed was carried out.
-Became approval_result(const GivenOrder& order, const Transaction& payment, const std::function<Requests()>& requests) {
-    const auto is_it = [&](const ForceRequest& one) { return one.ended_hlc == order.hlc; };
+// The result of a request, or of its approval, which depends on whether the outcome was then forced.
+Became request_result(const GivenOrder& order, const Transaction& payment, const std::function<std::vector<events::Event>()>& events) {
+    const bool asks = order.facts.kind == events::NoteKind::request;
+    const auto is_it = [&](const ForceRequest& one) { return (asks ? one.asked_hlc : one.ended_hlc) == order.hlc; };
     const auto result = [&](const ForceRequest& request, const ForceRequest* next) {
+        if (asks) return end_of(request, next, payment);
         return was_carried_out(request, next, payment) ? became::done : became::no_effect;
     };
     if (payment.request && is_it(*payment.request)) return result(*payment.request, nullptr);
-    const Requests all = requests();
-    const Found found = find(all, is_it);
-    return found.next ? result(*found.request, found.next) : became::not_known;
+    const auto all = requests_in(events());
+    const auto found = std::ranges::find_if(all, is_it);
+    return all.end() - found > 1 ? result(*found, &found[1]) : became::not_known;
 }
 
 // An action for a node, which may already have reached another outcome.
@@ -120,9 +102,8 @@ Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std
     if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return base::term(became::not_known);
     if (!payment) return order.outcome.empty() ? base::term(became::done) : order.outcome;  // what was set, or until when it is kept
     if (order.facts.action_kind == events::ActionKind::pay) return base::term(paid_result(*payment));
-    const auto requests = [&] { return requests_in(events()); };
-    if (order.facts.kind == events::NoteKind::request) return base::term(asked_result(order, *payment, requests));
-    if (order.facts.kind == events::NoteKind::approval) return base::term(approval_result(order, *payment, requests));
+    if (order.facts.kind == events::NoteKind::request || order.facts.kind == events::NoteKind::approval)
+        return base::term(request_result(order, *payment, events));
     return base::term(machine_result(order, *payment));
 }
 

@@ -8,7 +8,6 @@
 #include "view/fold/causes.h"
 #include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
-#include "view/fold/other_program.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::view {

@@ -187,6 +187,13 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
         return;
     }
     Branch& branch = branch_of(tx, node);
+    // A branch's record proves the outcome, even when the coordinator's own events are missing.
+    const auto learn_decision = [&] {
+        if (tx.decision != Outcome::none && tx.decision_durable) return;
+        tx.decision = record.outcome;
+        tx.decision_durable = true;
+        m_lifecycle.decided(tx, record.outcome, hlc);
+    };
     const auto decided_here = [&] { set_decided(branch, lsn, hlc, lsn != 0 && lsn <= m_nodes.edit(node).synced_lsn); };
     switch (record.kind) {
         case RecordKind::prepared:
@@ -226,12 +233,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             if (branch.heuristic == Heuristic::none) decided_here();
             branch.asked_hlc = 0;
             m_locks.stop_waiting(slot, branch);
-            // A branch's decision record proves the outcome, even when the coordinator's own events are missing.
-            if (tx.decision == Outcome::none || !tx.decision_durable) {
-                tx.decision = record.outcome;
-                tx.decision_durable = true;
-                m_lifecycle.decided(tx, record.outcome, hlc);
-            }
+            learn_decision();
             if (branch.heuristic == Heuristic::none) settle(tx, branch, record.outcome, hlc);
             else branch.heard = true;
             if (tx.decision == Outcome::commit && !tx.ended) tx.last_event = recurring(translatable("%1 committed"), node);
@@ -250,11 +252,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
         case RecordKind::damage:
             branch.damage = branch.heard = true;
             if (tx.payment) branch.damage_minor = events::in(events::stake_of(*tx.payment, node), tx.payment->amount.currency);
-            if (record.outcome != Outcome::none && (tx.decision == Outcome::none || !tx.decision_durable)) {
-                tx.decision = record.outcome;
-                tx.decision_durable = true;
-                m_lifecycle.decided(tx, record.outcome, hlc);
-            }
+            if (record.outcome != Outcome::none) learn_decision();
             tx.last_event = msg("damage at %1", node.name());
             return;
         case RecordKind::forget:

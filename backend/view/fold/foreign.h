@@ -4,6 +4,7 @@
 #pragma once
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -22,5 +23,13 @@ inline bool is_foreign(const View& view, NodeId manager) {
 inline bool is_other_program(const View& view, NodeId node) {
     return view.shape() && has_databases(*view.shape()) && is_foreign(view, node);
 }
+
+// Such programs by the names that people know. A node name has room for only 8 letters, as in "pg-subs".
+// "SQLAlchemy", "Narayana": as its transactions say who has made them. One that has none any more goes by its node's name.
+Text program_name(const View& view, const Cause& cause);
+// A subscription ends what it has prepared as soon as its publisher has, and stops for good if anybody else does.
+bool settles_itself(NodeId program);
+// A server had ended it against the decision, and somebody has said since that its data is right again.
+bool put_right(const Transaction& tx);
 
 }  // namespace indoubt::view

@@ -13,7 +13,6 @@
 namespace indoubt::view {
 
 using base::NodeId;
-using base::Xid;
 using events::Event;
 using events::EventKind;
 using events::Message;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Inside of make_timeline: its later steps, which read what the earlier ones have built.
 #pragma once
-#include "base/text.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::view {

@@ -15,7 +15,6 @@
 #include "view/fold/cause_text.h"
 #include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
-#include "view/fold/other_program.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::console::feed {

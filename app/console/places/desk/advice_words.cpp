@@ -16,7 +16,6 @@
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
 #include "view/fold/node_names.h"
-#include "view/fold/other_program.h"
 #include "view/queries/same_payer.h"
 #include "view/fold/why.h"
 

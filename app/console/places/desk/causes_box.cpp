@@ -68,20 +68,10 @@ void CausesBox::refresh() {
     const bool aimed = widgets::isHandOn(this) && !done;
     if (aimed && m_card && whole == m_causes.end()) {
         m_nothing->hide();
-        if (feed::heldUp(m_causes) > 0)
-            m_card->setText({theme::Glyph::Check,
-                             tr("Over"),
-                             {},
-                             tr("others wait by now"),
-                             {},
-                             {},
-                             tr("The line below says for what."),
-                             {},
-                             false,
-                             {}});
-        else
-            m_card->setText(
-                {theme::Glyph::Check, tr("Over"), {}, tr("nothing waits"), {}, {}, tr("Nothing is to be done."), {}, false, {}});
+        const bool others = feed::heldUp(m_causes) > 0;
+        const QString size = others ? tr("others wait by now") : tr("nothing waits");
+        const QString best = others ? tr("The line below says for what.") : tr("Nothing is to be done.");
+        m_card->setText({theme::Glyph::Check, tr("Over"), {}, size, {}, {}, best, {}, false, {}});
         for (auto* button : m_card->findChildren<QPushButton*>()) {
             widgets::restFocus(button);
             button->setEnabled(false);

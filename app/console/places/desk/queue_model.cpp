@@ -15,7 +15,6 @@
 
 namespace indoubt::console::desk {
 
-using feed::qs;
 using widgets::Tone;
 
 namespace {

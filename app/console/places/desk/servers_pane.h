@@ -9,8 +9,6 @@
 #include "feed/stream/place.h"
 #include "view/advice/at_server.h"
 
-class QGridLayout;
-
 namespace indoubt::console::widgets {
 class TextLabel;
 }

@@ -24,7 +24,7 @@ class DeskHandOverTest : public QObject {
 
     static constexpr std::int64_t second = 1'000'000'000;
     static constexpr QSize small{1208, 648};  // what a window of 1280 x 720 leaves for a place
-    const std::string longNote =
+    const std::string m_longNote =
         "The customer called twice, the second time with her bank on the line. They see the hold on her account since this morning and "
         "cannot release it themselves. She needs the money before the shop closes at six, and has been promised a call at half past "
         "four, whatever comes of it until then. Ask for Mrs Lindholm, not for her husband: he does not know that the wheel is a present.";
@@ -299,7 +299,7 @@ class DeskHandOverTest : public QObject {
         QVERIFY(paid.ok());
         m_xid = paid->xid;
         QVERIFY(write(m_xid, client::Action::claim, {}));
-        QVERIFY(write(m_xid, client::Action::note, longNote));
+        QVERIFY(write(m_xid, client::Action::note, m_longNote));
         QVERIFY(write(m_xid, events::OrderKind::release_claim, "my shift ends"));
         m_fed.feed().wantTrace(m_xid);
         desk::DeskPlace place(m_fed.context());
@@ -333,7 +333,7 @@ class DeskHandOverTest : public QObject {
         QVERIFY(selectNoted(place, m_xid, "NOTED"));
         const auto* remark = place.findChild<QLabel*>(QStringLiteral("caseRemark"));
         QTRY_COMPARE(remark->accessibleName(),
-                     QStringLiteral("Ben Okafor: my shift ends\nBen Okafor: ") + QString::fromStdString(longNote));
+                     QStringLiteral("Ben Okafor: my shift ends\nBen Okafor: ") + QString::fromStdString(m_longNote));
         QCoreApplication::processEvents();
         QTRY_VERIFY(remark->isVisible() && remark->height() >= remark->heightForWidth(remark->width()));
         QVERIFY(remark->parentWidget()->height() < 300);

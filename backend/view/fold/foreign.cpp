@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/other_program.h"
-#include "base/text.h"
+#include "view/fold/foreign.h"
 
 #include <algorithm>
 
