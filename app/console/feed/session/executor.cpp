@@ -4,8 +4,6 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include <algorithm>
-
 namespace indoubt::console::feed {
 
 Executor::Executor(QObject* parent) : QObject(parent) {

@@ -2,7 +2,6 @@
 #include "places/log/older_events.h"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 #include "feed/queries/ask_again.h"

@@ -2,6 +2,7 @@
 #include "places/timeline/scene_builder.h"
 
 #include <QCoreApplication>
+#include <QMap>
 #include <map>
 
 #include "events/clearing_leg.h"
@@ -22,30 +23,13 @@ struct Words {
 };
 
 theme::MessageKind strokeOf(events::MessageKind kind) {
-    switch (kind) {
-        case events::MessageKind::prepare:
-            return theme::MessageKind::Prepare;
-        case events::MessageKind::vote_yes:
-            return theme::MessageKind::VoteYes;
-        case events::MessageKind::vote_no:
-            return theme::MessageKind::VoteNo;
-        case events::MessageKind::vote_read_only:
-            return theme::MessageKind::VoteReadOnly;
-        case events::MessageKind::commit:
-            return theme::MessageKind::Commit;
-        case events::MessageKind::abort:
-            return theme::MessageKind::Abort;
-        case events::MessageKind::ack:
-        case events::MessageKind::pre_commit_ack:
-        case events::MessageKind::moved:
-            return theme::MessageKind::Ack;
-        case events::MessageKind::inquiry:
-        case events::MessageKind::peer_inquiry:
-        case events::MessageKind::state_request:
-            return theme::MessageKind::Inquiry;
-        default:  // its label says what it is
-            return theme::MessageKind::Other;
-    }
+    using From = events::MessageKind;
+    using To = theme::MessageKind;
+    static const QMap<From, To> strokes{{From::prepare, To::Prepare}, {From::vote_yes, To::VoteYes}, {From::vote_no, To::VoteNo},
+                                        {From::vote_read_only, To::VoteReadOnly}, {From::commit, To::Commit}, {From::abort, To::Abort},
+                                        {From::ack, To::Ack}, {From::pre_commit_ack, To::Ack}, {From::moved, To::Ack},
+                                        {From::inquiry, To::Inquiry}, {From::peer_inquiry, To::Inquiry}, {From::state_request, To::Inquiry}};
+    return strokes.value(kind, To::Other);  // its label says what it is
 }
 
 QString labelOf(const view::TimelineMessage& message) { return feed::localized(message.label, {{"%1 x%2", translatable("%1 ×%2")}}); }
@@ -55,25 +39,10 @@ bool takesTime(EventKind kind) {
            kind == EventKind::restart || kind == EventKind::release || kind == EventKind::order || kind == EventKind::resume;
 }
 
-bool isDrawn(const events::Event& e) {
-    switch (e.kind) {
-        case EventKind::send:
-        case EventKind::receive:
-        case EventKind::durable:
-        case EventKind::sync:
-        case EventKind::append:
-        case EventKind::crash:
-        case EventKind::restart:
-        case EventKind::decide:
-        case EventKind::end:
-        case EventKind::hold:
-        case EventKind::suspend:
-        case EventKind::resume:
-        case EventKind::order:
-            return true;
-        default:
-            return false;
-    }
+bool isDrawn(EventKind kind) {
+    using enum EventKind;
+    static const QList<EventKind> drawn{send, receive, durable, sync, append, crash, restart, decide, end, hold, suspend, resume, order};
+    return drawn.contains(kind);
 }
 
 SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, bool down, bool databases) {
@@ -346,7 +315,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         at.lane = i < model.lane_of.size() ? std::max(0, model.lane_of[i]) : 0;
         at.hlcNs = e.hlc;
         at.clockNs = e.at_ns;
-        at.drawn = isDrawn(e);
+        at.drawn = isDrawn(e.kind);
         at.step = takesTime(e.kind);
         at.fan = e.kind == EventKind::send && e.message() ? static_cast<int>(e.message()->kind) : 0;
         for (const events::EventRef& cause : e.causes)

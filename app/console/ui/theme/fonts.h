@@ -7,7 +7,6 @@
 #include <QFontMetricsF>
 #include <QRectF>
 #include <QString>
-#include <QStringList>
 
 class QPainter;
 

@@ -255,11 +255,9 @@ bool paintMark(QPainter& p, Glyph glyph, const Tokens& t, const QColor& text, co
             p.drawEllipse(QPointF(8, 8), 4, 4);
             return true;
         case Glyph::More:
-            for (const qreal x : {3.0, 8.0, 13.0}) {
-                p.setPen(Qt::NoPen);
-                p.setBrush(muted);
-                p.drawEllipse(QPointF(x, 8), 1.4, 1.4);
-            }
+            p.setPen(Qt::NoPen);
+            p.setBrush(muted);
+            for (const qreal x : {3.0, 8.0, 13.0}) p.drawEllipse(QPointF(x, 8), 1.4, 1.4);
             return true;
         case Glyph::StepFirst:
             p.fillRect(QRectF(3, 3, 1.5, 10), text);

@@ -22,43 +22,27 @@ struct Stroke {
 };
 
 Stroke strokeOf(MessageKind kind, bool repeat, const Tokens& t) {
-    Stroke s;
+    // A repeat is dashed whatever it repeats, and thin: it is not the word itself but its echo.
+    if (repeat) return {t.muted, 1.5, Dash::Dashed, Head::Open};
     switch (kind) {
-        case MessageKind::Prepare:
-            s = {t.muted, 1.5, Dash::Solid, Head::Open};
-            break;
         case MessageKind::VoteYes:
         case MessageKind::VoteReadOnly:
-            s = {t.active, 1.5, Dash::Solid, Head::Filled};
-            break;
+            return {t.active, 1.5, Dash::Solid, Head::Filled};
         case MessageKind::VoteNo:
-            s = {t.aborted, 1.5, Dash::Solid, Head::Barred};
-            break;
+            return {t.aborted, 1.5, Dash::Solid, Head::Barred};
         case MessageKind::Commit:
-            s = {t.committed, 2.5, Dash::Solid, Head::Filled};
-            break;
+            return {t.committed, 2.5, Dash::Solid, Head::Filled};
         case MessageKind::Abort:
-            s = {t.aborted, 2.5, Dash::Solid, Head::Filled, true};
-            break;
+            return {t.aborted, 2.5, Dash::Solid, Head::Filled, true};
         case MessageKind::Ack:
-            s = {t.muted, 1.5, Dash::Dotted, Head::Open};
-            break;
+            return {t.muted, 1.5, Dash::Dotted, Head::Open};
         case MessageKind::Inquiry:
-            s = {t.muted, 1.5, Dash::DashDot, Head::Open};
-            break;
+            return {t.muted, 1.5, Dash::DashDot, Head::Open};
+        case MessageKind::Prepare:
         case MessageKind::Other:
-            s = {t.muted, 1.5, Dash::Solid, Head::Open};
             break;
     }
-    if (repeat) {
-        // A repeat is dashed whatever it repeats, and thin: it is not the word itself but its echo.
-        s.dash = Dash::Dashed;
-        s.twin = false;
-        s.width = 1.5;
-        s.head = Head::Open;
-        s.colour = t.muted;
-    }
-    return s;
+    return {t.muted, 1.5, Dash::Solid, Head::Open};
 }
 
 QPen penOf(const QColor& colour, qreal width, Dash dash) {

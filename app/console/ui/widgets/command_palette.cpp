@@ -13,6 +13,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/completion_popup.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::widgets {
@@ -22,9 +23,6 @@ namespace grid = theme::grid;
 
 namespace {
 constexpr int paletteWidth = 640, fieldHigh = 40, mostRows = 12, mostPerProvider = 50;
-}
-
-namespace {
 
 // 3: it is a word of the text, 2: a word begins so, 1: it stands within one, 0: nowhere.
 int placeOf(const QString& word, const QString& text) {
@@ -214,6 +212,7 @@ void CommandPalette::list(const QString& query, bool keep) {
     const QString wanted = query.trimmed();
     QString before;
     if (m_list->currentIndex().isValid()) before = m_model->rows[m_list->currentIndex().row()].item.id;
+    const auto remark = [](const QString& text) { return PaletteModel::Row{nullptr, {{}, text, {}, {}, theme::Glyph::None, false, {}}, false}; };
     QList<PaletteModel::Row> rows, first;
     bool meant = false;  // something found is called so: a customer, a reference
     for (PaletteProvider* provider : m_providers) {
@@ -245,20 +244,10 @@ void CommandPalette::list(const QString& query, bool keep) {
         into.append({provider, {.id = {}, .text = provider->heading(), .detail = {}, .key = {}, .why = {}}, true});
         const qsizetype shown = std::min<qsizetype>(items.size(), mostPerProvider);
         for (qsizetype i = 0; i < shown; ++i) into.append({provider, items[i], false});
-        if (shown < items.size())
-            into.append({nullptr,
-                         {.id = {},
-                          .text = tr("%1 more; type on to narrow them").arg(items.size() - shown),
-                          .detail = {},
-                          .key = {},
-                          .enabled = false,
-                          .why = {}},
-                         false});
+        if (shown < items.size()) into << remark(tr("%1 more; type on to narrow them").arg(items.size() - shown));
     }
     rows = first + rows;
-    if (rows.isEmpty())
-        rows.append(
-            {nullptr, {.id = {}, .text = tr("Nothing is called that"), .detail = {}, .key = {}, .enabled = false, .why = {}}, false});
+    if (rows.isEmpty()) rows << remark(tr("Nothing is called that"));
     m_model->set(rows);
     int choice = -1;
     for (int i = 0; i < rows.size(); ++i) {
@@ -329,19 +318,11 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
         }
         if (row >= 0) m_list->setCurrentIndex(m_model->index(row));
     };
+    if (const int by = rowsMovedBy(key->key(), mostRows - 2)) {
+        move(by);
+        return true;
+    }
     switch (key->key()) {
-        case Qt::Key_Down:
-            move(1);
-            return true;
-        case Qt::Key_Up:
-            move(-1);
-            return true;
-        case Qt::Key_PageDown:
-            move(mostRows - 2);
-            return true;
-        case Qt::Key_PageUp:
-            move(-(mostRows - 2));
-            return true;
         case Qt::Key_Return:
         case Qt::Key_Enter:
             take();

@@ -8,6 +8,11 @@
 
 namespace indoubt::console::widgets {
 
+// How many rows an arrow or page key moves the choice in a list; 0 for any other key.
+inline int rowsMovedBy(int key, int page) {
+    return key == Qt::Key_Down ? 1 : key == Qt::Key_Up ? -1 : key == Qt::Key_PageDown ? page : key == Qt::Key_PageUp ? -page : 0;
+}
+
 class CompletionPopup : public QWidget {
     Q_OBJECT
   public:

@@ -5,11 +5,9 @@
 #include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QStyleOptionFrame>
 #include <QTextCharFormat>
 #include <QTextLayout>
 #include <QTimer>
-#include <QToolTip>
 #include <cmath>
 
 #include "ui/theme/fonts.h"
@@ -57,12 +55,7 @@ FilterField::FilterField(QWidget* parent) : QLineEdit(parent), m_popup(new Compl
     setAccessibleName(tr("Filter"));
     setAttribute(Qt::WA_Hover);
     m_settle->setSingleShot(true);
-    connect(m_settle, &QTimer::timeout, this, [this] {
-        if (m_verdict.ok)
-            emit filterChanged(text());
-        else if (!unfinished())
-            emit filterInvalid(m_verdict.message, m_verdict.errorFrom);
-    });
+    connect(m_settle, &QTimer::timeout, this, &FilterField::announce);
     connect(this, &QLineEdit::textChanged, this, [this] {
         reread();
         m_settle->start(m_verdict.ok ? 0 : mistakeMs);
@@ -79,8 +72,6 @@ FilterField::FilterField(QWidget* parent) : QLineEdit(parent), m_popup(new Compl
     p.setColor(QPalette::Base, Qt::transparent);
     setPalette(p);
 }
-
-FilterField::~FilterField() = default;
 
 void FilterField::setLanguage(const FilterLanguage* language) {
     m_language = language;
@@ -261,42 +252,23 @@ void FilterField::take(int row) {
     showCompletion();
 }
 
+void FilterField::announce() {
+    if (m_verdict.ok)
+        emit filterChanged(text());
+    else if (!unfinished())
+        emit filterInvalid(m_verdict.message, m_verdict.errorFrom);
+}
+
 void FilterField::keyPressEvent(QKeyEvent* event) {
     if (completionOpen()) {
-        switch (event->key()) {
-            case Qt::Key_Down:
-                m_popup->move(1);
-                return;
-            case Qt::Key_Up:
-                m_popup->move(-1);
-                return;
-            case Qt::Key_PageDown:
-                m_popup->move(7);
-                return;
-            case Qt::Key_PageUp:
-                m_popup->move(-7);
-                return;
-            case Qt::Key_Tab:
-                take(m_popup->current());
-                return;
-            case Qt::Key_Escape:
-                closeCompletion();
-                update();
-                return;
-            case Qt::Key_Return:
-            case Qt::Key_Enter:
-                closeCompletion();
-                break;
-            default:
-                break;
-        }
+        if (const int rows = rowsMovedBy(event->key(), 7)) return m_popup->move(rows);
+        if (event->key() == Qt::Key_Tab) return take(m_popup->current());
+        if (event->key() == Qt::Key_Escape) return closeCompletion();
     }
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+        closeCompletion();
         m_settle->stop();
-        if (m_verdict.ok)
-            emit filterChanged(text());
-        else if (!unfinished())
-            emit filterInvalid(m_verdict.message, m_verdict.errorFrom);
+        announce();
         QLineEdit::keyPressEvent(event);
         if (QWidget* results = m_verdict.ok && m_results ? m_results() : nullptr) results->setFocus(Qt::TabFocusReason);
         return;
@@ -322,15 +294,9 @@ bool FilterField::event(QEvent* event) {
     return QLineEdit::event(event);
 }
 
-void FilterField::focusInEvent(QFocusEvent* event) {
-    QLineEdit::focusInEvent(event);
-    update();
-}
-
 void FilterField::focusOutEvent(QFocusEvent* event) {
     QLineEdit::focusOutEvent(event);
     closeCompletion();
-    update();
 }
 
 }  // namespace indoubt::console::widgets

@@ -48,7 +48,6 @@ class FilterField : public QLineEdit {
     Q_OBJECT
   public:
     explicit FilterField(QWidget* parent = nullptr);
-    ~FilterField() override;
     void setLanguage(const FilterLanguage* language);  // not owned; must outlive the field
     // A filter that the program writes, with a blank behind it: whoever clicks there and types begins a term of their own.
     void write(const QString& filter);
@@ -71,10 +70,10 @@ class FilterField : public QLineEdit {
     void paintEvent(QPaintEvent*) override;
     void keyPressEvent(QKeyEvent*) override;
     bool event(QEvent*) override;
-    void focusInEvent(QFocusEvent*) override;
     void focusOutEvent(QFocusEvent*) override;
 
   private:
+    void announce();
     void reread();
     void makeRoom();
     void showReason();
