@@ -38,6 +38,7 @@ std::int64_t cut_of(const Payment& window) {
     std::tm utc{};
     long long ns = 0;
     const std::string text = window.remark.english().substr(window.remark.english().rfind(' ') + 1);
+    // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the field widths exclude overflow, and the count is checked
     if (std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d.%9lldZ", &utc.tm_year, &utc.tm_mon, &utc.tm_mday, &utc.tm_hour, &utc.tm_min,
                     &utc.tm_sec, &ns) != 7)
         return 0;

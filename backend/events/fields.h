@@ -468,7 +468,7 @@ inline const char* missing(const Event& x) { return x.kind == EventKind{} ? "kin
 // A base for visitors that go by the type of a member: every word of the vocabulary becomes Self::field(number, name, member), once for
 // each member. What is to be treated otherwise has a function of that word in Self.
 template <class Self>
-struct ByType {
+struct ByType {  // NOLINT(bugprone-crtp-constructor-accessibility): some visitors are aggregates, which need a public constructor
     static constexpr bool fills = false;
 
     constexpr void kind(int number, const char* name, auto& x, int) { self().field(number, name, x); }

@@ -59,6 +59,7 @@ std::vector<Kept> records_in(const std::string& path) {
 QString comes_back(const std::vector<Kept>& records) {
     std::vector<StoredRecord> all;
     all.reserve(records.size());
+    all.reserve(records.size());
     for (const Kept& kept : records) all.push_back(stored(kept));
     const auto unpacked = storage::UnpackedRecords::of(storage::pack_records(all));
     if (!unpacked.ok()) return QString::fromStdString(unpacked.error().message);
@@ -78,7 +79,9 @@ class PackingTest : public QObject {
     static std::int64_t sql(const std::string& file, const char* text) {
         sqlite3* db = nullptr;
         std::int64_t number = -1;
-        const auto take = [](void* to, int, char** values, char**) { return *static_cast<std::int64_t*>(to) = std::atoll(values[0]), 0; };
+        const auto take = [](void* to, int, char** values, char**) {
+            return *static_cast<std::int64_t*>(to) = std::strtoll(values[0], nullptr, 10), 0;
+        };
         if (sqlite3_open(file.c_str(), &db) != SQLITE_OK || sqlite3_exec(db, text, take, &number, nullptr) != SQLITE_OK) number = -2;
         sqlite3_close(db);
         return number;
@@ -123,6 +126,7 @@ class PackingTest : public QObject {
             if (lsn % 9 != 0) records.push_back(sample(lsn));
         for (std::size_t i = 0; i < records.size(); i += 13) records[i].event += "\x18\x81";  // no codec wrote that: it stays in one piece
         std::vector<StoredRecord> all;
+        all.reserve(records.size());
         for (const Kept& kept : records) all.push_back(stored(kept));
         const std::string block = storage::pack_records(all);
         base::Prng random(8);
@@ -150,6 +154,7 @@ class PackingTest : public QObject {
         std::vector<Kept> records;
         for (std::uint64_t lsn = 1; lsn <= 100; ++lsn) records.push_back(sample(lsn));
         std::vector<StoredRecord> all;
+        all.reserve(records.size());
         all.reserve(records.size());
         for (const Kept& kept : records) all.push_back(stored(kept));
         const std::string block = storage::pack_records(all);

@@ -41,7 +41,9 @@ events::PaymentPtr drawn(int number, base::Prng& random) {
 std::int64_t bytes_of_records(const std::string& file) {
     sqlite3* db = nullptr;
     std::int64_t bytes = -1;
-    const auto take = [](void* to, int, char** values, char**) { return *static_cast<std::int64_t*>(to) = std::atoll(values[0]), 0; };
+    const auto take = [](void* to, int, char** values, char**) {
+        return *static_cast<std::int64_t*>(to) = std::strtoll(values[0], nullptr, 10), 0;
+    };
     const char* sum =
         "SELECT (SELECT total(length(event) + length(coalesce(xid, ''))) FROM records) + (SELECT total(length(bytes)) FROM blocks)";
     if (sqlite3_open(file.c_str(), &db) != SQLITE_OK || sqlite3_exec(db, sum, take, &bytes, nullptr) != SQLITE_OK) bytes = -1;

@@ -58,7 +58,7 @@ class CauseFilterTest : public QObject {
         const Waiting s;
         const view::View view = fold(s.log);
         const auto causes = view.causes(s.now);
-        QVERIFY(causes.size() >= 1);
+        QVERIFY(!causes.empty());
         for (const auto& cause : causes) {
             QString counted;
             for (std::uint64_t i = 1; i <= 3; ++i)

@@ -94,9 +94,8 @@ class CharsetTest : public QObject {
                                                "C\x9cur\x94 \x96 d\x92"
                                                "Azur")
                                         << QStringLiteral(u"\u201cC\u0153ur\u201d \u2013 d\u2019Azur") << "windows-1252";
-        // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): a number in a text ends where its piece ends
         for (const char* word : {"Jan\x92s Bikes",
-                                 "Rue de l\x92"
+                                 "Rue de l\x92"  // NOLINT(bugprone-suspicious-missing-comma): the literal is split to end the hex escape
                                  "Est",
                                  "O\x92Neill", "Betrag \x80", "Re \x96 17"})
             QTest::newRow(word) << QByteArray("a;b\n1;") + word + ";2\n"
