@@ -75,7 +75,6 @@ events::EarlierPayment of_the_namesake() {
 
 QString letters_of(const std::vector<Payment>& file, std::vector<events::EarlierPayment> made) {
     std::vector<events::Likeness> rows;
-    rows.reserve(file.size());
     for (const Payment& one : file) rows.push_back(events::likeness_of(one));
     operators::RepeatedFiles repeats;
     QString text;

@@ -342,7 +342,6 @@ class DuplicateDetectorTest : public QObject {
         const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
         ProgressLog first, then;
         std::vector<FileRow> rows;
-        rows.reserve(100);
         for (int i = 0; i < 100; ++i) rows.push_back(first.row(invoice("E-" + std::to_string(i))));
         duplicate_detector.pay(one, std::exchange(rows, {}));
         for (int i = 0; i < 100; ++i) rows.push_back(then.row(invoice("E-" + std::to_string(i + 50), "corrected.csv")));

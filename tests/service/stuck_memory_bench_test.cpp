@@ -36,7 +36,6 @@ class StuckMemoryBenchTest : public QObject {
         Script s;
         const auto take = [&] {
             std::vector<const Event*> order;
-            order.reserve(s.log.size());
             for (const Event& event : s.log) order.push_back(&event);
             for (auto& batch : operators::make_batches(history.next(), order)) history.append(std::move(batch));
             while (history.over()) history.fold_oldest();

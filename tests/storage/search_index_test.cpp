@@ -88,7 +88,6 @@ SearchTerms text(const std::string& typed, bool from_start = false, bool to_end 
 
 std::vector<std::uint64_t> numbers(const storage::FoundPayments& found) {
     std::vector<std::uint64_t> list;
-    list.reserve(found.xids.size());
     for (const auto& xid : found.xids) list.push_back(xid.counter);
     return list;
 }

@@ -18,7 +18,6 @@ namespace {
 
 std::vector<base::Xid> xids(const auto& list) {
     std::vector<base::Xid> all;
-    all.reserve(list.size());
     for (const auto& one : list) all.push_back(one.xid);
     return all;
 }

@@ -23,7 +23,6 @@ workload::ImportReport paid_to(FakeCluster& cluster, const std::vector<std::stri
 
 std::vector<std::string> names_of(const FakeCluster& cluster) {
     std::vector<std::string> names;
-    names.reserve(cluster.accounts_open.size());
     for (const auto& [key, account] : cluster.accounts_open) names.push_back(key.second);
     std::sort(names.begin(), names.end());
     return names;

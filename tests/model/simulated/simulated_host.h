@@ -47,7 +47,6 @@ class SimulatedHost final : public operators::Host {
     const operators::ClusterFacts& facts() const override { return m_facts; }
     std::vector<operators::NodeFacts> nodes() const override {
         std::vector<operators::NodeFacts> all;
-        all.reserve(m_facts.shape.members.size());
         for (const auto& member : m_facts.shape.members) all.push_back(m_cluster.facts(member.node));
         m_hub.with_view([&](const view::View& view) {
             for (auto& one : all)
