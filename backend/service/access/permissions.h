@@ -45,7 +45,7 @@ unsigned right_for(const Attempt& attempt);
 // Fails with PERMISSION_DENIED and names the users who have the permission.
 base::Result<> authorise(const Users& users, const Caller& caller, const Attempt& attempt);
 // Users with a token of their own act under their own name, whatever name they give.
-inline const std::string& acting_name(const Caller& caller, const std::string& given) { return caller.owner ? given : caller.person.name; }
+inline std::string acting_name(const Caller& caller, const std::string& given) { return caller.owner ? given : caller.person.name; }
 // For example "force ROLLBACK" or "restart node T".
 Text audit_name(const Attempt& attempt);
 

@@ -158,7 +158,7 @@ Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::s
         if (!aborted(*one) && one->payment->type != types::return_type && std::ranges::none_of(one->payment->legs, types::is_reserved))
             returnable.insert(one->payment->idempotency_key);
     const auto returns = continuing(host, seen, returnable, from_ns);
-    if (!returns) return returns;
+    if (!returns) return returns.error();
     found->insert(found->end(), returns->begin(), returns->end());
     return found;
 }

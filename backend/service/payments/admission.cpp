@@ -150,13 +150,14 @@ Result<> PaymentAdmission::resolve(events::PaymentPtr payment, std::optional<eve
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
     if (named->unowned.empty()) return submit(std::move(named->payment), std::move(protocol), std::move(progress));
     // Store the banks of these accounts, then resolve the original payment again.
-    const bool queued = m_worker.run([this, payment, by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
-        Result<> done = base::Ok{};
-        for (const auto& [account, bank] : unowned)
-            if (done) done = settle_bank(m_host, account, bank);
-        if (done) done = resolve(payment, protocol, progress, by);
-        if (!done) progress(failed_with(done.error()));
-    });
+    const bool queued = m_worker.run(
+        [this, payment = std::move(payment), by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
+            Result<> done = base::Ok{};
+            for (const auto& [account, bank] : unowned)
+                if (done) done = settle_bank(m_host, account, bank);
+            if (done) done = resolve(payment, protocol, progress, by);
+            if (!done) progress(failed_with(done.error()));
+        });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }
 

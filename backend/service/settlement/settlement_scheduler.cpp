@@ -147,7 +147,8 @@ Result<> SettlementScheduler::close(const clearing::Standing& standing, const st
     const std::string day = events::date_text(m_host.today());
     int next = 1;
     for (const clearing::Window& window : closed_windows(m_host, standing.agent, standing.currency))
-        if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8))) next = std::atoi(window.number.c_str() + 8) + 1;
+        if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8)))
+            next = static_cast<int>(std::strtol(window.number.c_str() + 8, nullptr, 10)) + 1;
     if (next > windows_a_day) return base::failed_precondition(msg("99 windows were closed today; the next one can be closed tomorrow"));
     const std::string number = clearing::window_number(day, next);
     auto payment = clearing::close_window(standing.agent, standing.currency, number, due, standing.cut_hlc);
