@@ -80,7 +80,7 @@ base::Result<ChannelKind> channel_of(std::string_view text) {
 }
 
 std::string Limit::text() const {
-    const std::string start = std::string(word(measure)) + ">";
+    std::string start = std::string(word(measure)) + ">";
     switch (measure) {
         case Measure::refused:
             return start + hundredths_text(more_than) + "%";

@@ -119,6 +119,7 @@ base::Result<> LateBookings::fill(Connection& connection, std::size_t most) {
 }
 
 base::Result<AccountPage> page_of_account(Connection& connection, std::string_view account, std::size_t most, std::uint64_t below) {
+    // NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): the lambda below reads it without a capture
     constexpr const char* newest = " WHERE account = ?1 AND lsn < ?2 ORDER BY lsn DESC LIMIT ?3";
     const auto read = [&](const std::string& from, std::uint64_t before, std::size_t count,
                           std::set<std::uint64_t>& found) -> base::Result<> {

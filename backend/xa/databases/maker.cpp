@@ -88,7 +88,8 @@ void atomikos(const XaId& id, Maker& maker) {
     const std::string_view digits = std::string_view(id.global).substr(name_size);
     if (digits.find_first_not_of("0123456789") != std::string_view::npos) return;
     maker.instance = readable(std::string_view(id.global).substr(0, name_size));
-    std::from_chars(digits.data(), digits.data() + time_digits, maker.made_ms);
+    const std::string_view time = digits.substr(0, time_digits);
+    std::from_chars(time.data(), time.data() + time.size(), maker.made_ms);
 }
 
 // The server's id, 8 bytes of time and 4 of a number. The time is not the wall clock's.

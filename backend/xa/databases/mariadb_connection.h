@@ -9,7 +9,7 @@
 #include "xa/databases/rows.h"
 #include "xa/databases/server.h"
 
-struct st_mysql;
+struct st_mysql;  // NOLINT(readability-identifier-naming): the client library's name
 
 namespace indoubt::databases {
 

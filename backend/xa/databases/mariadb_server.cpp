@@ -357,8 +357,7 @@ Settled MariadbServer::once_on_disk(Settled settled) {
         if (!rows) return rows.error();
         return rows->empty() ? std::nullopt : std::optional(number<std::uint64_t>(rows->front(), 1));
     };
-    const Settled lost{
-        Settled::End::unknown, {}, msg("the server said OK and was lost before that was on its disk: it may be prepared again")};
+    Settled lost{Settled::End::unknown, {}, msg("the server said OK and was lost before that was on its disk: it may be prepared again")};
     const auto made = place("Innodb_lsn_current");
     if (!made) return lost;
     if (m_may_flush) {
