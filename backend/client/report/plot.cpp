@@ -117,8 +117,8 @@ class Drawing {
             m_out += words(edge_left - 6, y_of(value) + 4, text, "end", grey_ink);
         };
         if (m_plot.durations) {
-            const double step = m_most - m_least > 4 ? 2 : 1;
-            for (double power = m_least; power <= m_most; power += step) line(std::pow(10, power), power_text(static_cast<int>(power)));
+            const int step = m_most - m_least > 4 ? 2 : 1;
+            for (auto power = static_cast<int>(m_least); power <= m_most; power += step) line(std::pow(10, power), power_text(power));
         } else {
             for (const double part : {0.0, 0.5, 1.0})
                 if (part != 0.5 || m_most >= 2) line(part * m_most, std::to_string(std::llround(part * m_most)));

@@ -21,7 +21,7 @@ std::size_t letters(std::string_view text) {
     return count;
 }
 
-std::string padded(std::string text, std::size_t width, bool right) {
+std::string padded(const std::string& text, std::size_t width, bool right) {
     const std::size_t have = letters(text);
     const std::string space(width > have ? width - have : 0, ' ');
     return right ? space + text : text + space;
