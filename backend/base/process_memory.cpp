@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <atomic>
-#include <cstdio>
+#include <sstream>
+
+#include "base/bounded_read.h"
 
 // Of the programs' allocator; sanitizers have none.
 extern "C" {
@@ -23,12 +25,11 @@ constexpr std::size_t spare_most = 24'000'000;  // is kept for what comes next i
 std::atomic<std::size_t> allowed_bytes{0};
 
 std::size_t resident_bytes() {
-    std::FILE* file = std::fopen("/proc/self/statm", "re");
-    if (!file) return 0;
-    unsigned long size = 0, resident = 0;
-    const bool read = std::fscanf(file, "%lu %lu", &size, &resident) == 2;
-    std::fclose(file);
-    return read ? resident * static_cast<std::size_t>(::sysconf(_SC_PAGESIZE)) : 0;
+    const auto statm = read_file("/proc/self/statm", 1024);
+    if (!statm) return 0;
+    std::istringstream pages(*statm);
+    std::size_t size = 0, resident = 0;
+    return pages >> size >> resident ? resident * static_cast<std::size_t>(::sysconf(_SC_PAGESIZE)) : 0;
 }
 
 std::size_t property(const char* name) {

@@ -356,7 +356,7 @@ class ShellNotificationsTest : public QObject {
         release.lsn = 9;
         release.hlc = fed.feed().liveHlc();
         release.actor = "Ben Roth";
-        release.action = events::word(events::OrderKind::release_claim);
+        release.action = base::term(events::word(events::OrderKind::release_claim));
         release.reason = fed.session().actor() + " takes this";
         tests::add_facts(release);
         cluster->release(release);

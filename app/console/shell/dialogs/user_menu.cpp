@@ -17,7 +17,7 @@ UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluste
     auto* users = new QActionGroup(this);
     users->setObjectName(QStringLiteral("people"));
     const auto onlyOwner = [session] { return session->personCanBeChosen() ? QString() : tr("only in the sandbox, by its owner"); };
-    const auto addCommand = [this](const QString& id, const QString& text, const QString& detail, auto run, auto whyNot) {
+    const auto addCommand = [this](const QString& id, const QString& text, const QString& detail, const auto& run, const auto& whyNot) {
         m_context.commands->add(this, {id, text, detail, {}, theme::Glyph::None, run, whyNot});
     };
     const auto addUser = [&](const QString& id, const QString& name, feed::Role role) {

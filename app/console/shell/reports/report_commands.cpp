@@ -30,7 +30,7 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
       m_acknowledged(std::move(acknowledged)),
       m_window(window) {
     const auto live = [this] { return m_context.executor->hasClient() ? QString() : tr("no cluster"); };
-    const auto add = [this](const char* id, const QString& text, const QString& detail, auto run, auto whyNot) {
+    const auto add = [this](const char* id, const QString& text, const QString& detail, const auto& run, const auto& whyNot) {
         m_context.commands->add(this, {QLatin1String(id), text, detail, {}, theme::Glyph::Log, run, whyNot});
     };
     const auto selected = [this, live] { return m_context.selection->xid().empty() ? tr("no payment is selected") : live(); };
