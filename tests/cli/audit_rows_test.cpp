@@ -55,7 +55,6 @@ class AuditRowsTest : public QObject {
     // A program that runs `tx deliver --filter` each minute presses anew each time.
     void presses_for_one_payment_each_do_not_ask_for_the_whole_history() {
         std::vector<std::string> bulk_actions;
-        bulk_actions.reserve(20'000);
         for (int i = 0; i < 20'000; ++i) bulk_actions.push_back("minute-" + std::to_string(i));
         const Read answer = read(orders_of(bulk_actions), 200);
         QVERIFY(answer.rows.size() >= 200);
@@ -64,7 +63,6 @@ class AuditRowsTest : public QObject {
     void the_last_row_is_whole() {
         std::vector<std::string> bulk_actions(9, "");
         bulk_actions.insert(bulk_actions.end(), 3'000, "payroll");
-        bulk_actions.reserve(20'000);
         for (int i = 0; i < 20'000; ++i) bulk_actions.push_back("minute-" + std::to_string(i));
         const Read answer = read(orders_of(bulk_actions), 10);
         QCOMPARE(answer.rows[9].payments, std::size_t{3'000});

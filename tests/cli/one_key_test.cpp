@@ -101,7 +101,6 @@ class OneKeyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(debited_at(daemon, "A"), 1000, 30'000);
 
         std::vector<std::unique_ptr<QProcess>> racers;
-        racers.reserve(8);
         for (int i = 0; i < 8; ++i) racers.push_back(daemon.begin(i % 2 == 0 ? keyed("race", "AB") + own_protocol : keyed("race", "CD")));
         for (const auto& racer : racers) QVERIFY(racer->waitForFinished(120'000));
         QCOMPARE(debited_at(daemon, "A") + debited_at(daemon, "C"), 2000);

@@ -27,7 +27,6 @@ class RefundKeysTest : public QObject {
         Bank bank;
         capture(bank, "CARD");
         std::vector<std::unique_ptr<QProcess>> refunds;
-        refunds.reserve(8);
         for (int i = 0; i < 8; ++i)
             refunds.push_back(
                 bank.begin(QProcess::splitCommand("submit --type refund --of CARD " + QString(options).replace('#', QString::number(i)))));

@@ -17,7 +17,6 @@ constexpr std::size_t transactions_most = 10'000, transactions_shown = 100;
 
 std::string servers_of(const view::Transaction& t) {
     std::vector<std::string> names;
-    names.reserve(t.branches.size());
     for (const auto& branch : t.branches) names.push_back(branch.node.name());
     return joined(names, ", ");
 }

@@ -43,7 +43,6 @@ Table figures_table(const Text& title) {
 // Where there are too many, those for which most payments waited.
 std::vector<const PastCause*> weightiest(const std::vector<PastCause>& causes) {
     std::vector<const PastCause*> all;
-    all.reserve(causes.size());
     for (const PastCause& one : causes) all.push_back(&one);
     if (all.size() <= causes_shown) return all;
     std::stable_sort(all.begin(), all.end(), [](const auto* a, const auto* b) { return a->payments.size() > b->payments.size(); });
@@ -171,7 +170,6 @@ Text end_text(std::ptrdiff_t lasting) {
 
 void add_plots(Report& report, const Waited& waited, Span span, const Reader& reader) {
     std::vector<Trouble> troubles;
-    troubles.reserve(waited.causes.size());
     for (const auto& cause : waited.causes) troubles.push_back({cause.since_hlc, cause.until_hlc});
     report.plots = flow_plots(flow_of(waited.paid), span, waited.paid.since_hlc / 1'000'000'000, troubles, reader.zone);
     if (report.plots.empty()) return;

@@ -81,7 +81,6 @@ base::Result<Paid> paid_in(client::OperatorClient& client, Span span, const std:
     paid.complete = found->complete && paid.begun.size() < paid_most;
     add_missing_of(*found, paid, reader);
     std::vector<base::Xid> known;
-    known.reserve(paid.begun.size());
     for (const auto& payment : paid.begun) known.push_back(payment->xid);
     std::sort(known.begin(), known.end());
     std::vector<view::TransactionPtr> others;
@@ -128,7 +127,6 @@ std::vector<view::FlowBucket> flow_of(const Paid& paid) {
             took.us.push_back(static_cast<std::uint32_t>(std::clamp<std::int64_t>(t.age_ns(ended) / 1000, 0, 0xffffffff)));
         }
     std::vector<view::FlowBucket> flow;
-    flow.reserve(seconds.size());
     for (auto& [second, bucket] : seconds) flow.push_back(std::move(bucket));
     return flow;
 }

@@ -63,7 +63,6 @@ void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& rea
 void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t) {
     const auto against = t.damage && !t.damage_open() ? advice::ForcedAgainst{} : advice::forced_against(view, t);
     std::vector<Text> branches;
-    branches.reserve(against.branches.size());
     for (const base::NodeId node : against.branches) branches.push_back(verbatim(node.name()));
     if (!branches.empty())
         facts.push_back({msg("damage"), msg("the decision is %1, and the other way was forced at %2", events::word(against.proved),

@@ -37,7 +37,6 @@ bool all_voted(const view::Transaction& t) {
 // Whose votes went the same ways.
 std::vector<base::NodeId> routes_of(const view::Transaction& t) {
     std::vector<base::NodeId> routes;
-    routes.reserve(t.branches.size() + 1);
     for (const auto& branch : t.branches) routes.push_back(branch.node);
     std::sort(routes.begin(), routes.end());
     routes.push_back(decider_of(t));

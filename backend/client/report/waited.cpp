@@ -173,7 +173,6 @@ class Search {
             m_waited.for_several += places.size() > 1 ? 1 : 0;
         }
         std::vector<view::TransactionPtr> all;
-        all.reserve(known.size());
         for (const auto& [xid, payment] : known) all.push_back(payment);
         for (PastCause& one : forced_among(m_client, all, m_known.nodes, m_reader.now_hlc))
             if (one.meets(m_span.from_hlc, m_span.until_hlc)) causes.push_back(std::move(one));
