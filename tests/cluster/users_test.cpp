@@ -360,7 +360,6 @@ class UsersTest : public QObject {
                                                        UsersCluster::order(xid, events::OrderKind::approve_request)};
         std::vector<base::Result<client::OrderReply>> replies(2, base::Error{});
         std::vector<std::thread> both;
-        both.reserve(2);
         for (std::size_t i = 0; i < 2; ++i) both.emplace_back([&, i] { replies[i] = clients[i]->order(orders[i]); });
         for (auto& one : both) one.join();
         const bool first = replies[0].ok();

@@ -109,7 +109,6 @@ std::vector<events::Event> records_before(const Life& life, const std::vector<ba
             return true;
         });
     std::vector<events::Event> records;
-    records.reserve(found.size());
     for (auto& [lsn, event] : found) records.push_back(replayed(std::move(event)));
     return records;
 }

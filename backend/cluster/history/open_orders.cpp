@@ -67,7 +67,6 @@ std::vector<events::Event> open_orders(const Life& life, const std::set<base::Xi
     }
     read_behind_index(life, std::max(known, until - std::min(until, most_read)) + 1, until, open, take);
     std::vector<events::Event> orders;
-    orders.reserve(found.size());
     for (auto& [lsn, event] : found) orders.push_back(replayed(std::move(event)));
     return orders;
 }

@@ -8,7 +8,6 @@ namespace indoubt::cluster {
 
 std::vector<Node*> Members::all() const {
     std::vector<Node*> nodes;
-    nodes.reserve(m_nodes.size());
     for (const auto& node : m_nodes) nodes.push_back(node.get());
     return nodes;
 }

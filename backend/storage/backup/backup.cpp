@@ -141,7 +141,6 @@ bool is_backup(const std::filesystem::path& directory) {
 
 std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::path& directory) {
     std::vector<LogFile> files;
-    files.reserve(manifest.logs.size());
     for (const SavedLog& log : manifest.logs) files.push_back({log.node, log.saved() ? (directory / log.file()).string() : "", log.damage});
     return files;
 }

@@ -171,7 +171,6 @@ void CrossCheck::ended(NodeId node, std::uint64_t last_lsn, bool whole) { m_ende
 
 void CrossCheck::finish() {
     std::vector<Xid> left;
-    left.reserve(m_open.size());
     for (const auto& [xid, open] : m_open) left.push_back(xid);
     std::sort(left.begin(), left.end());
     for (const Xid& xid : left) {

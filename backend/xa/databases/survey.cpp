@@ -16,7 +16,6 @@ std::vector<Surveyed> survey(const std::vector<AttachedServer>& servers, const P
             return password(whose);
         };
     std::vector<std::future<Surveyed>> under_way;
-    under_way.reserve(servers.size());
     for (const AttachedServer& attached : servers)
         under_way.push_back(std::async(std::launch::async, [&attached, &in_turn] {
             auto opened = open({.uri = attached.uri, .password = in_turn});
@@ -25,7 +24,6 @@ std::vector<Surveyed> survey(const std::vector<AttachedServer>& servers, const P
             return Surveyed{attached, std::move(*opened), std::move(look)};
         }));
     std::vector<Surveyed> all;
-    all.reserve(servers.size());
     for (auto& one : under_way) all.push_back(one.get());
     return all;
 }

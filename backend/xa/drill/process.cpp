@@ -61,7 +61,6 @@ Result<Process> Process::start(std::vector<std::string> command, const std::file
     if (::geteuid() == 0 && !user.empty()) whole.insert(whole.end(), {"--reuid", user, "--regid", user, "--clear-groups"});
     whole.insert(whole.end(), std::make_move_iterator(command.begin()), std::make_move_iterator(command.end()));
     std::vector<char*> arguments;
-    arguments.reserve(whole.size() + 1);
     for (std::string& word : whole) arguments.push_back(word.data());
     arguments.push_back(nullptr);
 

@@ -162,7 +162,6 @@ class GaugeTest : public QObject {
                 well = 0;
             }
             std::vector<std::pair<bool, std::int64_t>> said;
-            said.reserve(turns.size());
             for (const auto& turn : turns) said.emplace_back(turn.firing, turn.at_ns);
             while (!wanted.empty() && (said.size() < wanted.size()) && wanted.back().second > begin + (seconds - 1) * second)
                 wanted.pop_back();
