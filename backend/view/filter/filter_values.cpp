@@ -158,8 +158,8 @@ struct ValueReader {
                 first += ends.second->substr(ends.second->find_last_of("0123456789 ") + 1);  // 1..30s
             const auto low = read_filter_duration(first);
             if (!low || !high || *low > *high) return wrong(msg("a range of time is written 1s..30s, the shorter first"));
-            value.low = *low;
-            value.high = *high;
+            value.low = low;
+            value.high = high;
             value.text = span_text(first, *low) + ".." + span_text(*ends.second, *high);
             return true;
         }
@@ -167,10 +167,10 @@ struct ValueReader {
         if (!span) return wrong(msg("a time is a number with a unit (ms, s, m, h, d), such as 30s"));
         if (compare == Compare::has && field.field != FilterField::since)
             return wrong(msg("%1 needs < or > or a range, as in %2", name, name + ">30s"));
-        if (compare == Compare::has || compare == Compare::most) value.high = *span;
+        if (compare == Compare::has || compare == Compare::most) value.high = span;
         if (compare == Compare::less) value.high = *span - 1;
         if (compare == Compare::more) value.low = *span + 1;
-        if (compare == Compare::least) value.low = *span;
+        if (compare == Compare::least) value.low = span;
         value.text = span_text(text, *span);
         return true;
     }
@@ -216,8 +216,8 @@ struct ValueReader {
         const auto low = whole(ends.first), high = ends.second ? whole(*ends.second) : low;
         if (!low || !high || *low > *high) return wrong(msg("%1 is a whole number", name));
         value.text = std::to_string(*low) + (ends.second ? ".." + std::to_string(*high) : "");
-        if (compare == Compare::has || compare == Compare::most) value.high = *high;
-        if (compare == Compare::has || compare == Compare::least) value.low = *low;
+        if (compare == Compare::has || compare == Compare::most) value.high = high;
+        if (compare == Compare::has || compare == Compare::least) value.low = low;
         if (compare == Compare::less) value.high = *low - 1;
         if (compare == Compare::more) value.low = *low + 1;
         return true;

@@ -139,7 +139,6 @@ class DeskFoundTest : public QObject {
         QTRY_VERIFY(model.settled() && model.matching() == reported + shown);
         const auto listed = [&] {
             std::vector<std::uint64_t> numbers;
-            numbers.reserve(400);
             for (int row = 0; row < 400; ++row) numbers.push_back(model.xidAt(row).counter);
             return numbers;
         };
