@@ -2,7 +2,6 @@
 #include "shell/dialogs/keys_sheet.h"
 
 #include <QCheckBox>
-#include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -19,6 +19,7 @@
 #include "shell/dialogs/day_field.h"
 #include "places/timeline/legs_preview.h"
 #include "payments/types/words.h"
+#include "ui/theme/metrics.h"
 #include "view/filter/written_due.h"
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/labels.h"
@@ -134,9 +135,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_pay->setDefault(true);
     auto* cancel = widgets::secondaryButton(tr("Cancel"), this);
 
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(20, 16, 20, 16);
-    outer->setSpacing(12);
+    auto* outer = theme::padded<QVBoxLayout>(this, {20, 16, 20, 16}, 12);
     outer->addWidget(new widgets::TextLabel(tr("New payment"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* form = m_form = new QFormLayout;
     form->setHorizontalSpacing(16);

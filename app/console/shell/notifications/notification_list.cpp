@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::shell {
@@ -15,9 +16,7 @@ NotificationList::NotificationList(const QStringList& lines, QWidget* parent) : 
     setObjectName(QStringLiteral("newsDialog"));
     setWindowTitle(tr("News for you"));
     setAttribute(Qt::WA_DeleteOnClose);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(20, 16, 20, 16);
-    outer->setSpacing(12);
+    auto* outer = theme::padded<QVBoxLayout>(this, {20, 16, 20, 16}, 12);
     outer->addWidget(new widgets::TextLabel(tr("News for you"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* list = new QListWidget(this);
     list->setObjectName(QStringLiteral("newsList"));

@@ -63,9 +63,7 @@ ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDia
 
 QWidget* ReportWindow::makeSpan() {
     auto* row = new QWidget(this);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(14, 8, 14, 8);
-    line->setSpacing(8);
+    auto* line = theme::padded<QHBoxLayout>(row, {14, 8, 14, 8}, 8);
     const auto field = [&](const char* name, const QString& words) {
         auto* label = new QLabel(words, row);
         auto* edit = new QLineEdit(row);
@@ -87,9 +85,7 @@ QWidget* ReportWindow::makeSpan() {
 
 QWidget* ReportWindow::makeReading() {
     auto* row = new QWidget(this);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(14, 0, 14, 8);
-    line->setSpacing(8);
+    auto* line = theme::padded<QHBoxLayout>(row, {14, 0, 14, 8}, 8);
     m_looks = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, row);
     m_looks->setObjectName(QStringLiteral("reportLooks"));
     line->addWidget(m_looks, 1);
@@ -106,9 +102,7 @@ QWidget* ReportWindow::makeReading() {
 
 QWidget* ReportWindow::makeFoot() {
     auto* foot = new QWidget(this);
-    auto* line = new QHBoxLayout(foot);
-    line->setContentsMargins(14, 8, 14, 8);
-    line->setSpacing(8);
+    auto* line = theme::padded<QHBoxLayout>(foot, {14, 8, 14, 8}, 8);
     const auto add = [&](const char* name, const QString& words, auto&& act) {
         auto* button = m_uses.isEmpty() ? widgets::primaryButton(words, foot) : widgets::secondaryButton(words, foot);
         button->setObjectName(QLatin1String(name));

@@ -56,9 +56,7 @@ void FirstRun::makeReminder(QWidget* parent) {
     m_reminder->setObjectName(QStringLiteral("storyWaits"));
     m_reminder->hide();
     auto* lines = theme::tight<QVBoxLayout>(m_reminder);
-    auto* line = new QHBoxLayout;
-    line->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
-    line->setSpacing(theme::grid::pad);
+    auto* line = theme::padded<QHBoxLayout>(nullptr, {theme::grid::pad, 4, theme::grid::pad, 4}, theme::grid::pad);
     line->addWidget(new widgets::TextLabel(tr("Your first payment waits where you left it."), theme::TextRole::Body, widgets::Ink::Text, m_reminder));
     auto* back = widgets::linkButton(tr("Back to the story"), m_reminder);
     back->setObjectName(QStringLiteral("story.back"));

@@ -143,9 +143,7 @@ QWidget* line(QWidget* left, QWidget* right, QWidget* parent, int gap = 12) {
 StoryCard::StoryCard(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("storyCard"));
     setFixedWidth(card_width);
-    m_layout = new QVBoxLayout(this);
-    m_layout->setContentsMargins(1, 0, 0, 0);
-    m_layout->setSpacing(0);
+    m_layout = theme::padded<QVBoxLayout>(this, {1, 0, 0, 0}, 0);
     rebuild();
 }
 
@@ -188,14 +186,10 @@ void StoryCard::rebuild() {
     const bool hadFocus = m_content && m_content->isAncestorOf(focusWidget());
     m_primary = nullptr;
     m_content = new QWidget(this);
-    auto* outer = new QVBoxLayout(m_content);
-    outer->setContentsMargins(0, 0, 0, 12);
-    outer->setSpacing(0);
+    auto* outer = theme::padded<QVBoxLayout>(m_content, {0, 0, 0, 12}, 0);
 
     auto* head = new QWidget(m_content);
-    auto* headLayout = new QVBoxLayout(head);
-    headLayout->setContentsMargins(16, 14, 16, 14);
-    headLayout->setSpacing(10);
+    auto* headLayout = theme::padded<QVBoxLayout>(head, {16, 14, 16, 14}, 10);
     auto* names = new QHBoxLayout;
     names->addWidget(new TextLabel(tr("Your first payment"), theme::TextRole::Name, Ink::Text, head));
     names->addStretch();
@@ -253,9 +247,7 @@ QWidget* StoryCard::stepDone(int number) {
 QWidget* StoryCard::stepLater(int number) {
     const auto step = storyStep(number);
     auto* texts = new QWidget(m_content);
-    auto* column = new QVBoxLayout(texts);
-    column->setContentsMargins(0, 2, 0, 0);
-    column->setSpacing(2);
+    auto* column = theme::padded<QVBoxLayout>(texts, {0, 2, 0, 0}, 2);
     const bool joined = number == 1 || number == 4;
     column->addWidget(label(joined ? step.title + u' ' + step.words : step.title, theme::TextRole::Body, Ink::Muted, texts));
     if (!joined) column->addWidget(label(step.words, theme::TextRole::Small, Ink::Muted, texts));
@@ -307,9 +299,7 @@ QWidget* StoryCard::stepNow(int number) {
 
 QWidget* StoryCard::legend() {
     auto* box = new QWidget(m_content);
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(0, 2, 0, 4);
-    column->setSpacing(6);
+    auto* column = theme::padded<QVBoxLayout>(box, {0, 2, 0, 4}, 6);
     for (const auto& [kind, words] : {std::pair{Mark::Kind::Hollow, tr("hollow: the bank is still writing")}, {Mark::Kind::Solid, tr("solid: on disk, it survives a crash")}, {Mark::Kind::Band, tr("in doubt: said YES, may not decide alone")}})
         column->addWidget(line(new Mark(kind, box), label(words, theme::TextRole::Small, Ink::Text, box), box, 0));
     return box;
@@ -351,9 +341,7 @@ QWidget* StoryCard::answers() {
 
 QWidget* StoryCard::doors() {
     auto* box = new QWidget(m_content);
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins(8, 12, 8, 8);
-    column->setSpacing(2);
+    auto* column = theme::padded<QVBoxLayout>(box, {8, 12, 8, 8}, 2);
     auto* head = new TextLabel(tr("THEN, FOUR DOORS"), theme::TextRole::Caps, Ink::Muted, box);
     head->setContentsMargins(8, 0, 0, 4);
     column->addWidget(head);

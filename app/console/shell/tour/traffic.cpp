@@ -56,7 +56,6 @@ void Traffic::takeOver(Traffic& before) {
     m_client = std::move(before.m_client);
     m_run = std::move(before.m_run);
     m_rate = before.m_rate;
-    emit changed();
 }
 
 void Traffic::start(double perSecond, quint64 paymentsMost) {
@@ -68,7 +67,6 @@ void Traffic::start(double perSecond, quint64 paymentsMost) {
     m_run = std::make_shared<workload::TrafficRun>(*m_client, options);
     m_saidProblem = m_saidHeldUp = false;
     m_context.navigator->say(tr("Traffic: %1 payments a second.").arg(m_rate));
-    emit changed();
 }
 
 void Traffic::stop() {
@@ -76,7 +74,6 @@ void Traffic::stop() {
     // Its destructor waits for its thread; the client must live until then.
     QThreadPool::globalInstance()->start([run = std::move(m_run), client = m_client]() mutable { run.reset(); });
     m_run.reset();
-    emit changed();
 }
 
 void Traffic::setRate(double perSecond) {
@@ -84,7 +81,6 @@ void Traffic::setRate(double perSecond) {
     m_rate = std::clamp(perSecond, rate_least, rate_most);
     m_run->set_rate(m_rate);
     m_context.navigator->say(tr("Traffic: %1 payments a second.").arg(m_rate));
-    emit changed();
 }
 
 }  // namespace indoubt::console::shell

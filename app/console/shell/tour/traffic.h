@@ -25,9 +25,6 @@ class Traffic : public QObject {
     bool running() const { return m_run != nullptr; }
     double rate() const { return m_rate; }
 
-  signals:
-    void changed();
-
   private:
     void setRate(double perSecond);
     feed::Context m_context;

@@ -11,6 +11,7 @@
 #include <QVBoxLayout>
 
 #include "feed/text/localized.h"
+#include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 #include "xa/databases/address.h"
 #include "xa/databases/attaching.h"
@@ -27,9 +28,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("attachDialog"));
     setWindowTitle(tr("Look at your databases"));
     setMinimumWidth(620);
-    auto* lines = new QVBoxLayout(this);
-    lines->setContentsMargins(24, 20, 24, 20);
-    lines->setSpacing(12);
+    auto* lines = theme::padded<QVBoxLayout>(this, {24, 20, 24, 20}, 12);
     lines->addWidget(new widgets::TextLabel(tr("Look at your databases"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* words = new widgets::TextLabel(
         tr("Which PostgreSQL or MariaDB server holds transactions that nobody finishes? It is only read until you settle one."),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The grid in logical pixels. Every height a pane needs is here; 4 px is the unit.
 #pragma once
+#include <QMargins>
 
 class QWidget;
 
@@ -12,6 +13,13 @@ Layout* tight(QWidget* parent = nullptr, int gap = 0) {
     auto* layout = new Layout(parent);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(gap);
+    return layout;
+}
+
+template <class Layout>
+Layout* padded(QWidget* parent, const QMargins& margins, int gap) {
+    auto* layout = tight<Layout>(parent, gap);
+    layout->setContentsMargins(margins);
     return layout;
 }
 
