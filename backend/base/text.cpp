@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Text::ids() lists the messages in the order in which they begin, each before those in its arguments. An entry is a sequence of varints:
-// the id, the offset and size in bytes of the English rendering, and the number of arguments. Each argument follows with its number, its
-// offset within the message and its size. The ids thus hold no copy of any argument.
+// the id, the offset and size in bytes of the English rendering, and the number of placeholders. Each follows with its number and the
+// offset and size of its argument within the message. The ids thus hold no copy of any argument.
 #include "base/text.h"
 
 #include <array>
@@ -59,7 +59,7 @@ std::vector<MessageSpan> spans_of(std::string_view english, std::string_view ids
         std::size_t id = 0, count = 0, covered = 0;
         for (std::size_t* number : {&id, &span.begin, &span.size, &count})
             if (!take_span_number(ids, *number)) return {};
-        if (span.size == 0 || count > message_arguments_max || !boundary(span.begin) || !boundary(span.end())) return {};
+        if (span.size == 0 || count > ids.size() || !boundary(span.begin) || !boundary(span.end())) return {};
         span.id = static_cast<MessageId>(id);
         span.arguments.resize(count);
         for (auto& argument : span.arguments) {
@@ -92,6 +92,17 @@ Text whole_message(MessageId id, std::string_view english) {
     return Text::decoded(std::string(english), std::move(ids));
 }
 
+// The audit chain covers only the English, and clients supply some ids. So an id counts only if it is the hash of what the English says.
+bool matches_id(const MessageSpan& span, std::string_view english) {
+    std::string pattern;
+    std::size_t from = 0;
+    for (const auto& [number, offset, size] : span.arguments) {
+        pattern.append(english.substr(from, offset - from)).append("%").append(std::to_string(number));
+        from = offset + size;
+    }
+    return span.id == fault_rule_id || span.id == message_id(pattern.append(english.substr(from)));
+}
+
 class MessageRenderer {
   public:
     MessageRenderer(const Text& text, const Catalog& catalog)
@@ -115,7 +126,7 @@ class MessageRenderer {
             arguments.at(number) = range(span.begin + offset, span.begin + offset + size, depth + 1);
         const std::string_view english = m_english.substr(span.begin, span.size);
         const auto pattern = m_catalog.pattern(span.id, english);
-        if (!pattern) return std::string(english);
+        if (!pattern || !matches_id(span, english)) return std::string(english);
         std::string out;
         for (std::size_t at = 0; at < pattern->size(); ++at) {
             const auto& argument = arguments.at(placeholder_at(*pattern, at));
@@ -178,7 +189,6 @@ Text operator+(const char* head, const Text& tail) { return verbatim(head) + tai
 Text format_message(std::string_view pattern, std::initializer_list<MessageArgument> arguments) {
     MessageSpan span{message_id(pattern)};
     std::string english, ids, nested;
-    std::array<bool, message_arguments_max + 1> seen{};
     for (std::size_t at = 0; at < pattern.size(); ++at) {
         const std::size_t number = placeholder_at(pattern, at);
         if (number == 0 || number > arguments.size()) {
@@ -186,11 +196,8 @@ Text format_message(std::string_view pattern, std::initializer_list<MessageArgum
             continue;
         }
         const MessageArgument& argument = arguments.begin()[number - 1];
-        if (!seen.at(number)) {
-            seen.at(number) = true;
-            span.arguments.push_back({number, english.size(), argument.english().size()});
-            append_spans(nested, english.size(), argument.english(), argument.ids());
-        }
+        span.arguments.push_back({number, english.size(), argument.english().size()});
+        append_spans(nested, english.size(), argument.english(), argument.ids());
         english += argument.english();
         ++at;
     }

@@ -252,13 +252,21 @@ class TextTest : public QObject {
         for (std::size_t size = 0; size < ids.size(); ++size) QCOMPARE(chinese(Text::decoded("41 s", ids.substr(0, size))), "41 s"s);
     }
 
+    void the_ids_of_another_message_cannot_change_what_a_text_says() {
+        const Text seconds = msg("%1 s", 41);
+        QVERIFY(chinese(seconds) != "41 s");
+        QCOMPARE(chinese(Text::decoded("41 h", seconds.ids())), "41 h"s);
+    }
+
     void ids_that_nest_without_end_give_a_bounded_result() {
-        // Each entry claims the whole text as the argument of a pattern that repeats its argument.
-        const std::string entry = msg("%1 is %1", "x").ids().substr(0, 5) + "\x00\x01\x01\x01\x00\x01"s;
-        QCOMPARE(chinese(Text::decoded("x", entry + entry)), "x就是x就是x就是x"s);
+        // Each entry claims the whole text as the argument of a pattern whose translation repeats it.
+        TableCatalog catalog;
+        catalog.add("%1", "%1就是%1");
+        const std::string entry = msg("%1", "x").ids();
+        QCOMPARE(base::render(Text::decoded("x", entry + entry), catalog), "x就是x就是x就是x"s);
         std::string ids;
         for (int i = 0; i < 100'000; ++i) ids += entry;
-        QVERIFY(chinese(Text::decoded("x", ids)).size() < 2000);
+        QVERIFY(base::render(Text::decoded("x", ids), catalog).size() < 2000);
     }
 
     void damaged_ids_never_produce_invalid_utf8() {
