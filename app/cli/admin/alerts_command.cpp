@@ -84,8 +84,7 @@ Json prospects_json(const batch::Prospects& all) {
 }
 
 Json alert_json(const view::View& view, const view::Cause& cause, const std::string& actor) {
-    Json payments = Json::array(), held = Json::array();
-    for (const auto& xid : cause.payments) payments.push_back(xid.text());
+    Json held = Json::array();
     for (const auto& [currency, minor] : cause.held_minor)
         held.push_back({{"amount_minor", total_json(minor)}, {"currency", currency.code()}});
     return {{"id", cause.id()},
@@ -101,7 +100,7 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {"mended", nullable(cause.mended_hlc)},
             {"over", cause.over()},
             {"first_due", nullable(cause.first_due_ns)},
-            {"payments", payments},
+            {"payments", list_of(cause.payments, [](const base::Xid& xid) { return xid.text(); })},
             {"prospects", prospects_json(batch::prospects_of(view, cause.payments, actor))},
             {cause.kind == view::Cause::Kind::damage ? "at_stake" : "on_hold", held}};
 }

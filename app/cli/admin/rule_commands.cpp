@@ -49,8 +49,9 @@ Json channels_json(const rules::ChannelSettings& channels) {
 }
 
 // The options as a rule; the service judges what they say.
-base::Result<rules::Rule> rule_given(const RuleOptions& options) {
+base::Result<rules::Rule> rule_given(const RuleOptions& options, const std::string& default_name = {}) {
     rules::Rule rule = options.rule;
+    if (rule.name.empty()) rule.name = default_name;
     const auto within = view::written_duration_ns(options.within);
     if (!within) return base::invalid_argument("--within: \"" + options.within + "\" is no span of time; write 30s, 5m or 1h");
     rule.within_s = std::max<std::int64_t>(*within / 1'000'000'000, 1);
@@ -134,11 +135,7 @@ Json past_json(const client::PastAlert& alert) {
 
 // One of those that are kept, by its name; or what the options say.
 base::Result<rules::Rule> rule_to_try(client::OperatorClient& client, const RuleOptions& options) {
-    if (!options.rule.when.empty()) {
-        RuleOptions named = options;
-        if (named.rule.name.empty()) named.rule.name = "trial";
-        return rule_given(named);
-    }
+    if (!options.rule.when.empty()) return rule_given(options, "trial");
     if (options.rule.name.empty()) return base::invalid_argument("name a rule that is kept, or say one with --when");
     const auto list = client.rules().list();
     if (!list) return list.error();
@@ -191,11 +188,6 @@ void try_rule(Context& context, const RuleOptions& options) {
     table.print();
 }
 
-// As a shell reads it.
-std::string command_for(const rules::Rule& rule) {
-    return "indoubtctl alert-rule add '" + rule.name + "' --when '" + rule.when + "' --within " + within_literal(rule);
-}
-
 // Each on the past first, as `alert-rule try` does. None is kept by that.
 void suggest_rules(Context& context, client::OperatorClient& client) {
     auto list = client.rules().list();
@@ -213,7 +205,8 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
         table.row({rule.name, rule.when, within_literal(rule),
                    (trial->count == 0 ? "would not have rung" : "would have rung " + counted(trial->count, "time")) + " since " +
                        local_time(trial->from_hlc)});
-        commands.push_back(command_for(rule));
+        commands.push_back(
+            fmt::format("indoubtctl alert-rule add '{}' --when '{}' --within {}", rule.name, rule.when, within_literal(rule)));
         Json one = rule_json(rule);
         one["count"] = trial->count;
         one["from"] = trial->from_hlc;
@@ -243,8 +236,7 @@ base::Result<std::string> line_of(const std::string& option, const std::string& 
     auto read = base::read_line(STDIN_FILENO, "standard input", line_bytes_max);
     if (!read) return base::invalid_argument(option + " -: " + read.error().message);
     std::string line = std::move(read).value();
-    const auto blank = [](char c) { return c == ' ' || c == '\t' || c == '\r'; };
-    while (!line.empty() && blank(line.back())) line.pop_back();
+    line.erase(line.find_last_not_of(" \t\r") + 1);
     if (line.empty()) return base::invalid_argument(option + " -: standard input holds no line for it; '' in place of - takes it away");
     return line;
 }
@@ -269,8 +261,7 @@ void set_ways(Context& context, const RuleOptions& options, bool webhook, bool m
     }
     if (options.on) change.off = false;
     auto kept = client->rules().set(change, {context.actor, options.reason});
-    if (!context.take(kept)) return;
-    print_channels(context, *kept);
+    if (context.take(kept)) print_channels(context, *kept);
 }
 
 void test_channel(Context& context, const RuleOptions& options) {

@@ -21,11 +21,13 @@ struct PersonOptions {
     bool off = false;
 };
 
+constexpr std::pair<const char*, bool view::Person::*> permission_flags[] = {
+    {"act", &view::Person::act}, {"approve", &view::Person::approve}, {"administer", &view::Person::administer}};
+
 std::string permissions_of(const view::Person& person) {
     std::string words;
-    for (const auto& [may, word] :
-         {std::pair(person.act, "act"), std::pair(person.approve, "approve"), std::pair(person.administer, "administer")})
-        if (may) words += (words.empty() ? "" : ", ") + std::string(word);
+    for (const auto& [word, may] : permission_flags)
+        if (person.*may) words += (words.empty() ? "" : ", ") + std::string(word);
     return words.empty() ? "look" : words;
 }
 
@@ -62,12 +64,9 @@ void list_users(Context& context, client::OperatorClient& client) {
 base::Result<view::Person> person_of(const PersonOptions& options) {
     view::Person person{options.name, false, false, false};
     for (const std::string& right : options.may) {
-        if (right == "act")
-            person.act = true;
-        else if (right == "approve")
-            person.approve = true;
-        else if (right == "administer")
-            person.administer = true;
+        const auto* known = std::ranges::find_if(permission_flags, [&](const auto& flag) { return right == flag.first; });
+        if (known != std::end(permission_flags))
+            person.*known->second = true;
         else if (right != "look")
             return base::invalid_argument("--permissions takes act, approve and administer, with commas between them; not \"" + right +
                                           "\"");
@@ -100,20 +99,10 @@ void change_person(Context& context, client::OperatorClient& client, const Perso
                 {written.error().code, written.error().message + ". The token is lost; `indoubtctl user rotate-token` makes another one"});
     if (context.json)
         return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});
-    switch (what) {
-        case PeopleChange::add:
-            say("{} may {}. ", options.name, permissions_of(*person));
-            break;
-        case PeopleChange::set:
-            return say("{} may {}.\n", options.name, permissions_of(*person));
-        case PeopleChange::remove:
-            return say("{} is removed, and their token is worth nothing any more.\n", options.name);
-        case PeopleChange::token:
-            say("The token before is worth nothing any more. ");
-            break;
-        case PeopleChange::second:
-            break;
-    }
+    if (what == PeopleChange::set) return say("{} may {}.\n", options.name, permissions_of(*person));
+    if (what == PeopleChange::remove) return say("{} is removed, and their token is worth nothing any more.\n", options.name);
+    if (what == PeopleChange::add) say("{} may {}. ", options.name, permissions_of(*person));
+    if (what == PeopleChange::token) say("The token before is worth nothing any more. ");
     say("The token is in {}; give that file to {} alone: indoubtctl --token-file FILE ...\n", options.token_file, options.name);
 }
 

@@ -31,13 +31,11 @@ void preview(Context& context, client::OperatorClient& client, const CompensateO
     if (context.json)
         return context.print(with_coverage(
             {{"xid", tx.xid.text()}, {"booked", false}, {"compensated", view::compensated(tx)}, {"owed", to_json(owed)}}, coverage));
-    if (owed.empty()) {
-        say("{}: {}.\n", tx.xid.short_text(),
-            view::compensated(tx) ? "the damage is compensated already"
-            : tx.damage           ? "nothing is left to compensate there"
-                                  : "no branch was forced against the decision; no money is wrong");
-        return;
-    }
+    if (owed.empty())
+        return say("{}: {}.\n", tx.xid.short_text(),
+                   view::compensated(tx) ? "the damage is compensated already"
+                   : tx.damage           ? "nothing is left to compensate there"
+                                         : "no branch was forced against the decision; no money is wrong");
     print_owed_table(owed);
     say("Nothing is booked yet. To book it: indoubtctl tx compensate {} --reason TEXT [--ticket CASE]\n{}\n", tx.xid.text(),
         overdraft_hint);
@@ -94,12 +92,7 @@ void add_compensate(CLI::App* tx, Context& context) {
     command->add_option("--reason", options->reason, "why; it is recorded with your name. Without it nothing is booked")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "the case it belongs to");
     command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
-    command->callback([&context, options] {
-        if (options->reason.empty())
-            context.connected(preview, *options);
-        else
-            context.connected(compensate, *options);
-    });
+    command->callback([&context, options] { context.connected(options->reason.empty() ? preview : compensate, *options); });
 }
 
 }  // namespace indoubt::cli

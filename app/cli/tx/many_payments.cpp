@@ -2,7 +2,6 @@
 #include "cli/tx/many_payments.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <array>

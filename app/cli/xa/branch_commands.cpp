@@ -240,36 +240,31 @@ void show_place(const databases::Place& place, const databases::Surveyed& at, co
             say("  {}\n", at.server->command(branch, resolution));
 }
 
-// The one that the options name; null: the error was printed.
-const Global* find(Context& context, const AllPrepared& all, const std::string& typed) {
-    auto meant = listed_id(context, typed);
-    if (!context.take(meant)) return nullptr;
+// The one that the options name.
+base::Result<const Global*> find(Context& context, const AllPrepared& all, const std::string& typed) {
+    const auto meant = listed_id(context, typed);
+    if (!meant) return meant.error();
     const std::string& id = *meant;
     const auto fits = [&](const Global& global) {
         return global.id.starts_with(id) || global.maker().global == id ||
                std::any_of(global.places.begin(), global.places.end(), [&](const auto& place) { return place.branch.listed == id; });
     };
-    const auto found = std::find_if(all.transactions.begin(), all.transactions.end(), fits);
-    if (found == all.transactions.end() && !all.unchecked.empty()) {
-        context.fail(base::failed_precondition(typed + " was not found, but it may be prepared at " + join(all.unchecked, ", ")));
-        return nullptr;
-    }
-    if (found == all.transactions.end()) {
-        const auto apart = ended_apart(context);
-        const bool known = std::any_of(apart.begin(), apart.end(), [&](const EndedApart& one) { return one.id == id || one.name == id; });
-        context.fail(base::not_found("nothing that is prepared has the id " + typed +
-                                     (known ? ": it has ended, and not everywhere alike. `indoubtctl branches list` tells where" : "")));
-        return nullptr;
-    }
-    if (std::find_if(found + 1, all.transactions.end(), fits) == all.transactions.end()) return &*found;
-    context.fail(base::invalid_argument("several transactions have an id that begins with " + typed + "; write more of it"));
-    return nullptr;
+    const auto count = std::ranges::count_if(all.transactions, fits);
+    if (count == 1) return &*std::ranges::find_if(all.transactions, fits);
+    if (count > 1) return base::invalid_argument("several transactions have an id that begins with " + typed + "; write more of it");
+    if (!all.unchecked.empty())
+        return base::failed_precondition(typed + " was not found, but it may be prepared at " + join(all.unchecked, ", "));
+    const bool known = std::ranges::any_of(ended_apart(context), [&](const EndedApart& one) { return one.id == id || one.name == id; });
+    return base::not_found("nothing that is prepared has the id " + typed +
+                           (known ? ": it has ended, and not everywhere alike. `indoubtctl branches list` tells where" : ""));
 }
 
 void show_branch(Context& context, const BranchOptions& options) {
     const auto all = all_prepared(context, options);
-    const Global* const found = all ? find(context, *all, options.id) : nullptr;
-    if (!found) return;
+    if (!all) return;
+    const auto meant = find(context, *all, options.id);
+    if (!context.take(meant)) return;
+    const Global* const found = *meant;
     const bool complete = all->unchecked.empty() || found->maker().alone;
     if (!complete) context.fail_expectation();
     if (context.json) {
@@ -341,8 +336,10 @@ bool is_still_prepared(const databases::Place& place, const AllPrepared& all) {
 void resolve_branch(Context& context, const BranchOptions& options) {
     if (!options.commit && !options.rollback) return context.fail(base::invalid_argument("say which way: --commit or --rollback"));
     const auto all = all_prepared(context, options);
-    const Global* const found = all ? find(context, *all, options.id) : nullptr;
-    if (!found) return;
+    if (!all) return;
+    const auto meant = find(context, *all, options.id);
+    if (!context.take(meant)) return;
+    const Global* const found = *meant;
     auto* client = context.client();
     if (!client) return;
     const auto info = client->info();
