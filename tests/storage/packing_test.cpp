@@ -59,7 +59,6 @@ std::vector<Kept> records_in(const std::string& path) {
 QString comes_back(const std::vector<Kept>& records) {
     std::vector<StoredRecord> all;
     all.reserve(records.size());
-    all.reserve(records.size());
     for (const Kept& kept : records) all.push_back(stored(kept));
     const auto unpacked = storage::UnpackedRecords::of(storage::pack_records(all));
     if (!unpacked.ok()) return QString::fromStdString(unpacked.error().message);

@@ -91,28 +91,20 @@ void putAuditInOrder(AuditList& list, AuditSort sort) {
         rows.push_back({static_cast<std::uint32_t>(list.orders.size() + list.heads.size()), &press.orders});
         list.heads.push_back(headOf(press, list.orders[press.orders.front()]));
     }
-    const auto show = [&] {
-        list.shown.clear();
-        for (const Row& row : rows) {
-            list.shown.push_back(row.place);
-            if (row.orders && list.opened.contains(auditHeadKey(auditOrderAt(list, row.place))))
-                list.shown.insert(list.shown.end(), row.orders->begin(), row.orders->end());
-        }
+    const auto less = [&](const Row& a, const Row& b) {
+        const view::GivenOrder &x = auditOrderAt(list, a.place), &y = auditOrderAt(list, b.place);
+        return sort.column == AuditColumn::Node ? view::node_of(x) < view::node_of(y) : auditKey(x, sort.column) < auditKey(y, sort.column);
     };
-    if (sort.column == AuditColumn::Time) {
-        if (!sort.down) std::reverse(rows.begin(), rows.end());
-        return show();
+    if (sort.column != AuditColumn::Time)  // among equal rows, the newest stays first
+        std::stable_sort(rows.begin(), rows.end(), [&](const Row& a, const Row& b) { return sort.down ? less(b, a) : less(a, b); });
+    else if (!sort.down)
+        std::reverse(rows.begin(), rows.end());
+    list.shown.clear();
+    for (const Row& row : rows) {
+        list.shown.push_back(row.place);
+        if (row.orders && list.opened.contains(auditHeadKey(auditOrderAt(list, row.place))))
+            list.shown.insert(list.shown.end(), row.orders->begin(), row.orders->end());
     }
-    // Within one word the newest stays first.
-    std::stable_sort(rows.begin(), rows.end(), [&](const Row& a, const Row& b) {
-        const view::GivenOrder &one = auditOrderAt(list, a.place), &other = auditOrderAt(list, b.place);
-        const auto less = [&](const view::GivenOrder& x, const view::GivenOrder& y) {
-            return sort.column == AuditColumn::Node ? view::node_of(x) < view::node_of(y)
-                                                    : auditKey(x, sort.column) < auditKey(y, sort.column);
-        };
-        return sort.down ? less(other, one) : less(one, other);
-    });
-    show();
 }
 
 }  // namespace
@@ -166,12 +158,6 @@ int auditRowsAfter(const AuditList& list, std::int64_t hlc) {
         if (order.press.empty() || !heads.contains(key) || counted.insert(key).second) ++rows;
     }
     return rows;
-}
-
-AuditListPtr auditSorted(const AuditList& before, AuditSort sort) {
-    auto list = std::make_shared<AuditList>(before);
-    putAuditInOrder(*list, sort);
-    return list;
 }
 
 AuditListPtr auditOpened(const AuditList& before, const std::set<std::string>& heads, AuditSort sort) {

@@ -43,7 +43,6 @@ AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answe
 AuditListPtr auditRefreshed(const AuditList& shown, const AuditList& next);
 // How many rows there are of what was ordered after that moment; an open one counts once.
 int auditRowsAfter(const AuditList& list, std::int64_t hlc);
-AuditListPtr auditSorted(const AuditList& list, AuditSort sort);
 AuditListPtr auditOpened(const AuditList& list, const std::set<std::string>& heads, AuditSort sort);  // with these heads open, no other
 
 struct AuditLook {

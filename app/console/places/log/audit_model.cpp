@@ -72,7 +72,7 @@ void AuditModel::setSort(AuditSort sort) {
     m_sort = sort;
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
     m_context.executor->background(
-        this, {}, [list = m_list, sort] { return auditSorted(*list, sort); },
+        this, {}, [list = m_list, sort] { return auditOpened(*list, list->opened, sort); },
         [this, list = m_list, sort](const AuditListPtr& now) {
             if (m_list == list && m_sort == sort)
                 takeChanged(now);

@@ -39,9 +39,7 @@ AuditPage::AuditPage(const feed::Context& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_rows(new AuditModel(context, this)) {
     setObjectName(QStringLiteral("auditPage"));
     makeTable();
-    m_missing = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_missing->setObjectName(QStringLiteral("audit.missing"));
-    m_missing->setWordWrap(true);
+    m_missing = widgets::wrappedLabel("audit.missing", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_missing->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
     m_missing->hide();
     auto* outer = theme::tight<QVBoxLayout>(this);

@@ -56,11 +56,6 @@ void LogActions::registerCommands() {
         [this] { return m_query.text().trimmed().isEmpty() ? tr("it has none") : QString(); });
 }
 
-static view::CsvCells cellsOf(const events::Event& event, const view::View& view, const view::CsvLook& look) {
-    const auto payment = event.xid.empty() ? nullptr : view.find(event.xid);
-    return view::event_cells(event, payment ? payment->payment : nullptr, look);
-}
-
 // The list holds only events in memory, but an export has all matches. They are the same without a cluster, and for one payment.
 feed::CsvTable LogActions::asTable() const {
     const view::CsvLook look = feed::csvLook(m_context);
@@ -68,7 +63,9 @@ feed::CsvTable LogActions::asTable() const {
                          count = static_cast<std::size_t>(m_model->rowCount() - m_model->olderRows()), view = m_context.feed->view(),
                          look](const std::stop_token& stop, const feed::CsvTable::Add& add) {
         for (std::size_t i = 0; i < count && !stop.stop_requested(); ++i) {
-            add(cellsOf(all.event(filtered ? matches[i] : all.at(i)), view, look));
+            const events::Event event = all.event(filtered ? matches[i] : all.at(i));
+            const auto payment = event.xid.empty() ? nullptr : view.find(event.xid);
+            add(view::event_cells(event, payment ? payment->payment : nullptr, look));
         }
     };
     client::EventQuestion question;
@@ -106,10 +103,7 @@ feed::CsvTable LogActions::asTable() const {
 
 void LogActions::goTo(const events::EventRef& event) {
     const view::RowId id = m_model->rows().find(event);
-    if (id == view::no_row) {
-        m_context.navigator->say(tr("This event was not traced."), true);
-        return;
-    }
+    if (id == view::no_row) return m_context.navigator->say(tr("This event was not traced."), true);
     const int row = m_model->rowOf(id);
     if (row < 0) {
         m_context.navigator->say(tr("The filter hides this event; shown without it."));
@@ -130,17 +124,15 @@ void LogActions::cellMenu(const QModelIndex& index, QPoint at) {
     }
     const events::Event e = m_model->eventAt(index.row());
     if (!e.xid.empty()) {
-        const base::Xid xid = e.xid;
         menu.addAction(tr("Show the payment's timeline"), this,
-                       [this, xid] { m_context.navigator->openPayment(QStringLiteral("timeline"), xid); });
-        menu.addAction(tr("Only this payment"), this, [this, xid] {
+                       [this, xid = e.xid] { m_context.navigator->openPayment(QStringLiteral("timeline"), xid); });
+        menu.addAction(tr("Only this payment"), this, [this, xid = e.xid] {
             m_context.selection->selectPayment(xid);
             m_table->setMode(LogMode::OnePayment);
         });
     }
-    const events::EventRef ref = e.ref();
     menu.addAction(tr("Set the time bar to just after this event"), this,
-                   [this, ref, hlc = e.hlc] { m_context.feed->scrubToEvent(ref, hlc); });
+                   [this, ref = e.ref(), hlc = e.hlc] { m_context.feed->scrubToEvent(ref, hlc); });
     menu.addSeparator();
     menu.addAction(tr("Copy this event"), this, [this] { copyEvent(); });
     const QString cell = index.data().toString();

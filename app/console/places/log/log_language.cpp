@@ -2,7 +2,6 @@
 #include "places/log/log_language.h"
 
 #include <QCoreApplication>
-#include <QPointer>
 
 #include "feed/stream/feed.h"
 #include "feed/filter/filter_language.h"
