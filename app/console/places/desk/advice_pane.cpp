@@ -15,7 +15,6 @@
 #include <utility>
 
 #include "feed/actions/may_order.h"
-#include "places/desk/compensate_dialog.h"
 #include "places/desk/facts_list.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/log_reading.h"
@@ -43,12 +42,6 @@ using widgets::Markup;
 using widgets::TextLabel;
 
 namespace {
-
-TextLabel* wrapped(const QString& text, TextRole role, Ink ink, QWidget* parent) {
-    auto* label = new TextLabel(text, role, ink, parent);
-    label->setWordWrap(true);
-    return label;
-}
 
 void clear(QLayout* layout) {
     while (auto* item = layout->takeAt(0)) {
@@ -113,7 +106,7 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     m_body->setAutoFillBackground(false);
     outer->addWidget(scroll, 1);
     auto* body = theme::tight<QVBoxLayout>(m_body);
-    m_nothing = wrapped({}, TextRole::Body, Ink::Muted, m_body);
+    m_nothing = widgets::wrappedLabel("", TextRole::Body, Ink::Muted, m_body);
     m_nothing->setMargin(14);
     m_nothing->setAlignment(Qt::AlignTop);
     body->addWidget(m_nothing, 1);
@@ -134,8 +127,7 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     factLines->setSpacing(8);
     m_rests = new FactsList(tr("RESTS ON"), facts);
     m_rests->setObjectName(QStringLiteral("restsOn"));
-    m_why = wrapped({}, TextRole::Small, Ink::Muted, facts);
-    m_why->setObjectName(QStringLiteral("adviceWhy"));
+    m_why = widgets::wrappedLabel("adviceWhy", TextRole::Small, Ink::Muted, facts);
     m_why->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_why->setFocusPolicy(Qt::TabFocus);
     m_why->setAccessibleName(tr("Why this verdict"));
@@ -156,8 +148,7 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     column->addStretch(1);
     m_force = widgets::linkButton(tr("Force an outcome..."), second);
     m_force->setObjectName(QStringLiteral("forceLink"));
-    m_forceWhy = wrapped({}, TextRole::Small, Ink::Muted, second);
-    m_forceWhy->setObjectName(QStringLiteral("forceWhyNot"));
+    m_forceWhy = widgets::wrappedLabel("forceWhyNot", TextRole::Small, Ink::Muted, second);
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(16, 8, 16, 14);
     foot->setSpacing(2);
@@ -189,26 +180,22 @@ QWidget* AdvicePane::makeVerdict() {
     auto* titleLine = new QHBoxLayout;
     titleLine->setSpacing(8);
     m_glyph = new widgets::GlyphLabel(theme::Glyph::Undetermined, 20, top);
-    m_title = new TextLabel({}, TextRole::Title, Ink::Text, top);
-    m_title->setObjectName(QStringLiteral("adviceTitle"));
-    m_title->setWordWrap(true);
+    m_title = widgets::wrappedLabel("adviceTitle", TextRole::Title, Ink::Text, top);
     titleLine->addWidget(m_glyph, 0, Qt::AlignVCenter);
     titleLine->addWidget(m_title, 1);
     lines->addLayout(titleLine);
-    m_reason = wrapped({}, TextRole::Body, Ink::Text, top);
-    m_reason->setObjectName(QStringLiteral("adviceReason"));
+    m_reason = widgets::wrappedLabel("adviceReason", TextRole::Body, Ink::Text, top);
     m_reason->setProperty("indoubtRing", true);  // the focus rests there when its button has gone, or below
     m_reason->setFocusPolicy(Qt::ClickFocus);    // no stop for Tab, but it goes on from there
     lines->addWidget(m_reason);
-    m_settles = wrapped({}, TextRole::Body, Ink::Text, top);
+    m_settles = widgets::wrappedLabel("", TextRole::Body, Ink::Text, top);
     lines->addWidget(m_settles);
     m_resultBox = new FramedBox(top);
     auto* note = new QHBoxLayout(m_resultBox);
     note->setContentsMargins(8, 8, 8, 8);
     note->setSpacing(8);
     m_resultGlyph = new widgets::GlyphLabel(theme::Glyph::Clock, 16, m_resultBox);
-    m_result = wrapped({}, TextRole::Body, Ink::Text, m_resultBox);
-    m_result->setObjectName(QStringLiteral("adviceResult"));
+    m_result = widgets::wrappedLabel("adviceResult", TextRole::Body, Ink::Text, m_resultBox);
     m_result->setProperty("indoubtRing", true);
     m_result->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     connect(m_result, &QLabel::linkActivated, this, [this](const QString& filter) { m_context.navigator->openFiltered(QStringLiteral("log"), filter); });
@@ -220,8 +207,7 @@ QWidget* AdvicePane::makeVerdict() {
     m_actions->setContentsMargins(0, 2, 0, 0);
     lines->addLayout(m_actions);
     lines->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
-    m_off = wrapped({}, TextRole::Small, Ink::Muted, top);
-    m_off->setObjectName(QStringLiteral("adviceOff"));
+    m_off = widgets::wrappedLabel("adviceOff", TextRole::Small, Ink::Muted, top);
     lines->addWidget(m_off);
     lines->addStretch(1);
     return top;
@@ -243,13 +229,11 @@ QWidget* AdvicePane::makeCustomer() {
     m_copyCustomer = copy;
     head->addWidget(copy);
     lines->addLayout(head);
-    m_customer = wrapped({}, TextRole::Body, Ink::Text, box);
-    m_customer->setObjectName(QStringLiteral("customerWords"));
+    m_customer = widgets::wrappedLabel("customerWords", TextRole::Body, Ink::Text, box);
     lines->addWidget(m_customer);
     m_informed = new InformedBox(m_context, box);
     lines->addWidget(m_informed);
-    m_beside = wrapped({}, TextRole::Small, Ink::Muted, box);
-    m_beside->setObjectName(QStringLiteral("alsoOpen"));
+    m_beside = widgets::wrappedLabel("alsoOpen", TextRole::Small, Ink::Muted, box);
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_beside->setAccessibleName(tr("What else is open for this customer"));
     lines->addWidget(m_beside);
@@ -452,7 +436,11 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
         connect(button, &QPushButton::clicked, this, [this, action] { act(action); });
         m_actions->addWidget(button);
         button->show();  // the layout would do so later, and what is hidden takes no focus
-        if (!action.whyNot.isEmpty()) m_actions->addWidget(wrapped(action.whyNot, TextRole::Small, Ink::Muted, this));  // no key reaches a tool tip
+        if (!action.whyNot.isEmpty()) {  // no key reaches a tool tip
+            auto* whyNot = widgets::wrappedLabel("", TextRole::Small, Ink::Muted, this);
+            whyNot->setText(action.whyNot);
+            m_actions->addWidget(whyNot);
+        }
         if (button->isEnabled() && !begin && !action.mayHarm) begin = button;
         if (button->isEnabled() && !next && leadsOn(action.act) && !action.mayHarm) next = button;
         if (button->isEnabled() && same && nameOf(button) == focused) again = button;

@@ -49,7 +49,6 @@ QString readText(const view::View& view, base::NodeId node, const feed::Session&
 CellRow foreignRow(const view::Transaction& t) {
     const auto node = t.xid.coordinator;
     const QString kept = feed::localized(advice::kept_where(t));
-    CellRow row;
     if (t.manager_log) {
         const events::ManagerLog& log = *t.manager_log;
         const bool decided = log.decision != events::Outcome::none;
@@ -57,17 +56,14 @@ CellRow foreignRow(const view::Transaction& t) {
                           : decided                               ? Cell{QStringLiteral("ROLLBACK"), Tone::Text, Glyph::Aborted}
                                                                   : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
         const QString means = decided ? tr("proves the decision") : tr("most likely ROLLBACK");
-        row.cells = {plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("its log"), Tone::Muted)};
-        return row;
+        return {{plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("its log"), Tone::Muted)}};
     }
-    row.cells = {plate(node), text(qs(node.name())), Cell{tr("cannot be asked"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("not known") : kept, Tone::Muted), text(tr("its log decides"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)};
-    return row;
+    return {{plate(node), text(qs(node.name())), Cell{tr("cannot be asked"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("not known") : kept, Tone::Muted), text(tr("its log decides"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)}};
 }
 
 CellRow managerRow(const view::View& view, const view::Transaction& t, const commit::Reading& reading, const feed::Session& session) {
     const auto node = reading.node;
     if (view::is_foreign(view, node)) return foreignRow(t);
-    CellRow row;
     Cell says;
     QString record, means;
     const bool within = feed::reached(view, node);
@@ -100,8 +96,7 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
             means = reading.lost ? tr("will never know") : within || !t.decided_at.empty() ? tr("does not decide alone") : tr("may have decided");
     }
     const bool muted = !within;
-    row.cells = {plate(node), text(feed::nodeTitle(view, node)), says, text(record, muted ? Tone::Muted : Tone::Text), text(means, Tone::Muted), text(readText(view, node, session), Tone::Muted)};
-    return row;
+    return {{plate(node), text(feed::nodeTitle(view, node)), says, text(record, muted ? Tone::Muted : Tone::Text), text(means, Tone::Muted), text(readText(view, node, session), Tone::Muted)}};
 }
 
 CellRow branchRow(const view::View& view, const view::Transaction& t, const view::Branch& branch, bool against, const feed::Session& session) {
@@ -265,10 +260,8 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
     QList<CellRow> rows;
     bool invalidated = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
     const auto addExpiry = [&] {
-        CellRow row;
-        row.cells = {text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
-                     text(tr("the request has lapsed")), text(feed::factsText(request->changed), Tone::Muted)};
-        rows << row;
+        rows << CellRow{{text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
+                     text(tr("the request has lapsed")), text(feed::factsText(request->changed), Tone::Muted)}};
         invalidated = false;
     };
     for (const auto& event : events) {
@@ -297,12 +290,10 @@ QList<CellRow> waitingRows(const view::View& view, const view::Transaction& t, s
     for (const auto& xid : view.waiting_behind(t.xid)) {
         const auto other = view.find(xid);
         if (!other) continue;
-        CellRow row;
         Cell state = text(tr("waiting"));
         state.tail = wholeAgeText(nowHlc - other->begun_hlc);
         state.glyph = Glyph::Lock;
-        row.cells = {state, text(feed::referenceText(*other), Tone::Reference), text(feed::partiesText(*other)), other->payment ? money(other->payment->amount.minor, other->payment->amount.currency) : text({})};
-        rows << row;
+        rows << CellRow{{state, text(feed::referenceText(*other), Tone::Reference), text(feed::partiesText(*other)), other->payment ? money(other->payment->amount.minor, other->payment->amount.currency) : text({})}};
     }
     return rows;
 }

@@ -189,9 +189,7 @@ QWidget* CasePane::makeWhatIf() {
     m_whatIf->setFocusPolicy(Qt::TabFocus);
     m_whatIf->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     lines->addWidget(m_whatIf);
-    m_consequence = new widgets::TextLabel({}, TextRole::Small, Ink::Muted, body);
-    m_consequence->setObjectName(QStringLiteral("whatIfWords"));
-    m_consequence->setWordWrap(true);
+    m_consequence = widgets::wrappedLabel("whatIfWords", TextRole::Small, Ink::Muted, body);
     m_consequence->setContentsMargins(8, 8, 8, 8);
     lines->addWidget(m_consequence);
     auto* pane = new widgets::Pane(tr("What if"), body, m_case);

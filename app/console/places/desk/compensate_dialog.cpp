@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "places/desk/compensate_dialog.h"
-
 #include <QLineEdit>
 #include <QVBoxLayout>
 
 #include "feed/text/wording.h"
+#include "places/desk/force_dialog.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "view/fold/damage.h"

@@ -2,6 +2,7 @@
 // What a person writes or confirms in a dialog: a note, an abort at the coordinator, a forced outcome at one branch, its forgetting. Bound to the xid
 // they were opened for; if the evidence changes while they are open, the act is blocked and says why.
 #pragma once
+#include "feed/stream/place.h"
 #include "places/desk/case_facts.h"
 #include "ui/widgets/dialog_frame.h"
 
@@ -78,6 +79,20 @@ class ForceDialog : public CaseDialog {
     bool m_asks = false;  // a second person has to approve it, as the button and these words say
     widgets::TextLabel* m_second;
     QLineEdit *m_reason, *m_ticket, *m_told;
+};
+
+// Shows what is booked at one branch so that its accounts match the decision. This is no payment of its own (events/compensation.h).
+class CompensateDialog : public CaseDialog {
+    Q_OBJECT
+  public:
+    CompensateDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent);
+
+  private:
+    void addBookings(const std::vector<events::Leg>& owed);
+    void review();
+    std::vector<events::Leg> owed() const;
+    base::NodeId m_branch;
+    std::vector<events::Leg> m_owed;
 };
 
 }  // namespace indoubt::console::desk

@@ -34,14 +34,14 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
         addWords(
             Markup::of(tr("With a remark it is handed over: if it ends before somebody has claimed it, the Desk lists it under \"to "
                           "look at again\".")));
-    m_remark = addInput("Remark", tr("Remark"), false);
-    m_remark->setMaxLength(120);  // 500 bytes in any script
+    auto* remark = addInput("Remark", tr("Remark"), false);
+    remark->setMaxLength(120);  // 500 bytes in any script
     auto* due = new DueField(context, this);
     setButtons(mine ? tr("Keep it") : tr("Cancel"), mine ? tr("Release") : tr("Take over"), false);
-    connect(this, &DialogFrame::acted, this, [this, due] {
+    connect(this, &DialogFrame::acted, this, [this, remark, due] {
         const auto lookAgain = due->read();
         if (!lookAgain) return;
-        emit decided(m_remark->text().trimmed(), *lookAgain);
+        emit decided(remark->text().trimmed(), *lookAgain);
         accept();
     });
 }

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A claim that is released or taken over, with a remark for the other one. GUI thread.
 #pragma once
-#include "feed/stream/place.h"
 #include "places/desk/force_dialog.h"
-
-class QLineEdit;
 
 namespace indoubt::console::desk {
 
@@ -16,9 +13,6 @@ class HandOverDialog : public CaseDialog {
 
   signals:
     void decided(const QString& remark, qint64 reminderNs);  // as DueField reads it
-
-  private:
-    QLineEdit* m_remark;
 };
 
 }  // namespace indoubt::console::desk

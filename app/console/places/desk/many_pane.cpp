@@ -77,9 +77,7 @@ QWidget* ManyPane::makeCase() {
     head->setSpacing(12);
     m_title = new widgets::TextLabel({}, TextRole::Title, Ink::Text, surface);
     m_title->setObjectName(QStringLiteral("manyTitle"));
-    m_money = new widgets::TextLabel({}, TextRole::Title, Ink::Text, surface);
-    m_money->setObjectName(QStringLiteral("manyMoney"));
-    m_money->setWordWrap(true);
+    m_money = widgets::wrappedLabel("manyMoney", TextRole::Title, Ink::Text, surface);
     m_claim = widgets::secondaryButton(tr("Claim"), surface, true);
     m_claim->setObjectName(QStringLiteral("manyClaim"));
     m_claim->setAccessibleName(tr("Claim these payments"));
@@ -142,9 +140,7 @@ QWidget* ManyPane::makeAdvice() {
     lines->setContentsMargins(14, 16, 14, 16);
     lines->setSpacing(10);
     const auto label = [&](const char* name, Ink ink) {
-        auto* made = new widgets::TextLabel({}, ink == Ink::Muted ? TextRole::Small : TextRole::Body, ink, surface);
-        made->setObjectName(QLatin1String(name));
-        made->setWordWrap(true);
+        auto* made = widgets::wrappedLabel(name, ink == Ink::Muted ? TextRole::Small : TextRole::Body, ink, surface);
         lines->addWidget(made);
         return made;
     };

@@ -122,9 +122,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     auto* amounts = new widgets::AmountDelegate(m_table);
     amounts->setAligned(true);
     m_table->setItemDelegateForColumn(QueueModel::OnHold, amounts);
-    m_empty = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
-    m_empty->setObjectName(QStringLiteral("deskQueueEmpty"));
-    m_empty->setWordWrap(true);
+    m_empty = widgets::wrappedLabel("deskQueueEmpty", theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
     auto* inside = new QVBoxLayout(m_table->viewport());
     inside->setContentsMargins(8, 8, 8, 8);
     inside->addWidget(m_empty);
@@ -133,9 +131,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_toTell = new ToTellPane(context, this);
     outer->addWidget(m_toTell);
     connect(m_toTell, &ToTellPane::allChosen, this, &QueuesPane::showTogether);
-    m_foundWords = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_foundWords->setObjectName(QStringLiteral("deskFound"));
-    m_foundWords->setWordWrap(true);
+    m_foundWords = widgets::wrappedLabel("deskFound", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_foundWords->setContentsMargins(8, 4, 8, 4);
     outer->addWidget(m_foundWords);
     const auto lookOn = [this] {

@@ -94,9 +94,7 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBo
     lines->setContentsMargins(10, 10, 10, 10);
     lines->setSpacing(8);
     const auto label = [&](TextRole role, Ink ink, const char* name) {
-        auto* made = new widgets::TextLabel({}, role, ink, this);
-        made->setWordWrap(true);
-        made->setObjectName(QLatin1String(name));
+        auto* made = widgets::wrappedLabel(name, role, ink, this);
         lines->addWidget(made);
         return made;
     };

@@ -20,7 +20,6 @@
 #include "console/places/timeline/timeline_scenes.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/case_pane.h"
-#include "places/desk/compensate_dialog.h"
 #include "places/desk/force_dialog.h"
 #include "shell/startup/language.h"
 #include "support/test_main.h"
