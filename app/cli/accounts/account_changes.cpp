@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/accounts/account_changes.h"
-
+// account set|freeze|unfreeze|close: what may happen to an account, with a reason that its history keeps.
 #include "base/account_number.h"
 #include "base/written_amount.h"
+#include "cli/accounts/accounts.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "client/api/close_account.h"

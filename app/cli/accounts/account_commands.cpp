@@ -9,13 +9,11 @@
 #include <optional>
 
 #include "cli/accounts/account_bookings.h"
-#include "cli/accounts/account_changes.h"
-#include "cli/accounts/account_past.h"
+#include "cli/accounts/accounts.h"
 #include "cli/common/csv_lists.h"
 #include "cli/common/json.h"
 #include "base/account_number.h"
 #include "base/wide_sum.h"
-#include "cli/accounts/open_account.h"
 #include "cli/common/payments_at.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"

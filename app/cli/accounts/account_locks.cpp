@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // account locks: who waits behind whose lock.
+#include <array>
 #include <unordered_map>
 
 #include "base/duration_text.h"
@@ -16,17 +17,8 @@ using Why = view::LockHolder::Why;
 using References = std::unordered_map<base::Xid, std::string, base::IdHash>;
 
 std::string why_text(Why why) {
-    switch (why) {
-        case Why::slow:
-            return "is voting";
-        case Why::in_doubt:
-            return "in doubt";
-        case Why::waits:
-            return "waits for another lock";
-        case Why::stuck:
-            return "stuck";
-    }
-    return "";
+    constexpr std::array words{"is voting", "in doubt", "waits for another lock", "stuck"};
+    return words.at(static_cast<std::size_t>(why));
 }
 
 Json one_json(const base::Xid& xid, std::int64_t since_hlc, const References& references) {

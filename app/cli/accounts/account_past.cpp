@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/accounts/account_past.h"
-
+// How an account was changed, and by whom: between its bookings.
 #include <algorithm>
 #include <limits>
 
 #include "base/account_number.h"
+#include "cli/accounts/accounts.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::cli {

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/accounts/open_account.h"
-
+// account open: a new account, or one whose opening was lost with its node's records.
 #include <algorithm>
 
 #include "base/account_number.h"
 #include "base/written_amount.h"
-#include "cli/accounts/account_changes.h"
+#include "cli/accounts/accounts.h"
 #include "cli/common/render.h"
 
 namespace indoubt::cli {

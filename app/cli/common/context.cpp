@@ -18,24 +18,18 @@ namespace {
 
 // What the person can do about it where the message cannot know: it comes from the other end.
 const char* hint(base::ErrorCode code) {
-    using base::ErrorCode;
-    switch (code) {
-        case ErrorCode::unavailable:
-            return "Is the cluster running? Start one with `indoubtd`, or name it with --connect HOST:PORT or --connect unix:PATH, or for a whole shell with INDOUBT_CONNECT.";
-        case ErrorCode::unauthenticated:
-            return "Every call needs a token: the one that the cluster wrote at its start, or your own; name its file with --token-file.";
-        default:
-            return nullptr;
-    }
+    if (code == base::ErrorCode::unavailable)
+        return "Is the cluster running? Start one with `indoubtd`, or name it with --connect HOST:PORT or --connect unix:PATH, or for a whole shell with INDOUBT_CONNECT.";
+    if (code == base::ErrorCode::unauthenticated)
+        return "Every call needs a token: the one that the cluster wrote at its start, or your own; name its file with --token-file.";
+    return nullptr;
 }
 
 }  // namespace
 
 client::OperatorClient* Context::client() {
-    auto found = client_if_any();
-    if (found) return *found;
-    fail(found.error());
-    return nullptr;
+    const auto found = client_if_any();
+    return take(found) ? *found : nullptr;
 }
 
 std::vector<client::Connection> Context::targets() const {

@@ -58,18 +58,11 @@ class Context {
     void fail_expectation() { exit_code = exit_failed; }  // the answer is printed; it is not the one hoped for
     void message(const std::string& text) const;          // stderr; an empty text is none
 
-    // The value, or null after fail().
+    // Whether it holds a value; false after fail().
     template <class T>
-    T* take(base::Result<T>& result) {
-        if (result) return &*result;
-        fail(result.error());
-        return nullptr;
-    }
-    template <class T>
-    const T* take(const base::Result<T>& result) {
-        if (result) return &*result;
-        fail(result.error());
-        return nullptr;
+    bool take(const base::Result<T>& result) {
+        if (!result) fail(result.error());
+        return result.ok();
     }
 
     // Sets `node` if `name` is not empty. False after fail().

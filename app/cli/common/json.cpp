@@ -14,16 +14,6 @@
 
 namespace indoubt::cli {
 
-namespace {
-
-std::string text(std::string_view view) { return std::string(view); }
-
-Json texts(const std::vector<base::Xid>& xids) {
-    return list_of(xids, [](const base::Xid& xid) { return xid.text(); });
-}
-
-}  // namespace
-
 Json to_json(const std::vector<checks::CheckResult>& invariants) {
     Json list = Json::array();
     for (const auto& one : invariants) {
@@ -92,9 +82,9 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["creditor"] = to_json(payment.creditor);
     json["protocol"] = tx.protocol.name;
     json["cooperative"] = tx.protocol.cooperative;
-    json["state"] = text(view::word(tx.state));
+    json["state"] = view::word(tx.state);
     json["decision"] = nullable(tx.decision);
-    json["heuristic"] = text(events::word(tx.heuristic));
+    json["heuristic"] = events::word(tx.heuristic);
     json["damage"] = tx.damage;
     json["damage_minor"] = tx.damage_minor;
     json["compensated"] = view::compensated(tx);
@@ -107,7 +97,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["waiting"] = tx.waiting();
     json["held_minor"] = tx.held_minor();
     Json votes = Json::object();
-    for (const auto& branch : tx.branches) votes[branch.node.name()] = text(events::word(branch.vote));
+    for (const auto& branch : tx.branches) votes[branch.node.name()] = events::word(branch.vote);
     json["votes"] = votes;
     json["amount_minor"] = payment.amount.minor;
     json["currency"] = payment.amount.currency.code();
@@ -150,18 +140,18 @@ Json detail_json(const view::Transaction& tx, std::int64_t now_hlc, const view::
     for (const auto& branch : tx.branches) {
         Json shown{{"node", branch.node.name()},
                                     {"updater", branch.updater},
-                                    {"state", text(branch.state())},
-                                    {"vote", text(events::word(branch.vote))},
-                                    {"refusal", text(events::word(branch.refusal))},
+                                    {"state", branch.state()},
+                                    {"vote", events::word(branch.vote)},
+                                    {"refusal", events::word(branch.refusal)},
                                     {"reason", branch.reason},
-                                    {"heuristic", text(events::word(branch.heuristic))},
+                                    {"heuristic", events::word(branch.heuristic)},
                                     {"damage", branch.damage},
                                     {"compensated", view::compensated(tx, branch)},
                                     {"acked", acknowledged(tx, branch)},
                                     {"blocked", view::blocked(tx, branch)},
                                     {"why", view::why(tx, branch, broken)},
                                     {"waiting", branch.waiting},
-                                    {"waits_for", texts(branch.waits_for.xids)},
+                                    {"waits_for", list_of(branch.waits_for.xids, [](const base::Xid& xid) { return xid.text(); })},
                                     {"held_minor", branch.held_minor},
                                     {"prepared_lsn", nullable(static_cast<std::int64_t>(branch.prepared_lsn))},
                                     {"decided_lsn", nullable(static_cast<std::int64_t>(branch.decided_lsn))}};
@@ -185,7 +175,7 @@ Json to_json(const events::Event& event) {
     if (event.lsn > 0) json["lsn"] = event.lsn;
     json["at_ns"] = event.at_ns;
     json["hlc"] = event.hlc;
-    json["kind"] = text(events::word(event.kind));
+    json["kind"] = events::word(event.kind);
     json["title"] = events::title(event);
     if (event.durable) json["forced"] = true;
     if (!event.xid.empty()) json["xid"] = event.xid.text();

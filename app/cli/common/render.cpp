@@ -125,11 +125,7 @@ std::string local_time(std::int64_t utc_ns) {
                        std::abs(offset) % 60);
 }
 
-std::string count_text(std::uint64_t value) {
-    std::string text = std::to_string(value);
-    for (std::size_t i = text.size(); i > 3; i -= 3) text.insert(i - 3, ",");
-    return text;
-}
+std::string count_text(std::uint64_t value) { return base::decimal_text(static_cast<std::int64_t>(value), 0, true); }
 
 std::string counted(std::uint64_t count, std::string_view one) {
     return count_text(count) + " " + std::string(one) + (count == 1 ? "" : "s");
