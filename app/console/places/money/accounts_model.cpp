@@ -225,10 +225,7 @@ void AccountsModel::take(const AccountScan& scan) {
         show(scan.keys);
     }
     emit scanned();
-    if (m_again) {
-        m_again = false;
-        refresh();
-    }
+    if (std::exchange(m_again, false)) refresh();
 }
 
 void AccountsModel::repaintAll() {

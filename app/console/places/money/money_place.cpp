@@ -102,19 +102,16 @@ void MoneyPlace::makePages(QWidget* accounts) {
         activate();
     });
     connect(m_scheduled, &ScheduledPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Scheduled, waiting == 0 ? tr("Parked") : tr("Parked %1").arg(feed::countText(waiting))); });
-    context().commands->add(this, {QStringLiteral("money.parked"), tr("Payments that wait for their day"), tr("Money, Parked"), {}, theme::Glyph::Clock, [this] {
-                                       openPage(Scheduled);
-                                       context().navigator->open(id());
-                                   }, {}});
-    context().commands->add(this, {QStringLiteral("money.positions"), tr("What banks owe each other, and settling it"), tr("Money, Positions"), {}, theme::Glyph::Clock, [this] {
-                                       openPage(Positions);
-                                       context().navigator->open(id());
-                                   }, {}});
-    context().commands->add(this, {QStringLiteral("money.waits"), tr("Who waits behind whose lock"), tr("Money, Accounts"), {}, theme::Glyph::Lock, [this] {
-                                       openPage(Accounts);
-                                       m_locks->setCurrentIndex(Waits);
-                                       context().navigator->open(id());
-                                   }, {}});
+    const auto opener = [this](Page page) {
+        return [this, page] {
+            openPage(page);
+            if (page == Accounts) m_locks->setCurrentIndex(Waits);
+            context().navigator->open(id());
+        };
+    };
+    context().commands->add(this, {QStringLiteral("money.parked"), tr("Payments that wait for their day"), tr("Money, Parked"), {}, theme::Glyph::Clock, opener(Scheduled), {}});
+    context().commands->add(this, {QStringLiteral("money.positions"), tr("What banks owe each other, and settling it"), tr("Money, Positions"), {}, theme::Glyph::Clock, opener(Positions), {}});
+    context().commands->add(this, {QStringLiteral("money.waits"), tr("Who waits behind whose lock"), tr("Money, Accounts"), {}, theme::Glyph::Lock, opener(Accounts), {}});
 }
 
 void MoneyPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
@@ -332,12 +329,11 @@ void MoneyPlace::showHolds() {
     const auto& view = feed().view();
     const std::int64_t now = feed().nowHlc();
     std::vector<Line> lines;
-    constexpr std::size_t most = held_shown_most;
     constexpr std::size_t named = 20;
     auto locks = view.locks();
     std::sort(locks.begin(), locks.end(), [](const view::LockRow& a, const view::LockRow& b) { return a.since_hlc < b.since_hlc; });
     for (const auto& lock : locks) {
-        if (lines.size() >= most) break;
+        if (lines.size() >= held_shown_most) break;
         const auto holder = view.find(lock.holder);
         QStringList waiters;  // the cell has no room for more
         for (std::size_t i = 0; i < std::min(named, lock.waiters().size()); ++i)
@@ -389,10 +385,9 @@ void MoneyPlace::showSums() {
                       {off != 0 ? offText : way ? tr("under way, not yet everywhere") : tr("sums agree"), off ? Tone::Strong : Tone::Text,
                        off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
         if (sums.unopened.contains(currency)) line.cells.back() = {tr("not known: openings are lost"), Tone::Strong};
+        if (!absent.isEmpty()) line.cells.back() = {tr("not judged"), Tone::Muted};
         lines.push_back(std::move(line));
     }
-    if (!absent.isEmpty())
-        for (Line& line : lines) line.cells.back() = {tr("not judged"), Tone::Muted};
     m_sumsHead->setRemark(absent.isEmpty() ? tr("per currency, all participants") : without);
     m_sumsHead->setRight(lines.empty() ? QString() : !absent.isEmpty() ? tr("not judged") : agree ? tr("sums agree") : tr("sums do not agree"));
     const QString whose = !feed().actable() ? tr("of every participant, as of %1").arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : absent.isEmpty() ? tr("of every participant") : without;
@@ -459,13 +454,12 @@ void spanChanges(widgets::DataTable* table, const ListModel* model) {
 void MoneyPlace::goOnBelow() {
     connect(m_historyModel, &QAbstractItemModel::modelReset, this, [this] { spanChanges(m_historyTable, m_historyModel); });
     m_bookings = new Bookings(context(), this);
-    connect(m_bookings, &Bookings::changed, this, [this] {
-        if (isVisible()) showHistory();
-    });
     m_changes = new AccountChanges(context(), this);
-    connect(m_changes, &AccountChanges::changed, this, [this] {
+    const auto showIfVisible = [this] {
         if (isVisible()) showHistory();
-    });
+    };
+    connect(m_bookings, &Bookings::changed, this, showIfVisible);
+    connect(m_changes, &AccountChanges::changed, this, showIfVisible);
     connect(context().selection, &feed::Selection::accountChanged, this, [this] { m_bookingsShown = 0; });
     connect(m_historyTable->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] { lookOn(); });
     connect(m_historyTable->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] { lookOn(); });

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
+#include <set>
 
 #include "feed/text/wording.h"
 #include "ui/theme/fonts.h"
@@ -65,12 +66,12 @@ void paintArrow(QPainter& painter, const theme::Tokens& tokens, QPointF from, QP
 }
 
 // In a ring that is stretched to fill the room: arrows need their length. The empty id is its middle.
-Places around(const QRectF& room, const std::vector<base::NodeId>& banks) {
+Places around(const QRectF& room, const std::set<base::NodeId>& banks) {
     Places places{{base::NodeId(), QPointF()}};
     QPolygonF all{QPointF()};
-    for (std::size_t i = 0; i < banks.size(); ++i) {
-        const qreal angle = 2 * std::numbers::pi * static_cast<qreal>(i) / static_cast<qreal>(banks.size()) - std::numbers::pi / 2;
-        all << (places[banks[i]] = QPointF(std::cos(angle), std::sin(angle)));
+    for (std::size_t i = 0; const base::NodeId bank : banks) {
+        const qreal angle = 2 * std::numbers::pi * static_cast<qreal>(i++) / static_cast<qreal>(banks.size()) - std::numbers::pi / 2;
+        all << (places[bank] = QPointF(std::cos(angle), std::sin(angle)));
     }
     const QRectF ring = all.boundingRect();
     constexpr qreal edge = plate_size + 12;
@@ -134,13 +135,9 @@ void NettingPicture::paintEvent(QPaintEvent*) {
     const std::int64_t left = clearing::to_pay(m_scene.owes);
     if (left == 0 && m_scene.flows.empty()) return;
 
-    std::vector<base::NodeId> banks;
-    for (const auto& flow : m_scene.flows)
-        for (const base::NodeId bank : {flow.from, flow.to})
-            if (std::find(banks.begin(), banks.end(), bank) == banks.end()) banks.push_back(bank);
-    for (const auto& [bank, minor] : m_scene.owes)
-        if (std::find(banks.begin(), banks.end(), bank) == banks.end()) banks.push_back(bank);
-    std::sort(banks.begin(), banks.end());
+    std::set<base::NodeId> banks;
+    for (const auto& flow : m_scene.flows) banks.insert({flow.from, flow.to});
+    for (const auto& [bank, minor] : m_scene.owes) banks.insert(bank);
     constexpr qreal caption = 18, largest_side = 360;
     const qreal top = all.top() + (m_scene.example ? 46 : 32), side = std::min(all.width() / 2, largest_side);
     const qreal half = m_scene.flows.empty() ? 0 : side, begin = all.center().x() - (half + side) / 2;

@@ -111,8 +111,7 @@ void ScheduledPage::showList() {
     m_reading = m_context.feed->reading();
     if (const int row = m_rows->rowOf(m_chosen); row >= 0)
         m_table->selectionModel()->setCurrentIndex(m_rows->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    const auto sum = list.waiting;
-    m_head->setRight(list.order.empty() ? QString() : feed::counted(sum, tr("1 waits"), tr("%1 wait")));
+    m_head->setRight(list.order.empty() ? QString() : feed::counted(list.waiting, tr("1 waits"), tr("%1 wait")));
     m_empty->setVisible(list.order.empty());
     m_pay->hide();
     if (!list.problem.isEmpty())

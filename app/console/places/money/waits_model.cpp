@@ -50,16 +50,7 @@ bool sameRows(const std::vector<WaitRow>& a, const std::vector<WaitRow>& b) {
 }  // namespace
 
 theme::Glyph signOf(Why why) {
-    switch (why) {
-        case Why::slow:
-            return theme::Glyph::Preparing;
-        case Why::waits:
-            return theme::Glyph::Lock;
-        case Why::in_doubt:
-        case Why::stuck:
-            return theme::Glyph::InDoubt;
-    }
-    return theme::Glyph::None;
+    return why == Why::slow ? theme::Glyph::Preparing : why == Why::waits ? theme::Glyph::Lock : theme::Glyph::InDoubt;
 }
 
 QString whyKept(Why why) {
@@ -149,10 +140,7 @@ widgets::SortKey WaitsModel::keyOf(const WaitRow& row, int column) const {
 void WaitsModel::inOrder(std::vector<WaitRow>& rows) const {
     if (!m_sort) return;
     widgets::Sorting<WaitRow> sorting;
-    for (WaitRow& row : rows) {
-        widgets::SortKey key = keyOf(row, m_sort->column);
-        sorting.emplace_back(std::move(key), std::move(row));
-    }
+    for (const WaitRow& row : rows) sorting.emplace_back(keyOf(row, m_sort->column), row);
     widgets::putInOrder(sorting, m_sort->down);
     for (std::size_t i = 0; i < rows.size(); ++i) rows[i] = std::move(sorting[i].second);
 }

@@ -113,10 +113,8 @@ WaitRow WaitsPane::rowIn(int chain, int link) const {
     WaitRow row;
     row.node = queue.node;
     row.account = queue.account;
-    if (queue.head())
-        row.xid = place == 0 ? queue.head()->xid : queue.waiters[place - 1].xid;
-    else
-        row.xid = queue.waiters[place].xid;
+    const view::LockHolder* head = queue.head();
+    row.xid = head && place == 0 ? head->xid : queue.waiters[head ? place - 1 : place].xid;
     return row;
 }
 

@@ -34,9 +34,7 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
     setObjectName(QStringLiteral("waysPane"));
     auto* head = new widgets::PaneHead(tr("Where alerts go"), this);
     head->setRemark(tr("a rule chooses among these"));
-    m_trouble = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_trouble->setObjectName(QStringLiteral("ways.trouble"));
-    m_trouble->setWordWrap(true);
+    m_trouble = widgets::wrappedLabel("ways.trouble", theme::TextRole::Body, widgets::Ink::Text, this);
     m_trouble->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 0);
     m_trouble->hide();
     m_off = new QWidget(this);

@@ -146,11 +146,8 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
     } else if (series.lastCommitSecond > 0) {
         m_latency->setBigNumber(tr("none"), tr("ended since %1", "the last commit; after: none").arg(feed::timeText(series.lastSettledSecond * 1'000'000'000, m_context.session->zone(), brief ? feed::Precision::Minutes : feed::Precision::Seconds)));
         m_latency->setGapText(static_cast<double>(std::max(series.lastSettledSecond + 1, since.second) * 1000), stopped ? tr("no commits") : QString());
-    } else if (since.more) {
-        m_latency->setBigNumber(QStringLiteral("?"), tr("not known"));
-        m_latency->setGapText(0, {});
     } else {
-        m_latency->setBigNumber(tr("none"), tr("no commit yet"));
+        m_latency->setBigNumber(since.more ? QStringLiteral("?") : tr("none"), since.more ? tr("not known") : tr("no commit yet"));
         m_latency->setGapText(0, {});
     }
     const auto [number, unit] = lengthParts(series.oldestNow);

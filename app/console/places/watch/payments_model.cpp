@@ -269,10 +269,8 @@ void PaymentsModel::group() {
         if (group.payments.size() < cause.payments.size()) group.tail = tr("%1 of %2", "so many of them; payments and their sum").arg(feed::countText(group.payments.size()), words.size);
         if (!group.payments.empty()) m_groups.push_back(std::move(group));
     }
-    if (!left.empty()) {
-        Group rest{tr("No common cause"), feed::counted(left.size(), tr("1 payment"), tr("%1 payments")), theme::Glyph::Undetermined, {left.begin(), left.end()}, QStringLiteral("rest")};
-        m_groups.push_back(std::move(rest));
-    }
+    if (!left.empty())
+        m_groups.push_back({tr("No common cause"), feed::counted(left.size(), tr("1 payment"), tr("%1 payments")), theme::Glyph::Undetermined, {left.begin(), left.end()}, QStringLiteral("rest")});
     struct Key {
         std::int64_t due;
         double weight;
@@ -413,11 +411,10 @@ void PaymentsModel::onSecond() {
     const auto& view = m_context.feed->view();
     bool changed = false;
     if (m_predicate) {
-        for (const auto& xid : view.open_transactions()) {
-            if (m_known.contains(xid)) continue;
-            if (const auto t = view.find(xid); t && matches(*t)) changed = true;
-            if (changed) break;
-        }
+        changed = std::ranges::any_of(view.open_transactions(), [&](const base::Xid& xid) {
+            const auto t = m_known.contains(xid) ? nullptr : view.find(xid);
+            return t && matches(*t);
+        });
         constexpr std::size_t look_most = 5000;  // a longer list is corrected by its next rebuild
         constexpr qint64 most_ms = 2;
         QElapsedTimer timer;
@@ -429,10 +426,7 @@ void PaymentsModel::onSecond() {
             changed = !t || !matches(*t);
         }
     }
-    if (changed) {
-        rebuild();
-        return;
-    }
+    if (changed) return rebuild();
     repaint();
 }
 
@@ -513,8 +507,7 @@ QVariant PaymentsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
     if (isGroup(index.row())) return groupData(m_rows[static_cast<std::size_t>(rowIndex(index.row()))], index.column(), role);
     const auto transaction = transactionAt(index.row());
-    if (!transaction) return {};
-    return cell(*transaction, index.column(), role);
+    return transaction ? cell(*transaction, index.column(), role) : QVariant();
 }
 
 QVariant PaymentsModel::groupData(const Row& row, int column, int role) const {
@@ -542,7 +535,6 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
             return {};
         case widgets::ToneRole: return int(column == Due && isSoon(t, feed.nowHlc()) ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(t))) : QVariant();
-        case widgets::FaultRole: return {};
         case widgets::AmountRole:
             if (!t.payment) return {};
             if (t.payment->amount.currency.empty() && t.payment->amount.minor == 0) return {};  // a database says nothing of money

@@ -119,9 +119,7 @@ QWidget* RuleEditor::makeForm() {
 
 QWidget* RuleEditor::makeFoot() {
     auto* foot = new widgets::Surface(this);
-    m_note = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, foot);
-    m_note->setObjectName(QStringLiteral("rule.note"));
-    m_note->setWordWrap(true);
+    m_note = widgets::wrappedLabel("rule.note", theme::TextRole::Small, widgets::Ink::Muted, foot);
     m_cancel = widgets::secondaryButton(tr("Cancel"), foot);
     m_cancel->setObjectName(QStringLiteral("rule.cancel"));
     m_try = widgets::secondaryButton(tr("Try on the past"), foot);

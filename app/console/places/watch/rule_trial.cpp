@@ -27,9 +27,7 @@ RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(pa
     m_open = widgets::secondaryButton(tr("Open that moment"), this, true);
     m_open->setObjectName(QStringLiteral("trial.open"));
     head->addRight(m_open);
-    m_answer = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
-    m_answer->setObjectName(QStringLiteral("trial.answer"));
-    m_answer->setWordWrap(true);
+    m_answer = widgets::wrappedLabel("trial.answer", theme::TextRole::Body, widgets::Ink::Text, this);
     m_answer->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_answer->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
     m_progress = new QProgressBar(this);

@@ -39,17 +39,8 @@ QString limitText(const rules::Rule& rule) {
 }
 
 QString channelName(rules::ChannelKind channel) {
-    switch (channel) {
-        case rules::ChannelKind::window:
-            return Rules::tr("Window");
-        case rules::ChannelKind::desktop:
-            return Rules::tr("Desktop");
-        case rules::ChannelKind::webhook:
-            return Rules::tr("Webhook");
-        case rules::ChannelKind::mail:
-            return Rules::tr("Mail");
-    }
-    return {};
+    const QStringList names{Rules::tr("Window"), Rules::tr("Desktop"), Rules::tr("Webhook"), Rules::tr("Mail")};  // in the enum's order
+    return names.value(static_cast<int>(channel));
 }
 
 QString whoWatches(const feed::Context& context) {

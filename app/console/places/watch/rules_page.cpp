@@ -151,13 +151,10 @@ void RulesPage::showList() {
             const QString when =
                 firing ? tr("since %1").arg(feed::momentText(since, now, m_context.session->zone())) : tr("no", "a rule does not ring");
             rows << widgets::CellRow{{{feed::qs(rule.name), widgets::Tone::Strong},
-                                      {when,
-                                       firing ? widgets::Tone::Strong : widgets::Tone::Muted,
-                                       firing ? theme::Glyph::Bell : theme::Glyph::None,
-                                       {},
-                                       {},
-                                       {},
-                                       since},
+                                      {.text = when,
+                                       .tone = firing ? widgets::Tone::Strong : widgets::Tone::Muted,
+                                       .glyph = firing ? theme::Glyph::Bell : theme::Glyph::None,
+                                       .number = since},
                                       {feed::localized(says)},
                                       {limitText(rule)},
                                       {rule.filter.empty() ? tr("all", "payments") : feed::qs(rule.filter),
