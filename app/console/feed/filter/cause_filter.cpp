@@ -19,8 +19,6 @@ struct CauseFilter {
     Q_DECLARE_TR_FUNCTIONS(CauseFilter)
 };
 
-std::vector<view::Cause> causesOf(const Context& context) { return context.feed->causes(); }
-
 // A rule's alert is written down for readers anywhere, with its times in UTC.
 QString forReader(QString filter, const Context& context) {
     static const QRegularExpression times(QStringLiteral("(?<=ended:)(\\S+Z)\\.\\.(\\S+Z)"));
@@ -33,13 +31,13 @@ QString forReader(QString filter, const Context& context) {
 }  // namespace
 
 std::vector<base::Xid> paymentsOf(const Context& context, const QString& causeKey) {
-    for (auto& cause : causesOf(context))
+    for (auto& cause : context.feed->causes())
         if (keyOf(cause) == causeKey) return std::move(cause.payments);
     return {};
 }
 
 QString filterOf(const Context& context, const QString& causeKey) {
-    const auto causes = causesOf(context);
+    const auto causes = context.feed->causes();
     const auto cause = std::find_if(causes.begin(), causes.end(), [&](const view::Cause& one) { return keyOf(one) == causeKey; });
     if (cause != causes.end() && cause->kind == view::Cause::Kind::rule) return forReader(qs(cause->filter), context);
     if (cause == causes.end()) return QStringLiteral("is:stuck");

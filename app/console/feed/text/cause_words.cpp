@@ -9,7 +9,7 @@
 #include "client/batch/summary.h"
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
-#include "feed/text/evidence.h"
+#include "view/advice/evidence.h"
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"
 #include "view/fold/cause_text.h"
@@ -176,7 +176,7 @@ QString adviceWord(Advice advice) {
 
 QString adviceWord(const view::View& view, const view::Transaction& transaction, const std::string& actor) {
     const auto advice = adviceOf(view, transaction, actor);
-    if (advice == Advice::None || forcedAgainst(view, transaction).branches.empty()) return adviceWord(advice);
+    if (advice == Advice::None || advice::forced_against(view, transaction).branches.empty()) return adviceWord(advice);
     return Causes::tr("damage: force against decision");
 }
 

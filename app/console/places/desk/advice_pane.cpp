@@ -291,7 +291,7 @@ void AdvicePane::refresh() {
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());
     m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : m_context.session->databases() ? QString() : tr("read %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
-    const auto advice = feed::advise(view, *transaction);
+    const auto advice = advice::advise(view, *transaction);
     const auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
     const auto put = [](TextLabel* label, const QString& text) {
         if (label->text() != text) label->setText(text);  // a text that is being read or selected is not laid out anew
@@ -334,7 +334,7 @@ void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWor
     const std::int64_t now = m_context.feed->nowHlc();
     const bool past = !m_context.feed->actable();
     const auto rows = evidenceRows(view, transaction, now, *m_context.session, past);
-    const auto readings = feed::readingsOf(view, transaction);
+    const auto readings = advice::readings_of(view, transaction);
     QList<QPair<QString, QString>> facts;
     for (int i = 0; i < rows.size(); ++i) {
         const auto& reading = readings[static_cast<std::size_t>(i)];
@@ -649,7 +649,7 @@ void AdvicePane::addCommands() {
             if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
             if (!transaction->open()) return tr("its outcome is known");
             if (QString off = feed::whyNotNow(m_context); !off.isEmpty()) return off;
-            return feed::insideSentence(whyNotForce(*transaction, feed::advise(view, *transaction).verdict));
+            return feed::insideSentence(whyNotForce(*transaction, advice::advise(view, *transaction).verdict));
         });
 }
 

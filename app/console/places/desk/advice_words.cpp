@@ -9,7 +9,7 @@
 #include "events/order.h"
 #include "events/stake.h"
 #include "feed/text/customer_words.h"
-#include "feed/text/evidence.h"
+#include "view/advice/evidence.h"
 #include "feed/text/discrepancy.h"
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
@@ -42,7 +42,7 @@ void offerStart(AdviceWords& words, const view::View& view, const std::vector<ba
 
 // A coordinator that is not there answers nobody, and nobody can read its log. Branches that cooperate ask each other, too.
 void offerAsking(AdviceWords& words, const view::View& view, const view::Transaction& t) {
-    if (t.protocol.cooperative || feed::reached(view, t.xid.coordinator))
+    if (t.protocol.cooperative || advice::reached(view, t.xid.coordinator))
         words.actions << AdviceAction{Act::AskCoordinator, tr("Ask %1 now").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
 }
 
@@ -107,7 +107,7 @@ void fillAgainst(AdviceWords& words, const view::View& view, const view::Transac
     words.actions << tellWhenSettled(t);
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
         words.actions << askAgain(t);
-    } else if (!feed::reached(view, T)) {
+    } else if (!advice::reached(view, T)) {
         words.reason.add(tr("If %1 comes back without a decision, it rolls back as well.").arg(qs(T.name())));
         offerStart(words, view, {T}, faultsAllowed);
     }
@@ -137,10 +137,10 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
     const QString T = qs(t.xid.coordinator.name());
     words.reason = Markup::of(tr("Nobody we can reach knows, and both endings are possible. Every branch that answers said YES; only %1 may have decided. <b>How long it has waited is not evidence.</b>"), T);
     auto start = advice::all_to_start(view, advice);
-    if (start.empty() && !feed::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
+    if (start.empty() && !advice::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
     offerStart(words, view, start, faultsAllowed);
     offerAsking(words, view, t);
-    if (feed::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::ReadLog, tr("Read %1's log").arg(T), t.xid.coordinator};
+    if (advice::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::ReadLog, tr("Read %1's log").arg(T), t.xid.coordinator};
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(T), t.xid.coordinator};
     const bool forced = std::any_of(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
     words.rule = (forced ? tr("What was forced is an operator's choice, no knowledge of the decision. ") : tr("Every branch in reach is prepared: it may neither commit nor roll back alone. ")) +
@@ -148,7 +148,7 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
 }
 
 // Forced against what is proved: the amount is said now, not only once the branch has heard the decision.
-Markup damageAhead(const view::View& view, const feed::ForcedAgainst& against) {
+Markup damageAhead(const view::View& view, const advice::ForcedAgainst& against) {
     const QString forced = against.proved == events::Outcome::commit ? tr("ROLLBACK") : tr("COMMIT");
     Markup text = tr("%1 was forced at %2 against it: damage, recorded as soon as the decision reaches it.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
     text += atStake(against.stake);
@@ -178,11 +178,11 @@ QString damageOnRecord(AdviceWords& words, const view::View& view, const view::T
 }
 
 // Everything that was forced against what is proved: on record already, or as soon as its branch hears the decision.
-Markup damageText(AdviceWords& words, const view::View& view, const view::Transaction& t, const feed::ForcedAgainst& against) {
+Markup damageText(AdviceWords& words, const view::View& view, const view::Transaction& t, const advice::ForcedAgainst& against) {
     words.glyph = theme::Glyph::Damage;
     Markup text;
     if (t.damage && !view::compensated(t)) text.add(damageOnRecord(words, view, t));
-    feed::ForcedAgainst ahead{against.proved, {}, {}};
+    advice::ForcedAgainst ahead{against.proved, {}, {}};
     events::Stake stake;
     for (const auto& node : against.branches) {
         if (t.branch(node)->damage) continue;
@@ -197,7 +197,7 @@ Markup damageText(AdviceWords& words, const view::View& view, const view::Transa
 void fillSafe(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     const bool commits = advice.verdict == Verdict::safe_to_commit;
     words.glyph = theme::Glyph::Check;
-    const auto against = feed::forcedAgainst(view, t);
+    const auto against = advice::forced_against(view, t);
     if (!against.branches.empty()) {
         words.reason.add(damageText(words, view, t, against)).add(tr("The other branches cannot end any other way: passing it on to them is not forcing."));
     } else {
@@ -211,7 +211,7 @@ void fillSafe(AdviceWords& words, const view::View& view, const view::Transactio
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << tell;
     if (advice.lsn) words.actions << AdviceAction{Act::ShowRecord, tr("Show the record"), advice.node, {}, advice.lsn};
-    if (!feed::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
+    if (!advice::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
 }
 
 void fillFence(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
@@ -246,7 +246,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     words.rule = tr("The decision and every branch agree; readings of different times may be put together, for durable facts do not change.");
     words.glyph = theme::Glyph::Check;
     const bool commits = t.decision == events::Outcome::commit || t.state == view::PaymentState::committed;
-    const auto against = feed::forcedAgainst(view, t);
+    const auto against = advice::forced_against(view, t);
     if (t.damage || !against.branches.empty())
         words.rule = tr("The decision is on disk and so is what was forced against it: neither is ever taken back. What one branch did is not what the others did.");
     if (view::compensated(t) && against.branches.empty()) {
@@ -301,7 +301,7 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
     std::int64_t last = 0;
     QStringList who;
     for (const auto& branch : t.branches) {
-        if (!branch.in_doubt() || !feed::reached(view, branch.node)) continue;
+        if (!branch.in_doubt() || !advice::reached(view, branch.node)) continue;
         who << qs(branch.node.name());
         asks = std::max(asks, branch.asks);
         last = std::max(last, branch.asked_hlc);
@@ -311,8 +311,8 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
         if (who.size() == 1) steps.last().first = tr("%1 asks %2 again by itself").arg(who.first(), T);
         if (asks && last) steps.append({tr("asked %1 so far, last").arg(feed::counted(asks, tr("once"), tr("%1 times"))), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
     }
-    if (t.decision != events::Outcome::none && !feed::reached(view, t.xid.coordinator)) steps.append({tr("%1 tells all as soon as it is back").arg(T), {}});
-    if (const std::int64_t ms = feed::voteTimeMs(session); ms > 0 && feed::coordinatorFact(view, t) == commit::Fact::preparing)
+    if (t.decision != events::Outcome::none && !advice::reached(view, t.xid.coordinator)) steps.append({tr("%1 tells all as soon as it is back").arg(T), {}});
+    if (const std::int64_t ms = feed::voteTimeMs(session); ms > 0 && advice::coordinator_fact(view, t) == commit::Fact::preparing)
         steps.append({tr("%1 gives up by itself, and aborts").arg(T),
                       tr("in %1").arg(wholeAgeText(std::max<std::int64_t>(t.begun_hlc + ms * 1'000'000 - nowHlc, 0)))});
     if (t.payment && t.payment->due_at_ns) steps.append({tr("due"), feed::dueText(t.payment->due_at_ns, nowHlc, session.zone())});
@@ -340,7 +340,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
     }
     words.customer = feed::customerWords(view, t);
     // The verdict and its reason are those of the command line and the reports. The functions below add to them, or replace them.
-    words.title = capitalized(advice::verdict_text(advice, feed::forcedAgainst(view, t)));
+    words.title = capitalized(advice::verdict_text(advice, advice::forced_against(view, t)));
     words.reason = sentenceOf(advice::reason_of(advice));
     switch (advice.verdict) {
         case Verdict::undetermined:

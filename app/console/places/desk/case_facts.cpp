@@ -42,7 +42,7 @@ QString recordText(const QString& word, std::uint64_t lsn) { return lsn ? tr("%1
 QString readText(const view::View& view, base::NodeId node, const feed::Session& session) {
     const auto* row = view.node(node);
     if (!row || !row->last_hlc) return tr("never");
-    return feed::reached(view, node) ? tr("now") : feed::timeText(row->last_hlc, session.zone(), feed::Precision::Seconds);
+    return advice::reached(view, node) ? tr("now") : feed::timeText(row->last_hlc, session.zone(), feed::Precision::Seconds);
 }
 
 // Its log may tell, and that is read elsewhere.
@@ -66,7 +66,7 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
     if (view::is_foreign(view, node)) return foreignRow(t);
     Cell says;
     QString record, means;
-    const bool within = feed::reached(view, node);
+    const bool within = advice::reached(view, node);
     switch (reading.fact) {
         case commit::Fact::committed:
             says = {tr("COMMIT"), Tone::Text, Glyph::Committed};
@@ -103,8 +103,8 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
     CellRow row;
     Cell says;
     QString record, means;
-    const bool within = feed::reached(view, branch.node);
-    switch (feed::branchFact(view, t, branch)) {
+    const bool within = advice::reached(view, branch.node);
+    switch (advice::branch_fact(view, t, branch)) {
         case commit::Fact::forced_commit:
         case commit::Fact::forced_rollback: {
             const bool commits = branch.heuristic == Heuristic::commit;
@@ -170,10 +170,10 @@ bool passedOver(const view::Transaction& t, const events::Leg& leg) {
 
 QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& t, std::int64_t nowHlc, const feed::Session& session, bool past) {
     QList<CellRow> rows;  // one for each reading
-    const auto readings = feed::readingsOf(view, t);
+    const auto readings = advice::readings_of(view, t);
     for (const auto& reading : readings)
         if (reading.coordinator) rows << managerRow(view, t, reading, session);
-    const auto against = feed::forcedAgainst(view, t).branches;
+    const auto against = advice::forced_against(view, t).branches;
     for (const auto& branch : t.branches) {
         rows << branchRow(view, t, branch, std::find(against.begin(), against.end(), branch.node) != against.end(), session);
         // Forgotten damage was not put right: somebody answers for it with their name.

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "view/advice/if_forced.h"
-#include "feed/text/evidence.h"
+#include "view/advice/evidence.h"
 #include "feed/stream/place.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/cells_model.h"

@@ -389,7 +389,7 @@ void CasePane::showWhatIf(const view::Transaction& t) {
     // With the decision known there is nothing left to weigh: only what delivering it will do.
     const bool decided = t.decision != events::Outcome::none && t.decision_durable;
     // Nor with the outcome proved, or a commit impossible: that ending is not offered.
-    const auto verdict = feed::advise(m_context.feed->view(), t).verdict;
+    const auto verdict = advice::advise(m_context.feed->view(), t).verdict;
     const auto free = whatIf(m_context.feed->view(), t, std::nullopt);
     const bool aborts = decided ? t.decision == events::Outcome::abort : verdict == commit::Verdict::safe_to_roll_back || (free.known && !free.committable);
     const bool commits = decided ? t.decision == events::Outcome::commit : verdict == commit::Verdict::safe_to_commit;

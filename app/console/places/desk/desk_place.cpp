@@ -249,7 +249,7 @@ void DeskPlace::tellWhoAnswers(const feed::Watched& watched) {
     for (const base::Xid& xid : watched) {
         const auto transaction = feed().newest().find(xid);
         if (!transaction || !transaction->open()) continue;
-        if (!feed::reached(feed().newest(), xid.coordinator))
+        if (!advice::reached(feed().newest(), xid.coordinator))
             away.insert(xid);
         else if (m_away.contains(xid))
             back[xid.coordinator].push_back(transaction);

@@ -123,7 +123,7 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
         addBooks(what, T);
         add(events::Outcome::abort, tr("If %1 decided rollback").arg(T));
         add(events::Outcome::commit, tr("If %1 decided commit").arg(T));
-        m_verdict = feed::advise(view, *m_payment).verdict;
+        m_verdict = advice::advise(view, *m_payment).verdict;
     }
     beginRow();
     m_reason = addInput("Reason", tr("Reason"));
@@ -210,7 +210,7 @@ void ForceDialog::review() {
     const auto* branch = transaction->branch(m_force.branch);
     if (!branch || branch->phase != view::BranchPhase::prepared || branch->heuristic != events::Heuristic::none)
         return setBlockedWhy(tr("Not possible any more: this branch is no longer prepared."));
-    const auto verdict = feed::advise(view, *transaction).verdict;
+    const auto verdict = advice::advise(view, *transaction).verdict;
     if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_commit) setBlockedWhy(tr("Evidence has changed: it is now safe to commit. Close this and pass the decision on."));
     else if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_roll_back) setBlockedWhy(tr("Evidence has changed: it is now safe to roll back. Close this and pass the decision on."));
 }

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "feed/text/evidence.h"
 #include "feed/text/localized.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/words.h"
+#include "view/advice/evidence.h"
 #include "view/advice/foreign.h"
 
 namespace indoubt::console::desk {
@@ -27,7 +27,7 @@ AdviceAction carryOut(const view::View& view, const commit::Advice& advised, boo
     const QString resolution = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");
     AdviceAction action{Act::Deliver, count == 1 ? tr("%1 at 1 server").arg(resolution) : tr("%1 at %2 servers").arg(resolution).arg(count),
                         advised.node};
-    const auto away = std::ranges::find_if(advised.to_tell, [&](const base::NodeId& node) { return !feed::reached(view, node); });
+    const auto away = std::ranges::find_if(advised.to_tell, [&](const base::NodeId& node) { return !advice::reached(view, node); });
     if (count == 1 && away != advised.to_tell.end()) action.whyNot = tr("%1 does not answer.").arg(qs(away->name()));
     return action;
 }

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "places/desk/words.h"
-#include "feed/text/evidence.h"
+#include "view/advice/evidence.h"
 #include "feed/text/wording.h"
 #include "view/fold/damage.h"
 
@@ -37,7 +37,7 @@ Checked checkWhole(const view::View& view, const view::Transaction& t, std::int6
         const bool open = branch.phase == BranchPhase::prepared || branch.phase == BranchPhase::active;
         if (branch.phase == (commits ? BranchPhase::committed : BranchPhase::aborted) && branch.vote != events::Vote::no) ++alike;
         if (commits ? posted : !posted && !open) ++there;
-        else (feed::reached(view, branch.node) ? slow : silent) << feed::nodeTitle(view, branch.node);
+        else (advice::reached(view, branch.node) ? slow : silent) << feed::nodeTitle(view, branch.node);
         if (posted && t.payment)
             for (const auto& leg : t.payment->legs)
                 if (leg.node == branch.node && leg.moves_money()) sum += leg.signed_minor();
@@ -72,7 +72,7 @@ Checked checkWhole(const view::View& view, const view::Transaction& t, std::int6
 Checked checkForced(const view::View& view, const view::Transaction& t, const view::Branch& branch, bool commits) {
     const QString bank = feed::nodeTitle(view, branch.node);
     if (branch.heuristic == Heuristic::none) return {false, false, tr("Carried out; waiting for the record of %1.").arg(bank)};
-    const auto against = feed::forcedAgainst(view, t).branches;
+    const auto against = advice::forced_against(view, t).branches;
     const bool contradicts = view::damage_open(t, branch) || std::find(against.begin(), against.end(), branch.node) != against.end();
     Checked checked{true, !contradicts, tr("Done and checked: %1 holds %2 on disk (record %3)").arg(bank, commits ? tr("HEURISTIC COMMIT") : tr("HEURISTIC ROLLBACK"), feed::countText(branch.decided_lsn))};
     checked.text += !pays(t) ? QStringLiteral(".") : branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
@@ -112,7 +112,7 @@ Checked checkOutcome(const view::View& view, const view::Transaction& t, Action 
             return {waitedNs > patience_ns, false, tr("Carried out; waiting for the record.")};
         case Action::retry:
             if (t.decision == Outcome::none && waitedNs > patience_ns)
-                return {true, false, feed::reached(view, t.xid.coordinator) ? tr("%1 was asked and has not decided yet. Nothing has changed.").arg(T) : tr("%1 was asked and did not answer. Nothing has changed; nothing was forced.").arg(T)};
+                return {true, false, advice::reached(view, t.xid.coordinator) ? tr("%1 was asked and has not decided yet. Nothing has changed.").arg(T) : tr("%1 was asked and did not answer. Nothing has changed; nothing was forced.").arg(T)};
             if (t.decision == Outcome::none) return {false, false, tr("Asked; waiting for an answer.")};
             break;
         case Action::note:

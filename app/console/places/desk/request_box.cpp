@@ -46,8 +46,8 @@ QString riskText(const view::Transaction& payment, const view::ForceRequest& req
 // A step that forces nothing may settle it. Reading a log and waiting for a notification do not, and neither does asking when no reachable
 // node knows the decision.
 bool canSettleSafely(const view::View& view, const view::Transaction& payment, bool faultsAllowed) {
-    const commit::Advice advice = feed::advise(view, payment);
-    const bool asking = advice.verdict != commit::Verdict::undetermined || feed::reached(view, payment.xid.coordinator);
+    const commit::Advice advice = advice::advise(view, payment);
+    const bool asking = advice.verdict != commit::Verdict::undetermined || advice::reached(view, payment.xid.coordinator);
     const auto steps = wordsOf(view, payment, advice, faultsAllowed).actions;
     return std::ranges::any_of(steps, [asking](const AdviceAction& step) {
         const bool settles = step.act == Act::Restart || step.act == Act::Deliver || step.act == Act::AbortAtCoordinator ||

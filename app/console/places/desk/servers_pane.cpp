@@ -8,13 +8,13 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "feed/text/evidence.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
+#include "view/advice/evidence.h"
 
 namespace indoubt::console::desk {
 
@@ -59,7 +59,7 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
     QList<Line> lines;
     for (const auto& branch : t.branches) {
         const auto there = std::ranges::find_if(evidence, [&](const auto& one) { return one.node == branch.node; });
-        const bool reached = feed::reached(view, branch.node), prepared = branch.in_doubt();
+        const bool reached = advice::reached(view, branch.node), prepared = branch.in_doubt();
         const QString asked = there == evidence.end()
                                   ? QString()
                                   : tr("asked at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));

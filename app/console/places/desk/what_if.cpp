@@ -24,7 +24,7 @@ using widgets::Tone;
 
 std::vector<base::NodeId> forceable(const view::View& view, const view::Transaction& t) {
     return view::branches_where(t, [&](const view::Branch& branch) {
-        return branch.in_doubt() && branch.heuristic == Heuristic::none && feed::reached(view, branch.node);
+        return branch.in_doubt() && branch.heuristic == Heuristic::none && advice::reached(view, branch.node);
     });
 }
 

@@ -47,16 +47,8 @@ void FilterReason::place() {
 }
 
 bool FilterReason::eventFilter(QObject* watched, QEvent* event) {
-    switch (event->type()) {
-        case QEvent::Show:
-        case QEvent::Hide:
-        case QEvent::Resize:
-        case QEvent::Move:
-            place();
-            break;
-        default:
-            break;
-    }
+    const auto type = event->type();
+    if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::Resize || type == QEvent::Move) place();
     return QWidget::eventFilter(watched, event);
 }
 

@@ -76,11 +76,6 @@ void ElidedLabel::setText(const QString& text) {
     update();
 }
 
-void ElidedLabel::setInk(Ink ink) {
-    m_ink = ink;
-    update();
-}
-
 void ElidedLabel::setAlignment(Qt::Alignment alignment) {
     m_alignment = alignment;
     update();

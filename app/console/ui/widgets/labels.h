@@ -44,7 +44,6 @@ class ElidedLabel : public QWidget {
                          QWidget* parent = nullptr);
     void setText(const QString& text);
     QString text() const { return m_text; }
-    void setInk(Ink ink);
     void setAlignment(Qt::Alignment alignment);
     void setElide(Qt::TextElideMode mode);
     QSize sizeHint() const override;

@@ -193,11 +193,11 @@ class DeskAdviceTest : public QObject {
         put(events::EventKind::sync, A, 1);
         put(events::EventKind::append, B, 1, events::RecordKind::refused);
         put(events::EventKind::crash, T, 0);
-        const auto early = feed::advise(view, *view.find(xid));
+        const auto early = advice::advise(view, *view.find(xid));
         QCOMPARE(early.verdict, Verdict::undetermined);
         QVERIFY(std::count(early.would_settle.begin(), early.would_settle.end(), B) == 1);
         put(events::EventKind::sync, B, 1);
-        const auto then = feed::advise(view, *view.find(xid));
+        const auto then = advice::advise(view, *view.find(xid));
         QCOMPARE(then.verdict, Verdict::safe_to_roll_back);
         QCOMPARE(then.ground, commit::Ground::forced_refusal);
     }

@@ -8,12 +8,12 @@
 #include "client/fake_cluster.h"
 #include "console/places/timeline/timeline_scenes.h"
 #include "feed/text/cause_words.h"
-#include "feed/text/evidence.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/many_pane.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
+#include "view/advice/evidence.h"
 #include "view/script.h"
 
 namespace indoubt::tests {
@@ -92,7 +92,7 @@ class DeskBringBackTest : public QObject {
         const auto payment = view.find(s.xid(4));
         const auto labels = [&](bool faultsAllowed) {
             QStringList all;
-            for (const auto& action : desk::wordsOf(view, *payment, feed::advise(view, *payment), faultsAllowed).actions)
+            for (const auto& action : desk::wordsOf(view, *payment, advice::advise(view, *payment), faultsAllowed).actions)
                 if (action.act == desk::Act::Restart) all << action.label;
             return all;
         };

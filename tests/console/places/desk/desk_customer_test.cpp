@@ -4,7 +4,7 @@
 
 #include "console/places/desk/desk_cases.h"
 #include "feed/text/customer_words.h"
-#include "feed/text/evidence.h"
+#include "view/advice/evidence.h"
 #include "support/test_main.h"
 
 namespace indoubt::tests {
@@ -95,7 +95,7 @@ class DeskCustomerTest : public QObject {
         Read read;
         read.more(*made);
         QCOMPARE(read.payment->decision, Outcome::none);
-        QCOMPARE(console::feed::forcedAgainst(read.view, *read.payment).proved, Outcome::abort);
+        QCOMPARE(advice::forced_against(read.view, *read.payment).proved, Outcome::abort);
         QVERIFY2(read.words().contains(QStringLiteral("was not carried out: please do not pay again")) && !read.words().contains(QStringLiteral("counts")), qPrintable(read.words()));
     }
 };

@@ -141,7 +141,7 @@ class DeskForcedTest : public QObject {
         made->order("A", DeskCase::Order::ForceCommit);
         read.more(*made);
         QCOMPARE(read.words().title, QStringLiteral("Safe to commit"));
-        QVERIFY(feed::forcedAgainst(read.view, *read.payment).branches.empty());
+        QVERIFY(advice::forced_against(read.view, *read.payment).branches.empty());
     }
 
     void a_forced_rollback_against_a_commit_is_damage_and_is_forgotten_by_order() {

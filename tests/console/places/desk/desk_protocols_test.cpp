@@ -5,13 +5,13 @@
 #include "console/support/protocol_case.h"
 #include "places/desk/advice_words.h"
 #include "feed/text/customer_words.h"
-#include "feed/text/evidence.h"
+#include "view/advice/evidence.h"
 #include "support/test_main.h"
 
 namespace indoubt::tests {
 
 using commit::Verdict;
-using console::feed::advise;
+using advice::advise;
 using console::feed::customerWords;
 
 namespace {

@@ -2,10 +2,10 @@
 // What the Desk reads of a case: advice, words, and what an order would lead to.
 #pragma once
 #include "console/places/desk/desk_cases.h"
-#include "feed/text/evidence.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/outcome_check.h"
+#include "view/advice/evidence.h"
 
 namespace indoubt::tests {
 
@@ -16,7 +16,7 @@ struct DeskRead {
         for (const auto& event : from.takeEvents()) view.fold(event);
         payment = view.find(from.xid());
     }
-    commit::Advice advice() const { return console::feed::advise(view, *payment); }
+    commit::Advice advice() const { return advice::advise(view, *payment); }
     console::desk::AdviceWords words() const { return console::desk::wordsOf(view, *payment, advice(), true); }
     console::desk::Checked checked(client::Action action, const char* branch = nullptr, std::int64_t waitedNs = 10'000'000'000) const {
         return console::desk::checkOutcome(view, *payment, action, branch ? std::optional(base::NodeId::of(branch)) : std::nullopt,

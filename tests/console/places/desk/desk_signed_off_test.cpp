@@ -61,7 +61,7 @@ class DeskSignedOffTest : public QObject {
         QCOMPARE(signed_off(), both);
         const view::View view = fold(s.log);
         const auto t = view.find(xid);
-        const QString words = desk::wordsOf(view, *t, feed::advise(view, *t), true).reason.plain();
+        const QString words = desk::wordsOf(view, *t, advice::advise(view, *t), true).reason.plain();
         QVERIFY2(words.contains(QStringLiteral("By Ana Ruiz: the bank has paid. By Ben Roth: the shop was paid in cash.")),
                  qPrintable(words));
     }

@@ -9,12 +9,12 @@
 #include "console/places/timeline/timeline_scenes.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/customer_words.h"
-#include "feed/text/evidence.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
+#include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
 #include "view/script.h"
 
@@ -45,7 +45,7 @@ class DeskStartFirstTest : public QObject {
         view::View view;
         for (const auto& event : made.takeEvents()) view.fold(event);
         const auto payment = view.find(made.xid());
-        const auto advice = feed::advise(view, *payment);
+        const auto advice = advice::advise(view, *payment);
         QCOMPARE(advice.to_tell, std::vector{base::NodeId::of("B")});
         const auto words = desk::wordsOf(view, *payment, advice, true);
         QCOMPARE(words.actions[0].act, Act::Restart);
@@ -67,7 +67,7 @@ class DeskStartFirstTest : public QObject {
             s.take_commit(s.xid(1), payment, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
         s.suspend(s.C);
         const view::View view = fold(s.log);
-        const auto advice = feed::advise(view, *view.find(s.xid(1)));
+        const auto advice = advice::advise(view, *view.find(s.xid(1)));
         const auto words = desk::wordsOf(view, *view.find(s.xid(1)), advice, true);
         QCOMPARE(words.actions[0].label, QStringLiteral("Resume C"));
         QVERIFY2(words.actions[1].whyNot.startsWith(QStringLiteral("Resume C first")), qPrintable(words.actions[1].whyNot));
@@ -89,19 +89,19 @@ class DeskStartFirstTest : public QObject {
         catchUp();
         // It was up when the payment began: what it did before it went down nobody else can tell. One of many is no better known than one.
         QCOMPARE(view.find(first)->state, view::PaymentState::aborted);
-        QCOMPARE(feed::advise(view, *view.find(first)).verdict, commit::Verdict::safe_to_roll_back);
+        QCOMPARE(advice::advise(view, *view.find(first)).verdict, commit::Verdict::safe_to_roll_back);
         QVERIFY(judged().left == batch::Left::out_of_reach);
         QCOMPARE(judged().start, base::NodeId::of("C"));
         made.restart("C");
         made.passMs(3000);
         catchUp();
-        QCOMPARE(feed::advise(view, *view.find(first)).verdict, commit::Verdict::settled);
+        QCOMPARE(advice::advise(view, *view.find(first)).verdict, commit::Verdict::settled);
         made.fault("C", "crash before receive PREPARE at C");
         made.pay("INV-2045");
         made.passMs(30'000);
         catchUp();
         QCOMPARE(view.node(base::NodeId::of("C"))->state, view::NodeState::down);
-        const auto words = desk::wordsOf(view, *view.find(first), feed::advise(view, *view.find(first)), true);
+        const auto words = desk::wordsOf(view, *view.find(first), advice::advise(view, *view.find(first)), true);
         QCOMPARE(words.title, QStringLiteral("Rolled back"));
         QVERIFY(words.actions.isEmpty());
         QVERIFY(judged().left == batch::Left::over);
@@ -123,7 +123,7 @@ class DeskStartFirstTest : public QObject {
         s.crash(s.C);
         const view::View view = fold(s.log);
         QCOMPARE(view.find(xid)->state, view::PaymentState::aborted);
-        QCOMPARE(feed::advise(view, *view.find(xid)).verdict, commit::Verdict::settled);
+        QCOMPARE(advice::advise(view, *view.find(xid)).verdict, commit::Verdict::settled);
     }
 
     // Its YES was under way to the disk: it may come back with it.
@@ -144,11 +144,11 @@ class DeskStartFirstTest : public QObject {
         Script suspended = s;  // a node that stands still has it as much
         suspended.suspend(s.C);
         const view::View still = fold(suspended.log);
-        QCOMPARE(feed::advise(still, *still.find(xid)).to_tell, std::vector{s.C});
+        QCOMPARE(advice::advise(still, *still.find(xid)).to_tell, std::vector{s.C});
         s.crash(s.C);
         const auto toTell = [&] {
             const view::View view = fold(s.log);
-            return feed::advise(view, *view.find(xid)).to_tell;
+            return advice::advise(view, *view.find(xid)).to_tell;
         };
         QCOMPARE(toTell(), std::vector{s.C});
         events::Record note;  // what somebody writes about the payment meanwhile tells nothing of C
@@ -175,8 +175,8 @@ class DeskStartFirstTest : public QObject {
         view::View view;
         for (const auto& event : made.takeEvents()) view.fold(event);
         const auto payment = view.find(made.xid());
-        QVERIFY(payment->open() && !feed::reached(view, base::NodeId::of("T")) && !feed::reached(view, base::NodeId::of("C")));
-        const auto advice = feed::advise(view, *payment);
+        QVERIFY(payment->open() && !advice::reached(view, base::NodeId::of("T")) && !advice::reached(view, base::NodeId::of("C")));
+        const auto advice = advice::advise(view, *payment);
         QCOMPARE(advice.verdict, commit::Verdict::safe_once_fenced);
         QCOMPARE(advice::next_command(view, *payment, advice),
                  std::string("indoubtctl node restart T"));  // it has no decision, and says so
@@ -205,7 +205,7 @@ class DeskStartFirstTest : public QObject {
         s.vote_yes(xid, payment, s.B);
         s.crash(s.T);
         const view::View view = fold(s.log);
-        const auto words = desk::wordsOf(view, *view.find(xid), feed::advise(view, *view.find(xid)), true);
+        const auto words = desk::wordsOf(view, *view.find(xid), advice::advise(view, *view.find(xid)), true);
         QVERIFY2(words.reason.plain().contains(QStringLiteral("was suspended before this payment began")),
                  qPrintable(words.reason.plain()));
         const auto rows = desk::evidenceRows(view, *view.find(xid), view.last_hlc(), feed::Session(), false);

@@ -22,7 +22,7 @@ struct Weighed {
         for (const auto& event : from.takeEvents()) view.fold(event);
         payment = view.find(from.xid());
     }
-    desk::AdviceWords words() const { return desk::wordsOf(view, *payment, feed::advise(view, *payment), true); }
+    desk::AdviceWords words() const { return desk::wordsOf(view, *payment, advice::advise(view, *payment), true); }
     view::View view;
     view::TransactionPtr payment;
 };
