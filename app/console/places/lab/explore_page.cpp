@@ -30,7 +30,6 @@ using simulation::explore::ExploreOptions;
 using theme::TextRole;
 using widgets::CellRow;
 using widgets::Ink;
-using widgets::TextLabel;
 
 namespace {
 
@@ -81,7 +80,6 @@ QWidget* ExplorePage::makeBudget() {
     form->setVerticalSpacing(8);
     m_choice = protocolBox(box);
     m_choice->setObjectName(QStringLiteral("explore.choice"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_choice->setMinimumContentsLength(26);
     form->addRow(tr("&Protocol"), m_choice);
     const auto number = [&](const char* name, const QString& label, const QString& accessible, int least, int most, int value) {
@@ -295,7 +293,6 @@ void ExplorePage::showProgress() {
 
 void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cancelled) {
     if (!answer.ok()) {
-        m_found = {};
         m_verdict->setText(feed::errorText(answer.error()));
         m_progress->setText({});
         return;

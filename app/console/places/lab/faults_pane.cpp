@@ -46,8 +46,7 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     outer->addWidget(recipes);
     outer->addWidget(makeRecipes());
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    auto* composer = new widgets::PaneHead(tr("A fault of your own"), this);
-    outer->addWidget(composer);
+    outer->addWidget(new widgets::PaneHead(tr("A fault of your own"), this));
     outer->addWidget(makeComposer());
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     auto* set = new widgets::PaneHead(tr("Faults"), this);
@@ -55,10 +54,10 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     connect(context.feed, &feed::Feed::timeChanged, this, [this, set] { set->setRemark(m_context.feed->isPast() ? tr("set in this cluster now") : tr("set in this cluster")); });
     m_clear = widgets::secondaryButton(tr("Take away"), set, true);
     m_clear->setObjectName(QStringLiteral("clearFault"));
-    auto* heal = m_heal = widgets::secondaryButton(tr("Take away all"), set, true);
-    heal->setObjectName(QStringLiteral("healAll"));
+    m_heal = widgets::secondaryButton(tr("Take away all"), set, true);
+    m_heal->setObjectName(QStringLiteral("healAll"));
     set->addRight(m_clear);
-    set->addRight(heal);
+    set->addRight(m_heal);
     outer->addWidget(set);
     m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
                                        {"state", tr("state"), 96},
@@ -73,7 +72,7 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     m_none->setObjectName(QStringLiteral("noFaults"));
     m_none->setText(tr("Not known yet: the cluster is asked."), {}, theme::Glyph::Undetermined);
     m_none->followParent(0, 120);
-    connect(heal, &QPushButton::clicked, this, [this] {
+    connect(m_heal, &QPushButton::clicked, this, [this] {
         m_context.navigator->run(QStringLiteral("fault.clear"));
     });
     connect(m_clear, &QPushButton::clicked, this, [this] {
@@ -239,12 +238,13 @@ void FaultsPane::showPossible() {
     for (const auto& node : m_context.feed->newest().nodes())
         if (node.leads_term > 0) lead = qs(node.node.name());
     static const QRegularExpression coordinator(QStringLiteral("\\bT\\b"));
-    for (auto* button : m_recipes) button->setProperty("rule", button->property("told").toString().replace(coordinator, lead));
     for (auto* button : m_recipes) {
-        const bool armed = std::any_of(m_faults.begin(), m_faults.end(), [&](const client::Fault& f) { return f.active && qs(f.rule) == button->property("rule").toString(); });
+        const QString rule = button->property("told").toString().replace(coordinator, lead);
+        button->setProperty("rule", rule);
+        const bool armed = std::any_of(m_faults.begin(), m_faults.end(), [&](const client::Fault& f) { return f.active && qs(f.rule) == rule; });
         button->setText(armed ? tr("Armed") : tr("Arm"));
         if (armed && button->hasFocus()) m_table->setFocus();  // not on to the next: one more key would arm that too
-        feed::allow(button, whyNot, button->property("rule").toString());
+        feed::allow(button, whyNot, rule);
         if (armed) button->setEnabled(false);
     }
     feed::allow(m_add, whyNot);

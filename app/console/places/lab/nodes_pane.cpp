@@ -58,7 +58,9 @@ NodesPane::NodesPane(const feed::Context& context, QWidget* parent) : Surface(pa
         auto* button = widgets::secondaryButton(action.label, bar);
         button->setObjectName(QStringLiteral("lab.") + QLatin1String(action.word));
         button->setProperty("word", QLatin1String(action.word));
-        connect(button, &QPushButton::clicked, this, [this, word = QString::fromLatin1(action.word)] { run(word); });
+        connect(button, &QPushButton::clicked, this, [this, word = QString::fromLatin1(action.word)] {
+            if (const QString id = selectedNode(); !id.isEmpty()) m_context.navigator->run(QStringLiteral("node.%1.%2").arg(word, id));
+        });
         buttons->addWidget(button);
         m_actions << button;
     }
@@ -132,10 +134,6 @@ void NodesPane::showActions() {
         feed::allow(button, command ? feed::whyNotRun(m_context, wanted) : tr("choose a node"));
         button->setAccessibleName(command ? command->text : button->text());
     }
-}
-
-void NodesPane::run(const QString& word) {
-    if (const QString id = selectedNode(); !id.isEmpty()) m_context.navigator->run(QStringLiteral("node.%1.%2").arg(word, id));
 }
 
 void NodesPane::buildLinks(const std::vector<base::NodeId>& nodes) {

@@ -28,7 +28,6 @@ class NodesPane : public widgets::Surface {
   private:
     widgets::PaneHead *m_head = nullptr, *m_linksHead = nullptr;
     void buildLinks(const std::vector<base::NodeId>& nodes);
-    void run(const QString& word);
     void showActions();
     void showLinks();
     QString selectedNode() const;

@@ -73,9 +73,14 @@ theme::Glyph phaseGlyph(Phase phase) {
     }
 }
 
+QString inputsText(const simulation::explore::PhaseStep& step) {
+    QStringList inputs;
+    for (const auto& input : step.inputs) inputs << feed::localized(input);
+    return feed::listed(inputs);
+}
+
 PhaseCanvas::PhaseCanvas(const QString& name, QWidget* parent) : QWidget(parent), m_name(name) {
-    QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setSizePolicy(policy);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     describe();
 }
 
@@ -173,10 +178,8 @@ void PhaseCanvas::paintArrow(QPainter& painter, const PhaseStep& step) const {
 void PhaseCanvas::paintLabel(QPainter& painter, std::size_t step, QList<QRectF>& placed) const {
     const auto& t = theme::tokensOf(this);
     const QPainterPath line = path(m_steps[step]);
-    QStringList inputs;
-    for (const auto& input : m_steps[step].inputs) inputs << feed::localized(input);
     const QString number = QString::number(m_first + static_cast<int>(step));
-    const QString all = number + u' ' + feed::listed(inputs);
+    const QString all = number + u' ' + inputsText(m_steps[step]);
     const QFontMetricsF metrics(painter.font());
     const auto frameOf = [&](const QString& text, qreal at) {
         QRectF frame(0, 0, metrics.horizontalAdvance(text) + 6, metrics.height());
@@ -241,9 +244,7 @@ bool PhaseCanvas::event(QEvent* event) {
     near.setWidth(14);
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
         if (!near.createStroke(path(m_steps[i])).contains(help->pos())) continue;
-        QStringList inputs;
-        for (const auto& input : m_steps[i].inputs) inputs << feed::localized(input);
-        lines << QStringLiteral("%1  %2 → %3: %4").arg(m_first + static_cast<int>(i)).arg(phaseWord(m_steps[i].from), phaseWord(m_steps[i].to), feed::listed(inputs));
+        lines << QStringLiteral("%1  %2 → %3: %4").arg(m_first + static_cast<int>(i)).arg(phaseWord(m_steps[i].from), phaseWord(m_steps[i].to), inputsText(m_steps[i]));
     }
     if (lines.isEmpty()) QToolTip::hideText();
     else QToolTip::showText(help->globalPos(), lines.join(u'\n'), this);

@@ -13,6 +13,7 @@ namespace indoubt::console::lab {
 
 QString phaseWord(commit::Phase phase);               // "in doubt" is not a phase: "prepared"; none: "no machine"
 theme::Glyph phaseGlyph(commit::Phase phase);
+QString inputsText(const simulation::explore::PhaseStep& step);
 
 class PhaseCanvas : public QWidget {
     Q_OBJECT

@@ -4,7 +4,6 @@
 #include <QAbstractItemView>
 #include <QComboBox>
 #include <QHBoxLayout>
-#include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSpinBox>
@@ -91,6 +90,7 @@ QComboBox* protocolBox(QWidget* parent) {
     auto* box = new WideListBox(parent);
     box->setAccessibleName(ProtocolPage::tr("Commit protocol"));
     box->setMaxVisibleItems(20);
+    box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const auto& one : commit::protocols()) box->addItem(QStringLiteral("%1  %2").arg(qs(one.name), feed::localized(base::term(one.title))), qs(one.name));
     const auto tell = [box] { box->setToolTip(box->currentText()); };
     QObject::connect(box, &QComboBox::currentIndexChanged, box, tell);
@@ -161,7 +161,6 @@ QWidget* ProtocolPage::makeWords() {
     lines->setSpacing(8);
     m_choice = protocolBox(box);
     m_choice->setObjectName(QStringLiteral("protocol.choice"));
-    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_choice->setMinimumContentsLength(24);
     lines->addWidget(m_choice);
     const auto text = [&](const char* name, TextRole role, Ink ink) {
@@ -291,13 +290,11 @@ void ProtocolPage::showDiagram(const PhaseDiagram& diagram) {
     QList<CellRow> rows;
     for (const bool coordinator : {true, false})
         for (const auto& step : coordinator ? diagram.coordinator : diagram.participant) {
-            QStringList inputs;
-            for (const auto& input : step.inputs) inputs << feed::localized(input);
             rows << CellRow{{{QString::number(rows.size() + 1)},  // as on the arrow
                              {coordinator ? tr("coordinator") : tr("participant")},
                              {phaseWord(step.from), widgets::Tone::Text, phaseGlyph(step.from)},
                              {phaseWord(step.to), widgets::Tone::Text, phaseGlyph(step.to)},
-                             {feed::listed(inputs)}}};
+                             {inputsText(step)}}};
         }
     m_arrows->setRows(rows);
     m_arrowsTable->setFixedHeight(theme::grid::tableHead + std::max<int>(1, static_cast<int>(rows.size())) * theme::grid::row + 1);

@@ -67,9 +67,8 @@ void Axis::stopBehind(std::size_t events, qint64 nowNs) {
 }
 
 void Axis::folded(std::span<const AxisEvent> events, std::span<const Stretch> stretches, qint64 nowNs) {
-    m_beginNs = events.front().hlcNs;
     Place place;
-    qint64 last = m_beginNs;
+    qint64 last = events.front().hlcNs;
     m_knots.push_back({last, place});
     auto next = stretches.begin();
     auto begun = stretches.end();
@@ -106,7 +105,6 @@ void Axis::folded(std::span<const AxisEvent> events, std::span<const Stretch> st
 }
 
 void Axis::order(std::span<const AxisEvent> events, qint64 nowNs) {
-    m_beginNs = events.front().hlcNs;
     // A column is a step that takes time: a message under way, a write becoming durable, a node's rest until it wakes. What is
     // concurrent may stand in one column, but never more than one column before something that happened earlier: so the
     // diagram still reads from left to right as it went.
@@ -157,18 +155,18 @@ void Axis::order(std::span<const AxisEvent> events, qint64 nowNs) {
 }
 
 void Axis::clock(std::span<const AxisEvent> events, qint64 nowNs) {
-    m_beginNs = events.front().clockNs;
-    for (const AxisEvent& event : events) m_beginNs = std::min(m_beginNs, event.clockNs);
+    qint64 beginNs = events.front().clockNs;
+    for (const AxisEvent& event : events) beginNs = std::min(beginNs, event.clockNs);
     // Instants that belong to no node (now) go by the host's clock, laid over the first event's own.
     const qint64 shift = events.front().clockNs - events.front().hlcNs;
-    qint64 last = m_beginNs;
+    qint64 last = beginNs;
     for (std::size_t i = 0; i < events.size(); ++i) {
-        m_places[i].u = toU(events[i].clockNs - m_beginNs);
+        m_places[i].u = toU(events[i].clockNs - beginNs);
         last = std::max(last, events[i].clockNs);
     }
     if (nowNs > events.back().hlcNs) last = std::max(last, nowNs + shift);
-    m_end.u = toU(last - m_beginNs);
-    m_knots = {{m_beginNs - shift, {}}, {last - shift, m_end}};
+    m_end.u = toU(last - beginNs);
+    m_knots = {{beginNs - shift, {}}, {last - shift, m_end}};
 }
 
 Place Axis::of(int event) const {
@@ -211,11 +209,6 @@ std::vector<Tick> Axis::ticks(double scale, double fromX, double toX) const {
             out.push_back({column * scale, QString::number(column + 1)});
         return out;
     }
-    timeTicks(out, scale, fromX, toX);
-    return out;
-}
-
-void Axis::timeTicks(std::vector<Tick>& out, double scale, double fromX, double toX) const {
     const qint64 step = niceStepNs(leastTickPx / std::max(1e-12, scale) * nsPerU);
     // Ticks of a stretch between two folds stand from its own first event on; every label says where in the whole that is.
     qint64 from = m_knots.front().ns;
@@ -242,6 +235,7 @@ void Axis::timeTicks(std::vector<Tick>& out, double scale, double fromX, double 
         }
         if (i < m_folds.size()) from = m_folds[i].toNs;
     }
+    return out;
 }
 
 }  // namespace indoubt::console::timeline

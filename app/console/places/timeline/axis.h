@@ -79,10 +79,8 @@ class Axis {
     void folded(std::span<const AxisEvent> events, std::span<const Stretch> stretches, qint64 nowNs);
     void order(std::span<const AxisEvent> events, qint64 nowNs);
     void clock(std::span<const AxisEvent> events, qint64 nowNs);
-    void timeTicks(std::vector<Tick>& out, double scale, double fromX, double toX) const;
 
     AxisKind m_kind = AxisKind::Folded;
-    qint64 m_beginNs = 0;
     std::vector<Place> m_places;
     std::vector<Knot> m_knots;  // time -> place, both growing
     std::vector<Fold> m_folds;

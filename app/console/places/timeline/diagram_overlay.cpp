@@ -149,7 +149,7 @@ int hitEvent(const DiagramFrame& f, QPointF at) {
     }
     if (best >= 0) return best;
     for (const SceneSpan& span : f.scene.spans) {
-        const QRectF box = spanBox(f.scene, span, f.projection, f.geometry);
+        const QRectF box = spanBox(span, f.projection, f.geometry);
         if (box.adjusted(-1, -2, 1, 2).contains(at)) return span.from;
     }
     return -1;

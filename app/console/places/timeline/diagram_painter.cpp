@@ -84,7 +84,7 @@ void paintWaiting(QPainter& p, const QRectF& box, const Tokens& t) {
 
 void paintSpans(QPainter& p, const DiagramFrame& f, const Tokens& t) {
     for (const SceneSpan& span : f.scene.spans) {
-        const QRectF box = spanBox(f.scene, span, f.projection, f.geometry);
+        const QRectF box = spanBox(span, f.projection, f.geometry);
         if (!f.projection.sees(box.left() - 12, box.right() + 120)) continue;
         const double y = f.geometry.laneY(span.lane);
         switch (span.kind) {
@@ -222,7 +222,7 @@ void paintBarWords(QPainter& p, const DiagramFrame& f, const Tokens& t) {
     p.setFont(theme::font(TextRole::AxisStrong));
     for (const SceneSpan& span : f.scene.spans) {
         if (span.kind != SceneSpan::Kind::Heuristic) continue;
-        const QRectF seen = spanBox(f.scene, span, f.projection, f.geometry).intersected(f.geometry.plot());
+        const QRectF seen = spanBox(span, f.projection, f.geometry).intersected(f.geometry.plot());
         const double w = theme::tabularWidth(QFontMetricsF(p.font()), span.text) + 8;
         if (seen.width() < w + 30) continue;
         const QRectF ground(seen.left() + 24, seen.center().y() - 8, w, 16);

@@ -37,30 +37,20 @@ void EventsModel::setModel(std::shared_ptr<const view::TimelineModel> model) {
         return;
     }
     const int old = static_cast<int>(before.size()), now = static_cast<int>(after.size());
-    if (now > old) {
-        beginInsertRows({}, old, now - 1);
-        m_model = std::move(model);
-        endInsertRows();
-    } else {
-        m_model = std::move(model);
-    }
+    if (now > old) beginInsertRows({}, old, now - 1);
+    m_model = std::move(model);
+    if (now > old) endInsertRows();
     // A write that was syncing may be durable by now.
-    if (old > 0) emit dataChanged(index(0, OnDisk), index(old - 1, OnDisk));
+    emit dataChanged(index(0, OnDisk), index(old - 1, OnDisk));
 }
 
 int EventsModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : static_cast<int>(m_model->events.size()); }
 
 QString EventsModel::causes(const events::Event& event) const {
     QStringList numbers;
-    int missing = 0;
-    for (const events::EventRef& cause : event.causes) {
-        const int at = m_model->index_of(cause);
-        if (at >= 0)
-            numbers << QString::number(at + 1);
-        else
-            ++missing;
-    }
-    if (numbers.isEmpty()) return missing ? tr("not traced") : QString();
+    for (const events::EventRef& cause : event.causes)
+        if (const int at = m_model->index_of(cause); at >= 0) numbers << QString::number(at + 1);
+    if (numbers.isEmpty()) return event.causes.empty() ? QString() : tr("not traced");
     return QLatin1Char('#') + numbers.join(QLatin1Char(' '));
 }
 

@@ -35,8 +35,6 @@ void clearLine(QHBoxLayout* line) {
 
 using Chain = std::vector<client::ChainedPayment>;
 
-bool staysPaid(const Chain& chain, const client::ChainedPayment& one) { return types::stays_paid(*chain.front().payment, *one.payment); }
-
 bool canFollow(const client::ChainedPayment& one, const std::string& type) {
     return type.empty() ? !one.types.empty() : std::find(one.types.begin(), one.types.end(), type) != one.types.end();
 }
@@ -46,7 +44,9 @@ bool canFollow(const client::ChainedPayment& one, const std::string& type) {
 const client::ChainedPayment* toContinue(const Chain& chain, const base::Xid& xid, const std::string& type = {}) {
     const auto own = std::find_if(chain.begin(), chain.end(), [&](const auto& one) { return one.xid == xid; });
     if (own == chain.end()) return nullptr;
-    const auto fits = [&](const client::ChainedPayment& one) { return staysPaid(chain, one) && canFollow(one, type); };
+    const auto fits = [&](const client::ChainedPayment& one) {
+        return types::stays_paid(*chain.front().payment, *one.payment) && canFollow(one, type);
+    };
     if (fits(*own)) return &*own;
     const client::ChainedPayment* found = nullptr;
     for (const auto& one : chain) {
@@ -129,7 +129,10 @@ void FollowUps::ask() {
     m_context.executor->run(
         this, {}, [xid = m_xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
         [this, xid = m_xid](const base::Result<std::vector<client::ChainedPayment>>& chain) {
-            if (xid == m_xid && chain) take(*chain);  // an older cluster knows no types, and a log may be away: then nothing is offered
+            if (xid != m_xid || !chain) return;  // an older cluster knows no types, and a log may be away: then nothing is offered
+            m_chain = *chain;
+            showChain();
+            showButtons();
         });
 }
 
@@ -149,12 +152,6 @@ void FollowUps::look() {
     }
     m_begun = view.begun();
     if (continued) m_again.start();
-}
-
-void FollowUps::take(const std::vector<client::ChainedPayment>& chain) {
-    m_chain = chain;
-    showChain();
-    showButtons();
 }
 
 void FollowUps::showChain() {

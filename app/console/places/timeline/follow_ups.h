@@ -36,7 +36,6 @@ class FollowUps : public QWidget {
     void followSelection();
     void ask();
     void look();  // whether somebody else has continued it meanwhile
-    void take(const std::vector<client::ChainedPayment>& chain);
     void showChain();
     void fitChain();
     void showButtons();

@@ -115,16 +115,13 @@ class Placer {
 
     void furniture() {
         for (const SceneSpan& span : s.spans) {
-            const QRectF box = spanBox(s, span, p, g);
+            const QRectF box = spanBox(span, p, g);
             if (!p.sees(box.left(), box.right())) continue;
             if (span.kind == SceneSpan::Kind::Lock)
                 occupied.add(box.adjusted(-5, -3, 5, 2));
-            else if (span.kind != SceneSpan::Kind::Down && span.kind != SceneSpan::Kind::Suspended && span.kind != SceneSpan::Kind::Sync)
+            else if (span.kind != SceneSpan::Kind::Down && span.kind != SceneSpan::Kind::Suspended)
                 occupied.add(box);
-            else if (span.kind == SceneSpan::Kind::Sync) {
-                occupied.add(box);
-                bars.push_back(box);
-            }
+            if (span.kind == SceneSpan::Kind::Sync) bars.push_back(box);
         }
         for (const SceneMark& mark : s.marks) {
             const double x = p.x(mark.event), y = laneYOf(mark.event);
@@ -222,14 +219,10 @@ class Placer {
                 for (const double shift : {-14.0, -w / 2, 14 - w, -w - 2, 2.0}) at.emplace_back(x + shift, y - rise);
             // Beside the mark on its own lane: free while the node is down.
             std::vector<QPointF> beside{{x + 14, y - 9}};
-            if (g.compact) {
-                PlacedText plain = text;
-                plain.leader = {};
-                if (place(plain, beside, 0)) continue;
-            }
-            if (place(text, at, 1)) continue;
             PlacedText plain = text;
             plain.leader = {};
+            if (g.compact && place(plain, beside, 0)) continue;
+            if (place(text, at, 1)) continue;
             if (place(plain, beside, 0)) continue;
             plain.text.clear();  // the tag alone
             plain.box.setSize(theme::faultTagSize({}));
@@ -272,7 +265,7 @@ class Placer {
             place(text, at, verdict ? 9 : 0);  // what was decided is always said
         }
         for (const SceneSpan& span : s.spans) {
-            const QRectF box = spanBox(s, span, p, g);
+            const QRectF box = spanBox(span, p, g);
             if (span.kind != SceneSpan::Kind::Damage || !p.sees(box.left(), box.right())) continue;
             const QSizeF size = sizeOf(fonts.strong, span.text, 6);
             const double right = std::min(std::max(box.right(), box.left() + 44), p.visibleTo - 6);
@@ -303,7 +296,7 @@ class Placer {
     // A word on a band or rail: as near to the middle of its visible part as a place without a message through it.
     bool alongSpan(const SceneSpan& span, PlacedText::Style style, const QFontMetricsF& metrics, const std::vector<QString>& words,
                    double pad, double centreY, int mostLines) {
-        const QRectF box = spanBox(s, span, p, g);
+        const QRectF box = spanBox(span, p, g);
         const double left = std::max(box.left() + 6, p.visibleFrom + 4), right = std::min(box.right() - 6, p.visibleTo - 6);
         for (const QString& word : words) {
             const QSizeF size = sizeOf(metrics, word, pad);
@@ -347,7 +340,7 @@ class Placer {
         for (const SceneSpan& span : s.spans) {
             const bool band =
                 span.kind == SceneSpan::Kind::InDoubt || span.kind == SceneSpan::Kind::Blocked || span.kind == SceneSpan::Kind::Waiting;
-            const QRectF box = spanBox(s, span, p, g);
+            const QRectF box = spanBox(span, p, g);
             if (!band || !p.sees(box.left(), box.right())) continue;
             alongSpan(span, PlacedText::Style::BandWord, fonts.strong, {spanWord(s, span, now), shortSpanWord(s, span, now)}, 20, 0, 9);
         }
@@ -356,7 +349,7 @@ class Placer {
     void railWords() {
         for (const SceneSpan& span : s.spans)
             if (span.kind == SceneSpan::Kind::Lock && !span.text.isEmpty() &&
-                p.sees(spanBox(s, span, p, g).left(), spanBox(s, span, p, g).right()))
+                p.sees(spanBox(span, p, g).left(), spanBox(span, p, g).right()))
                 alongSpan(span, PlacedText::Style::RailWord, fonts.axis, {span.text}, 10, 20, 1);
     }
 
@@ -449,8 +442,7 @@ double crashX(const Scene& scene, const SceneMark& crash, const Projection& p) {
     return covers ? x + beside : x;
 }
 
-QRectF spanBox(const Scene& scene, const SceneSpan& span, const Projection& p, const Geometry& g) {
-    Q_UNUSED(scene);
+QRectF spanBox(const SceneSpan& span, const Projection& p, const Geometry& g) {
     const double x0 = p.x(span.from),
                  x1 = span.to >= 0                  ? p.x(span.to)
                       : p.moving() || p.xEnd() < x0 ? p.xEnd()

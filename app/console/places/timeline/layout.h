@@ -41,7 +41,7 @@ Layout layOut(const Scene& scene, const Projection& projection, const Geometry& 
 // Where the sign of a crash stands: beside what was on disk by then, never over it.
 double crashX(const Scene& scene, const SceneMark& crash, const Projection& p);
 // Where a span runs on screen; a hair wide at least.
-QRectF spanBox(const Scene& scene, const SceneSpan& span, const Projection& projection, const Geometry& geometry);
+QRectF spanBox(const SceneSpan& span, const Projection& projection, const Geometry& geometry);
 QString spanWord(const Scene& scene, const SceneSpan& span, qint64 nowNs);
 QString shortSpanWord(const Scene& scene, const SceneSpan& span, qint64 nowNs);  // where there is no room for that: "1 min 4 s"
 

@@ -18,6 +18,12 @@ using theme::TextRole;
 constexpr int left = 14;
 constexpr int costHeight = 30;
 
+QFont partiesFont() {
+    QFont font = theme::font(TextRole::Name);
+    font.setWeight(QFont::Normal);
+    return font;
+}
+
 double wide(TextRole role, const QString& text) { return theme::tabularWidth(QFontMetricsF(theme::font(role)), text); }
 
 }  // namespace
@@ -160,12 +166,7 @@ int PaymentHead::rightEnd() const { return width() - 14 - (m_right ? m_right->si
 double PaymentHead::line1End() const {
     return left + wide(TextRole::Title, m_text.reference) + 14 + wide(TextRole::Title, m_text.amount) + 5 +
            wide(TextRole::Small, m_text.currency) + 15 +
-           QFontMetricsF([] {
-               QFont f = theme::font(TextRole::Name);
-               f.setWeight(QFont::Normal);
-               return f;
-           }())
-               .horizontalAdvance(m_text.parties) +
+           QFontMetricsF(partiesFont()).horizontalAdvance(m_text.parties) +
            13;
 }
 
@@ -248,9 +249,7 @@ void PaymentHead::paintEvent(QPaintEvent*) {
     x += 5;
     put(theme::font(TextRole::Small), t.muted, m_text.currency, 11, 24, stop);
     x += 15;
-    QFont parties = theme::font(TextRole::Name);
-    parties.setWeight(QFont::Normal);
-    put(parties, t.text, m_text.parties, 8, 26, stop);
+    put(partiesFont(), t.text, m_text.parties, 8, 26, stop);
 
     x = left;
     const double until = m_invariants && m_invariants->isVisible() ? m_invariants->x() - 12 : m_cost->isVisible() ? m_cost->x() - 12 : rightEnd();

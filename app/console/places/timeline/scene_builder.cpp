@@ -162,13 +162,9 @@ void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
     }
     for (const view::TimelineBand& band : model.bands) {
         if (band.begin < 0) continue;
-        SceneSpan span;
-        span.lane = band.lane;
-        span.from = band.begin;
-        span.to = band.end;
+        SceneSpan span{SceneSpan::Kind::InDoubt, band.lane, band.begin, band.end, {}};
         switch (band.kind) {
             case view::BandKind::in_doubt:
-                span.kind = SceneSpan::Kind::InDoubt;
                 // Its server had it prepared before anybody here looked.
                 if (const auto* record = model.events[static_cast<std::size_t>(band.begin)].record(); databases && record) span.sinceNs = record->at_ns;
                 break;
@@ -186,11 +182,8 @@ void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
                 span.kind = SceneSpan::Kind::Suspended;
                 break;
             case view::BandKind::heuristic:
-                span.kind = SceneSpan::Kind::Heuristic;
-                span.text = feed::localized(band.label);
-                break;
             case view::BandKind::damage:
-                span.kind = SceneSpan::Kind::Damage;
+                span.kind = band.kind == view::BandKind::damage ? SceneSpan::Kind::Damage : SceneSpan::Kind::Heuristic;
                 span.text = feed::localized(band.label);
                 break;
         }

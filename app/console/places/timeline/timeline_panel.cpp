@@ -74,15 +74,14 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     m_axis->setToolTip(
         tr("Folded: to scale, empty stretches left out. Order: one column for each causal step. Clock: each node's own clock.") +
         u'\n' + tr("Key: x"));
-    auto* gap = new QWidget(this);
-    gap->setFixedWidth(5);
-    m_head->addLeft(gap);
+    const auto gap = [this](int width) {
+        auto* made = new QWidget(this);
+        made->setFixedWidth(width);
+        m_head->addLeft(made);
+    };
+    gap(5);
     m_head->addLeft(m_axis);
-    if (style == PanelStyle::Embedded) {
-        auto* more = new QWidget(this);
-        more->setFixedWidth(4);
-        m_head->addLeft(more);
-    }
+    if (style == PanelStyle::Embedded) gap(4);
     m_counts = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);  // gives way before the title and the buttons
     m_counts->setObjectName(QStringLiteral("timelineCounts"));
     m_head->addLeft(m_counts);
@@ -93,6 +92,12 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         m_counts->setText(countsText());
     });
 
+    const auto button = [this](const QString& label, const QString& accessible) {
+        auto* made = widgets::quietButton(label, this);
+        made->setAccessibleName(accessible);
+        m_head->addRight(made);
+        return made;
+    };
     if (style == PanelStyle::Large) {
         const auto hint = [this](const QStringList& keys, const QString& word) {
             for (const QString& one : keys) {
@@ -109,11 +114,9 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         hint({QStringLiteral("a"), QStringLiteral("d")}, tr("pan"));
         hint({QStringLiteral("f")}, tr("fit"));
         hint({QStringLiteral(","), QStringLiteral(".")}, tr("event"));
-        auto* replay = widgets::quietButton(tr("Replay"), this);
+        auto* replay = button(tr("Replay"), tr("Replay this payment slowly"));
         replay->setObjectName(QStringLiteral("timelineReplay"));
-        replay->setAccessibleName(tr("Replay this payment slowly"));
         replay->setToolTip(tr("Event by event, slowly. F8 holds it and lets it go on, End goes back to now."));
-        m_head->addRight(replay);
         const auto held = [this] { return !m_payment->xid().empty() && m_context.feed->held() == m_payment->xid(); };
         connect(replay, &QPushButton::clicked, this, [this, held] {
             if (m_context.feed->plays()) m_context.feed->setLive();
@@ -128,18 +131,10 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         connect(m_payment, &PaymentTimeline::changed, replay, show);
         show();
     } else {
-        auto* zoom = widgets::quietButton(tr("Zoom"), this);
-        zoom->setAccessibleName(tr("Zoom in about the selected event"));
-        m_head->addRight(zoom);
-        connect(zoom, &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
-        auto* fit = widgets::quietButton(tr("Fit"), this);
-        fit->setAccessibleName(tr("Fit the whole payment"));
-        m_head->addRight(fit);
-        connect(fit, &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
+        connect(button(tr("Zoom"), tr("Zoom in about the selected event")), &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
+        connect(button(tr("Fit"), tr("Fit the whole payment")), &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
     }
-    auto* save = widgets::quietButton(tr("Export"), this);
-    save->setAccessibleName(tr("Export the timeline"));
-    m_head->addRight(save);
+    auto* save = button(tr("Export"), tr("Export the timeline"));
     connect(save, &QPushButton::clicked, this, [this, save] {
         QMenu menu(this);
         menu.addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
@@ -150,9 +145,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         });
         menu.exec(save->mapToGlobal(QPoint(0, save->height())));
     });
-    m_table = widgets::quietButton(tr("Table"), this);
-    m_table->setAccessibleName(tr("The same as a table"));
-    m_head->addRight(m_table);
+    m_table = button(tr("Table"), tr("The same as a table"));
     if (style == PanelStyle::Embedded) {
         m_head->layout()->setContentsMargins(0, 0, 12, 1);  // quiet buttons show no edge: their words end at the pad
         m_head->layout()->setSpacing(6);
@@ -187,12 +180,12 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
 
 void TimelinePanel::showPayment(const base::Xid& xid) {
     m_payment->setPayment(xid);
-    if (m_follows) followSelection();
+    followSelection();
 }
 
 void TimelinePanel::setFollowsSelection(bool follows) {
     m_follows = follows;
-    if (follows) followSelection();
+    followSelection();
 }
 
 void TimelinePanel::refresh() {
@@ -204,7 +197,7 @@ void TimelinePanel::refresh() {
     const QString reference = model.payment ? feed::qs(events::best_reference(*model.payment)) : QString();
     m_canvas->setAccessibleName(reference.isEmpty() ? tr("Timeline") : tr("Timeline of %1").arg(reference));
     m_counts->setText(countsText());
-    if (m_follows) followSelection();
+    followSelection();
 }
 
 QString TimelinePanel::countsText() const {
@@ -294,12 +287,9 @@ void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens)
 }
 
 void TimelinePanel::exportTo(const QString& path) {
-    widgets::ExportResult result;
-    if (path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive)) {
-        result = widgets::exportText(path, m_events->asCsv());
-    } else {
-        result = widgets::exportByName(path, pictureSize(), exportName(), [this](QPainter& painter, const theme::Tokens& tokens) { paintPicture(painter, tokens); });
-    }
+    const auto paint = [this](QPainter& painter, const theme::Tokens& tokens) { paintPicture(painter, tokens); };
+    const bool csv = path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive);
+    const auto result = csv ? widgets::exportText(path, m_events->asCsv()) : widgets::exportByName(path, pictureSize(), exportName(), paint);
     m_context.navigator->say(result.ok ? tr("Saved %1").arg(QDir::toNativeSeparators(path)) : result.message, !result.ok);
 }
 
