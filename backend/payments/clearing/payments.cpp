@@ -77,7 +77,7 @@ std::string window_number(std::string_view day, int number) {
 events::Payment close_window(NodeId agent, Currency currency, const std::string& number, const Positions& due, std::int64_t cut_hlc) {
     events::Payment payment =
         between_banks(events::window_type, "window/" + currency.code() + "/" + number, "WINDOW " + number, {to_pay(due), currency});
-    payment.remark = events::cut_text(cut_hlc);
+    payment.remark = base::verbatim(events::cut_text(cut_hlc));
     for (const auto& [bank, minor] : due)
         payment.legs.push_back(by(agent, events::due_account(agent, bank, currency), minor, currency, false));
     name_parties(payment);
