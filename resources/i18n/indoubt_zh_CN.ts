@@ -1400,10 +1400,6 @@
         <translation>未参与</translation>
     </message>
     <message>
-        <source>Raft vote</source>
-        <translation>Raft 选票</translation>
-    </message>
-    <message>
         <source>durable</source>
         <translation>已落盘</translation>
     </message>
@@ -2207,62 +2203,6 @@
 <context>
     <name>Reasons</name>
     <message>
-        <source>asked again from the Desk</source>
-        <translation>从处置台再次询问</translation>
-    </message>
-    <message>
-        <source>asked again from the console</source>
-        <translation>从控制台再次询问</translation>
-    </message>
-    <message>
-        <source>asked again, all that is stuck</source>
-        <translation>再次询问所有滞留的支付</translation>
-    </message>
-    <message>
-        <source>proved decision passed on</source>
-        <translation>传达已证明的决定</translation>
-    </message>
-    <message>
-        <source>asked to refuse before voting</source>
-        <translation>请其在投票前拒绝</translation>
-    </message>
-    <message>
-        <source>suspend node %1</source>
-        <translation>挂起节点 %1</translation>
-    </message>
-    <message>
-        <source>names and accounts shown in full in the console</source>
-        <translation>在控制台中完整显示姓名和账号</translation>
-    </message>
-    <message>
-        <source>taken over from %1</source>
-        <translation>从 %1 处接手</translation>
-    </message>
-    <message>
-        <source>taken over from %1: %2</source>
-        <translation>从 %1 处接手：%2</translation>
-    </message>
-    <message>
-        <source>approved by %1</source>
-        <translation>由 %1 批准</translation>
-    </message>
-    <message>
-        <source>approved by %1: %2</source>
-        <translation>由 %1 批准：%2</translation>
-    </message>
-    <message>
-        <source>refused: %1</source>
-        <translation>被拒绝：%1</translation>
-    </message>
-    <message>
-        <source>told the customer: %1</source>
-        <translation>已告知客户：%1</translation>
-    </message>
-    <message>
-        <source>%1; it counts %2</source>
-        <translation>%1；统计范围：%2</translation>
-    </message>
-    <message>
         <source>rule %1</source>
         <translation>规则 %1</translation>
     </message>
@@ -2329,48 +2269,8 @@
         <translation>zh_CN</translation>
     </message>
     <message>
-        <source>%1 us</source>
-        <translation>%1 µs</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%1 h</source>
-        <translation>%1 小时</translation>
-    </message>
-    <message>
-        <source>%1 d</source>
-        <translation>%1 天</translation>
-    </message>
-    <message>
-        <source>; </source>
-        <translation>；</translation>
-    </message>
-    <message>
-        <source>: </source>
-        <translation>：</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
-    </message>
-    <message>
-        <source> and </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source> (record %1)</source>
-        <translation>（记录 %1）</translation>
     </message>
 </context>
 <context>
@@ -2760,22 +2660,6 @@ The history goes back to %1.</source>
         <translation>ABORT</translation>
     </message>
     <message>
-        <source>%1 knows the decision: %2.</source>
-        <translation>%1 知道决定：%2。</translation>
-    </message>
-    <message>
-        <source>%1 wrote %2 to disk before it went down (record %3).</source>
-        <translation>%1 在宕机前已将 %2 写盘（记录 %3）。</translation>
-    </message>
-    <message>
-        <source>%1 holds its %2 on disk (record %3).</source>
-        <translation>%1 的 %2 已落盘（记录 %3）。</translation>
-    </message>
-    <message>
-        <source>%1 holds the coordinator&apos;s %2 on disk (record %3).</source>
-        <translation>%1 持有协调者的 %2，已落盘（记录 %3）。</translation>
-    </message>
-    <message>
         <source>Deliver %1 to 1 branch</source>
         <translation>把 %1 送达 1 个分支</translation>
     </message>
@@ -2836,30 +2720,6 @@ The history goes back to %1.</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>Safe to commit</source>
-        <translation>可安全提交</translation>
-    </message>
-    <message>
-        <source>Safe to roll back</source>
-        <translation>可安全回滚</translation>
-    </message>
-    <message>
-        <source>%1 has read its decision log again and holds no decision: presumed abort.</source>
-        <translation>%1 已重新读取决定日志，其中没有决定：推定中止。</translation>
-    </message>
-    <message>
-        <source>%1 refused, and its refusal is on disk: no commit is possible.</source>
-        <translation>%1 已拒绝，且拒绝已落盘：不可能提交。</translation>
-    </message>
-    <message>
-        <source>Commits with damage</source>
-        <translation>将提交，但有差错</translation>
-    </message>
-    <message>
-        <source>Rolls back with damage</source>
-        <translation>将回滚，但有差错</translation>
-    </message>
-    <message>
         <source>The other branches cannot end any other way: passing it on to them is not forcing.</source>
         <translation>其余分支不可能有别的结局：把决定传达给它们不是强制。</translation>
     </message>
@@ -2884,10 +2744,6 @@ The history goes back to %1.</source>
         <translation>再做一步即安全</translation>
     </message>
     <message>
-        <source>%1 still collects votes. An abort there is the coordinator&apos;s own decision: every branch will follow it, and nothing is forced.</source>
-        <translation>%1 仍在收集投票。在那里中止是协调者自己的决定：每个分支都会遵从，没有任何强制。</translation>
-    </message>
-    <message>
         <source>Abort at %1</source>
         <translation>在 %1 处中止</translation>
     </message>
@@ -2902,10 +2758,6 @@ The history goes back to %1.</source>
     <message>
         <source>Tell me when it is settled</source>
         <translation>了结时通知我</translation>
-    </message>
-    <message>
-        <source>%1 has not voted. Once its refusal is on disk, no commit is possible. If it has voted meanwhile, nothing changes and we look again.</source>
-        <translation>%1 尚未投票。其拒绝一旦落盘，就不可能提交。若它在此期间已投票，则一切不变，我们再看。</translation>
     </message>
     <message>
         <source>Ask %1 to refuse</source>
@@ -3240,10 +3092,6 @@ The history goes back to %1.</source>
         <translation>结局不一</translation>
     </message>
     <message>
-        <source>%1 committed and others rolled back, though nobody was forced: the protocol did not keep its promise.</source>
-        <translation>%1 已提交，其他分支却已回滚，而没有人强制过：协议没有守住它的承诺。</translation>
-    </message>
-    <message>
         <source>If COMMIT is to stand:</source>
         <translation>如以 COMMIT 为准：</translation>
     </message>
@@ -3468,10 +3316,6 @@ The history goes back to %1.</source>
         <translation>被强制为两种结局</translation>
     </message>
     <message>
-        <source>%1 has lost its records of that time, and the branches were forced both ways. Money is wrong until all say the same.</source>
-        <translation>%1 丢失了当时的记录，而各分支被强制为两种结局。在所有分支一致之前，账目是错的。</translation>
-    </message>
-    <message>
         <source>%1 has booked %2.</source>
         <translation>%1 已入账 %2。</translation>
     </message>
@@ -3482,10 +3326,6 @@ The history goes back to %1.</source>
     <message>
         <source>Whoever decides what stands says so in a terminal, for each branch that did the other: indoubtctl tx resolve. What it did is damage then, and can be compensated here.</source>
         <translation>由人决定以哪种结局为准，并在终端中对每个做法相反的分支说明：indoubtctl tx resolve。该分支所做的随即成为差错，可在此补偿。</translation>
-    </message>
-    <message>
-        <source>%1 has lost its records of that time, and no branch that answers knows the decision. Both endings are possible.</source>
-        <translation>%1 丢失了当时的记录，能答复的分支也都不知道决定。两种结局都有可能。</translation>
     </message>
     <message>
         <source>A coordinator without a record proves an abort only if its log is whole. What its customer was told may say how it was decided.</source>
@@ -3572,10 +3412,6 @@ The history goes back to %1.</source>
         <translation>涉及 %1</translation>
     </message>
     <message>
-        <source>Every branch was forced, and %1 has lost its records of that time: nobody will ever know how it was decided.</source>
-        <translation>所有分支都被强制，而 %1 丢失了当时的记录：没有人会知道当时是如何决定的。</translation>
-    </message>
-    <message>
         <source>What was forced is all that there is. Forgetting it takes it off the lists; the log keeps it.</source>
         <translation>被强制的结果就是全部。清除会将其从列表中移除；日志会保留它。</translation>
     </message>
@@ -3652,10 +3488,6 @@ The history goes back to %1.</source>
         <translation>没有执行。%1</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
         <source>Both endings are possible. &lt;b&gt;How long it has waited is not evidence.&lt;/b&gt;</source>
         <translation>两种结局都有可能。&lt;b&gt;等了多久不是证据。&lt;/b&gt;</translation>
     </message>
@@ -3674,10 +3506,6 @@ The history goes back to %1.</source>
     <message>
         <source>%1 had ended before.</source>
         <translation>%1 笔此前已结束。</translation>
-    </message>
-    <message>
-        <source>%1...</source>
-        <translation>%1...</translation>
     </message>
     <message>
         <source>No COMMIT as the accounts stand: it needs the YES of %1, where the account has too little money.</source>
@@ -3894,6 +3722,10 @@ The history goes back to %1.</source>
     <message>
         <source>If an account has already spent that money, first grant it an overdraft or pay money in.</source>
         <translation>如果账户已花掉这笔钱，请先为其设置透支额度或存入资金。</translation>
+    </message>
+    <message>
+        <source>If it has voted in the meantime, nothing changes.</source>
+        <translation>如果它在此期间已经投票，则不会有任何改变。</translation>
     </message>
 </context>
 <context>
@@ -5114,6 +4946,13 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::desk::ManyAction</name>
+    <message>
+        <source>%1...</source>
+        <translation>%1...</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk::ManyPane</name>
     <message>
         <source>%1 without %2 older</source>
@@ -5801,10 +5640,6 @@ The history goes back to %1.</source>
     <message>
         <source>Copied. Do the same at every server; what you did there shows here within seconds.</source>
         <translation>已复制。请在每台服务器上照做；您在那里所做的，几秒内会显示在这里。</translation>
-    </message>
-    <message>
-        <source>the server does not answer</source>
-        <translation>服务器没有应答</translation>
     </message>
     <message>
         <source>%1 What it has prepared stays prepared.</source>
@@ -14381,28 +14216,10 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::widgets::XidLabel</name>
-    <message>
-        <source>xid %1</source>
-        <translation>xid %1</translation>
-    </message>
-    <message>
-        <source>Copy xid</source>
-        <translation>复制 xid</translation>
-    </message>
-</context>
-<context>
     <name>log</name>
     <message>
         <source>matches with the rest of the filter</source>
         <translation>与筛选的其余部分匹配</translation>
-    </message>
-</context>
-<context>
-    <name>theme</name>
-    <message>
-        <source>%1 is not installed (package %2); %3 stands in</source>
-        <translation>没有安装 %1（软件包 %2）；以 %3 代替</translation>
     </message>
 </context>
 <context>
