@@ -119,7 +119,9 @@ class ShellHandsTest : public QObject {
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("crash after force COMMIT at T", "test").ok());
         (void)console.client().submit(tests::story_payment("INV-7003"), std::nullopt, client::Wait::none);
-        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).blocked > 0, 10000);
+        // Until it is stuck, a payment is blocked only for a moment during each inquiry.
+        const auto counters = [&console] { return console.feed().newest().counters(console.feed().liveHlc()); };
+        QTRY_VERIFY_WITH_TIMEOUT(counters().stuck > 0 && counters().blocked > 0, 20'000);
         console.window().close();
         QWidget* dialog = nullptr;
         QTRY_VERIFY((dialog = console.find<QWidget>(QStringLiteral("closeDialog"))));

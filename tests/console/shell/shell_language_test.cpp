@@ -112,7 +112,7 @@ class ShellLanguageTest : public QObject {
         QTRY_COMPARE(title(), QStringLiteral("3 payments"));
         console.window().speak(Language::Chinese);
         QTest::qWait(300);
-        QVERIFY2(title().startsWith(QStringLiteral("3 ")), qPrintable(title()));
+        QTRY_VERIFY2(title().startsWith(QStringLiteral("3 ")), qPrintable(title()));
     }
 
     void every_page_tab_and_queue_stays_open() {

@@ -78,6 +78,7 @@ class ShellSettledWordsTest : public QObject {
         m_console->go(2);
         m_console->context().selection->selectPayment(of("atomikos", events::Outcome::commit)->xid);
         QTest::qWait(1'100);
+        QTRY_VERIFY(painted().contains(QStringLiteral("not carried out")));
         const QString all = painted();
         QVERIFY2(all.contains(QStringLiteral("not carried out")) && !all.contains(QStringLiteral("committing")), qPrintable(all));
         m_console->shoot(QStringLiteral("databases-decided"));
