@@ -17,9 +17,9 @@ class OperationsTest : public QObject {
     void a_coordinator_lost_after_its_decision_leaves_branches_in_doubt_until_it_returns() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "send", "COMMIT", "at", "T"}).code, 0);
         const auto submit = m_daemon->begin({"submit", "--first", "--json"});
+        QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QVERIFY(row().value("held_minor").toInteger() == 12000);
-        QCOMPARE(node_state("T"), QString("down"));
         QTRY_VERIFY_WITH_TIMEOUT(row().value("cause").toString().contains("T"), 10'000);
         const Answer shown = m_daemon->ctl({"tx", "show", "INV-2042"});  // each branch says what it waits for
         QVERIFY2(shown.out.count("T is down: may not decide alone") == 3, shown.text());
@@ -46,6 +46,7 @@ class OperationsTest : public QObject {
     void a_decision_that_is_delivered_by_hand_breaks_no_invariant() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "send", "COMMIT", "at", "T"}).code, 0);
         const auto submit = m_daemon->begin({"submit", "--first", "--json"});
+        QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QCOMPARE(m_daemon->ctl({"tx", "deliver", "INV-2042"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(m_daemon->total("EUR", "held_minor"), 0, 10'000);
