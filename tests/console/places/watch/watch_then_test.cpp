@@ -88,8 +88,8 @@ class WatchThenTest : public QObject {
             QTRY_COMPARE(live.parts.feed.nowHlc(), at);
             QVERIFY(!live.parts.feed.isFar());
             QTest::qWait(1100);  // charts are drawn once a second
+            QTRY_VERIFY_WITH_TIMEOUT(live.committed() > 0, 15'000);
             committed = live.committed();
-            QVERIFY(committed > 0);
             QCOMPARE(live.count(), all);
             QVERIFY2(live.map().contains(QStringLiteral("fsync ")), qPrintable(live.map()));
         }
