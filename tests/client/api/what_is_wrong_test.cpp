@@ -79,6 +79,11 @@ class WhatIsWrongTest : public QObject {
         QVERIFY(client.add_fault("cut A and B", "Ana").ok());
         QVERIFY(client.node(base::NodeId::of("C"), view::NodeAction::pause, "Ana").ok());
         QTest::qWait(2500);  // until the payment counts as stuck
+        const auto has_causes = [&] {  // ages follow the watermark, which lags on a busy machine
+            const auto now = client.rules().what_is_wrong();
+            return now.ok() && now->causes.size() >= 2;
+        };
+        QVERIFY(QTest::qWaitFor(has_causes, 20'000));
 
         std::uint64_t all = 0;
         view::View whole;
