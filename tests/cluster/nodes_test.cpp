@@ -30,6 +30,7 @@ class NodesTest : public QObject {
         QCOMPARE(paused->state, std::string("suspended"));
         auto submitted = live.client().submit(tests::story_payment("SLEEPY"), std::nullopt, Wait::none);
         QVERIFY(submitted.ok());
+        QVERIFY(live.until(submitted->xid, [](const view::Transaction& t) { return t.branch(NodeId::of("B")) != nullptr; }));
         QTest::qWait(300);
         auto shown = live.show(submitted->xid);
         QVERIFY(shown);
@@ -60,7 +61,7 @@ class NodesTest : public QObject {
     void a_payment_to_a_participant_that_crashed_is_aborted_and_after_its_restart_commits() {
         tests::LiveCluster live;
         auto options = live.options();
-        options.prepare_timeout_ms = 300;
+        options.prepare_timeout_ms = 2000;  // also the time that the later payments have to commit
         QVERIFY(live.start(options).ok());
         QVERIFY(live.client().node(NodeId::of("C"), NodeAction::crash, "Ana").ok());
         auto aborted = live.client().submit(tests::story_payment("C-GONE"), std::nullopt, Wait::applied);

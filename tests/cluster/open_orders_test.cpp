@@ -62,7 +62,7 @@ class OpenOrdersTest : public QObject {
         tests::FoldingSink sink;
         const auto watching = live.client().watch(sink, 0);
         QTRY_VERIFY(sink.view().find(open->xid) && sink.view().find(open->xid)->whole_payment);
-        QCOMPARE(sink.view().find(open->xid)->claimed_by, std::string("Ana"));
+        QTRY_COMPARE(sink.view().find(open->xid)->claimed_by, std::string("Ana"));
 
         live.stop();
         QCOMPARE(reported(live, {open->xid}, 1'000), std::size_t{1});

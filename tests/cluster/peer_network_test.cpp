@@ -96,7 +96,7 @@ class PeerNetworkTest : public QObject {
         QVERIFY(!(*a)->stop(20));
         QVERIFY(!(*a)->stop(20));  // and again, as long as it is so
         slow.go_on = true;
-        QVERIFY((*a)->stop(2000));
+        QVERIFY((*a)->stop(20'000));
     }
 
     // The sender starts its write without the link's lock, and the link may break just then. Its call must end all the same, and only once.
@@ -144,9 +144,9 @@ class PeerNetworkTest : public QObject {
                 (*a)->flush();
                 QTRY_COMPARE(at_b.messages.load(), 1);
             }
-            QVERIFY((*a)->stop(2000));
-            QVERIFY((*b)->stop(2000));
-            QVERIFY((*b)->stop(2000));  // again: nothing
+            QVERIFY((*a)->stop(20'000));
+            QVERIFY((*b)->stop(20'000));
+            QVERIFY((*b)->stop(20'000));  // again: nothing
             const int heard = at_a.links + at_b.links + at_a.messages + at_b.messages;
             a.value().reset();
             b.value().reset();

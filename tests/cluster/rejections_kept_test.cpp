@@ -40,6 +40,7 @@ class RejectionsKeptTest : public QObject {
             for (int i = 0; i < 30; ++i)
                 QVERIFY(!live.client().submit(tests::story_payment("AWAY-" + std::to_string(i)), std::nullopt, client::Wait::decided).ok());
         QTRY_COMPARE_WITH_TIMEOUT(counted(live), std::uint64_t{30}, 20'000);
+        QTRY_VERIFY(std::ranges::any_of(sink.seen(), [](const auto& event) { return view::turned_away(event) != 0; }));
         // Few events for many payments, and none passes for a sign of life.
         std::size_t events = 0;
         for (const auto& event : sink.seen())

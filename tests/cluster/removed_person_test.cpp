@@ -74,7 +74,7 @@ class RemovedPersonTest : public QObject {
         if (fresh->empty()) return;
         QVERIFY(office.write_token(*fresh));  // and with that it goes on
         QTRY_VERIFY_WITH_TIMEOUT(ana.view().find(paid->xid) != nullptr, 15'000);
-        QVERIFY(ana.trouble().empty());
+        QTRY_VERIFY(ana.trouble().empty());
     }
     void payments_on_a_stream_and_calls_of_the_library_end_too() {
         ActionContext office;

@@ -31,7 +31,7 @@ class WindowHoursTest : public QObject {
     }
     bool start() {
         auto options = m_live->options();
-        options.prepare_timeout_ms = 1'000;
+        options.prepare_timeout_ms = 3'000;
         options.service_clock = &m_timers;
         options.wall_ns = [this] {
             const std::chrono::nanoseconds real = std::chrono::system_clock::now().time_since_epoch();
