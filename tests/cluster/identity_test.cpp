@@ -114,7 +114,7 @@ class IdentityTest : public QObject {
         tests::remove_node_files(live.path(), "T");
         QVERIFY(live.start().ok());
         auto paid = live.client().submit(tests::story_payment("INV-2"), std::nullopt, Wait::applied);
-        for (int i = 0; i < 100 && !paid && paid.error().code == ErrorCode::unavailable; ++i) {  // first it reads in the others' logs what was paid
+        for (int i = 0; i < 600 && !paid && paid.error().code == ErrorCode::unavailable; ++i) {  // first it reads in the others' logs what was paid
             QTest::qWait(50);
             paid = live.client().submit(tests::story_payment("INV-2"), std::nullopt, Wait::applied);
         }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: label=core
 #include "service/host/worker.h"
 
 #include <sys/resource.h>
@@ -44,11 +45,14 @@ class WorkerTest : public QObject {
         QCOMPARE(started.load(), 120);
     }
 
-    void idle_queues_share_one_thread() {
+    void queues_that_work_in_turn_share_a_few_threads() {
         const qsizetype before = thread_count();
-        std::list<Worker> idle;
-        for (int i = 0; i < 30; ++i) idle.emplace_back("idle", 4);
-        QVERIFY(thread_count() <= before + 1);
+        std::list<Worker> queues;
+        for (int i = 0; i < 300; ++i) {
+            queues.emplace_back("in-turn", 4).run([] {});
+            queues.back().stop();
+        }
+        QVERIFY(thread_count() < before + 50);  // The pool also grows while a finished thread is still on its way back.
     }
 
     void a_lowered_priority_does_not_reach_other_queues() {

@@ -2,6 +2,7 @@
 #include "service/host/worker.h"
 
 #include <pthread.h>
+#include <sched.h>
 #include <sys/resource.h>
 
 #include <list>
@@ -52,8 +53,8 @@ class Worker::Pool {
     }
 
     void loop(std::list<std::thread>::iterator self) {
-        pthread_setname_np(pthread_self(), "worker");
-        const int priority = getpriority(PRIO_PROCESS, 0);
+        const auto scheduling = [] { return std::pair(getpriority(PRIO_PROCESS, 0), sched_getscheduler(0)); };
+        const auto normal = scheduling();
         std::unique_lock lock(m_mutex);
         for (;; ++m_spare) {
             m_ready.wait(lock, [this] { return m_stopping || !m_waiting.empty(); });
@@ -63,7 +64,7 @@ class Worker::Pool {
             if (--m_spare == 0) add_thread();
             lock.unlock();
             worker->drain();
-            const bool lowered = getpriority(PRIO_PROCESS, 0) != priority;
+            const bool lowered = scheduling() != normal;
             lock.lock();
             if (lowered && !m_stopping) break;
         }

@@ -192,6 +192,7 @@ class I18nMessagesTest : public QObject {
                         cause.both_ways = cause.late = cause.in_time = other;
                         cause.mended_hlc = repaired || over ? 17 : 0;
                         cause.leaves_hlc = over ? 18 : 0;
+                        QVERIFY(!view::text({}, cause).empty());
                         expectChinese(view::text({}, cause));
                     }
     }
