@@ -78,7 +78,7 @@ class WhatIsWrongTest : public QObject {
         QTRY_VERIFY(client.info()->nodes.front().state != "up");
         QVERIFY(client.add_fault("cut A and B", "Ana").ok());
         QVERIFY(client.node(base::NodeId::of("C"), view::NodeAction::pause, "Ana").ok());
-        QTest::qWait(2500);  // until the payment counts as stuck
+        QTest::qWait(2500);            // until the payment counts as stuck
         const auto has_causes = [&] {  // ages follow the watermark, which lags on a busy machine
             const auto now = client.rules().what_is_wrong();
             return now.ok() && now->causes.size() >= 2;

@@ -18,8 +18,7 @@ report::Reader readerOf(const Context& context) {
 void sayReport(report::Report& report) {
     const auto plain = [](const QString& text) { return widgets::withoutIsolates(text).toStdString(); };
     report::translate(
-        report, [&](const Text& text) { return plain(orderText(text)); },
-        [&](const std::string& text) { return plain(reasonText(text)); });
+        report, [&](const Text& text) { return plain(orderText(text)); }, [&](const std::string& text) { return plain(reasonText(text)); });
     report.language = QCoreApplication::translate("Reports", "en", "the language of a page, as HTML names it").toStdString();
 }
 

@@ -6,7 +6,6 @@
 #include "alerts/rules/rule.h"
 #include "feed/stream/place.h"
 
-
 namespace indoubt::console::watch {
 
 QString spanText(std::int64_t seconds);            // "5 min", "1 h"
