@@ -107,10 +107,8 @@ Text note_title(const Event& event, const Note& note) {
         case EventKind::submit: return note.payment ? titled_data(kind, best_reference(*note.payment)) : titled(kind, note.text);
         case EventKind::vote: return with_detail(titled_data(kind, word(note.vote)), refusal_words(note));
         case EventKind::decide: return with_detail(titled_data(kind, word(note.outcome)), refusal_words(note));
-        case EventKind::answer: {  // the commit path stores these two words without ids
-            const Text stage = note.topic == NoteTopic::applied ? msg("applied") : msg("decided");
-            return with_detail(titled_data(kind, word(note.outcome)), note.text == stage ? stage : note.text);
-        }
+        case EventKind::answer:  // the commit path stores these two words without ids
+            return with_detail(titled_data(kind, word(note.outcome)), note.text == "applied" ? msg("applied") : note.text == "decided" ? msg("decided") : note.text);
         case EventKind::apply: return and_money(titled_data(kind, mask_account(note.account)));
         case EventKind::undo:
         case EventKind::lock:
@@ -150,7 +148,8 @@ Text short_title(const Event& event) {
     if (const Record* record = event.record(); record && record->agreement) return record_head(event.kind, *record);
     if (!event.note()) return title(event);
     Note note = *event.note();
-    if (event.kind == EventKind::order && note.order) return titled(event.kind, as_given(*note.order).action);
+    const Text action = event.kind == EventKind::order && note.order ? as_given(*note.order).action : Text();
+    if (!action.empty()) return titled(event.kind, action == note.text ? Text() : action);
     note.text.clear();
     note.refusal = Refusal::none;
     note.order = nullptr;
@@ -167,7 +166,7 @@ Text raft_detail(const Event& event) {
 
 Text stored_name(const std::string& name) {
     const std::string last = name.substr(name.rfind(' ') + 1);
-    for (const Text& own : {msg("Coordinator"), msg("this program"), msg("Manager %1", last), msg("Participant %1", last), msg("Local %1", base::term(last))})
+    for (const Text& own : {msg("Coordinator"), msg("this program"), msg("Manager %1", last), msg("Participant %1", last), msg("Local sandbox"), msg("Local %1", base::term(last))})
         if (own == name) return own;
     return base::verbatim(name);
 }

@@ -3721,7 +3721,7 @@
     </message>
     <message>
         <source>applied</source>
-        <translation>已入账</translation>
+        <translation>已执行</translation>
     </message>
     <message>
         <source>decided</source>
@@ -3786,6 +3786,10 @@
     <message>
         <source>Participant %1</source>
         <translation>参与者 %1</translation>
+    </message>
+    <message>
+        <source>Local sandbox</source>
+        <translation>本地沙箱</translation>
     </message>
     <message>
         <source>Local %1</source>
@@ -9372,6 +9376,10 @@
         <translation>发往 %2 的 %1</translation>
     </message>
     <message>
+        <source>%2 %1</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
         <source>FAULT</source>
         <translation>故障</translation>
     </message>
@@ -9530,6 +9538,22 @@
     <message>
         <source>it begins with neither postgresql:// nor mariadb://</source>
         <translation>它既不以 postgresql:// 也不以 mariadb:// 开头</translation>
+    </message>
+    <message>
+        <source>sandbox</source>
+        <translation>沙箱</translation>
+    </message>
+    <message>
+        <source>drill</source>
+        <translation>演练</translation>
+    </message>
+    <message>
+        <source>test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>production</source>
+        <translation>生产</translation>
     </message>
     <message>
         <source>a server's name has 1 to 8 letters, digits and '-', got "%1"</source>

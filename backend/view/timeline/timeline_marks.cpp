@@ -23,7 +23,7 @@ Text fault_label(const Event& event) {
         if (event.kind == EventKind::hold) return msg("hold %1 from %2", name, message->from.name());
         return msg("%1 to %2", name, message->to.name());
     }
-    if (event.kind == EventKind::crash) return msg("crash %1", event.node.name());
+    if (event.kind == EventKind::crash) return msg("%2 %1", event.node.name(), msg("crash"));  // Chinese puts the node first
     return msg("FAULT");
 }
 

@@ -19,7 +19,7 @@ namespace {
 namespace files = std::filesystem;
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<std::string_view, 4> environments{"sandbox", "drill", "test", "production"};
+constexpr std::array environments{translatable("sandbox"), translatable("drill"), translatable("test"), translatable("production")};
 
 Result<> valid(const AttachedServer& server) {
     // The name stands for the server wherever nodes are listed.

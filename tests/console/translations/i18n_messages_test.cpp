@@ -36,8 +36,9 @@ class I18nMessagesTest : public QObject {
         if (const QString words = tests::englishLeft(rest).join(u' '); !words.isEmpty()) m_untranslated.insert(words, localized(text));
     }
 
-    static events::Event eventOf(events::OperatorNote order) {
+    static events::Event eventOf(events::OperatorNote order, const Text& text = {}) {
         events::Note note;
+        note.text = text;
         note.order = std::make_shared<const events::OperatorNote>(std::move(order));
         events::Event event;
         event.kind = events::EventKind::order;
@@ -102,6 +103,30 @@ class I18nMessagesTest : public QObject {
         QCOMPARE(localized(events::stored_name("Coordinator")), QStringLiteral("协调者"));
         QCOMPARE(localized(events::stored_name("Manager 2")), QStringLiteral("管理者 2"));
         QCOMPARE(localized(events::stored_name("check")), QStringLiteral("check"));
+        QCOMPARE(localized(events::stored_name("test")), QStringLiteral("test"));
+        QCOMPARE(localized(events::stored_name("Local sandbox")), QStringLiteral("本地沙箱"));
+        for (const char* environment : {"sandbox", "drill", "test", "production"}) expectChinese(base::term(environment));
+    }
+
+    void the_stage_of_an_answer_is_translated() {
+        for (const auto& [stage, chinese] : {std::pair{"decided", "已决定"}, std::pair{"applied", "已执行"}}) {
+            events::Note note;
+            note.text = base::verbatim(stage);
+            events::Event event;
+            event.kind = events::EventKind::answer;
+            event.payload = std::make_shared<const events::Note>(std::move(note));
+            QCOMPARE(console::log::detailText(event, nullptr), QString::fromUtf8(chinese));
+        }
+    }
+
+    void the_event_column_does_not_repeat_the_details_of_an_order() {
+        events::OperatorNote order;
+        order.action = msg("add fault: %1", base::fault_rule("cut T and A"));
+        QCOMPARE(console::log::kindText(eventOf(order, order.action)), QStringLiteral("指令"));
+    }
+
+    void the_timeline_names_the_node_that_crashed_first() {
+        QCOMPARE(localized(msg("%2 %1", "T", msg("crash"))), QStringLiteral("T 崩溃"));
     }
 
     void fault_rules_are_shown_as_sentences_data() {

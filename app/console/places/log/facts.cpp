@@ -32,6 +32,7 @@ QString id(base::NodeId node) { return qs(node.name()); }
 QString forPeople(const events::Event& event) {
     const Text& text = event.note()->text;
     if (event.kind == EventKind::fault_on || event.kind == EventKind::fault_off) return localized(base::fault_rule(text.english()));
+    if (event.kind == EventKind::answer && (text == "decided" || text == "applied")) return localized(base::term(text.english()));
     return localized(text.substr(0, text.english().find('\n')));
 }
 
