@@ -127,15 +127,15 @@ class DeskHistoryTest : public QObject {
         event.kind = events::EventKind::order;
         events::Note given;
         given.order = std::make_shared<const events::OperatorNote>(
-            events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {50, "T came back"}}));
+            events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {50, msg("%1 came back", "T")}}));
         event.payload = std::make_shared<const events::Note>(given);
         const console::shell::Parts parts;
         const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("集群"));
         QCOMPARE(rows.front().cells[4].text, QStringLiteral("T 恢复了运行"));
-        QCOMPARE(console::feed::factsText("C went down"), QStringLiteral("C 宕机了"));
-        QCOMPARE(console::feed::factsText("C was suspended"), QStringLiteral("C 曾被挂起"));
-        QCOMPARE(console::feed::factsText("T came back"), QStringLiteral("T 恢复了运行"));
+        QCOMPARE(console::feed::factsText(msg("%1 went down", "C")), QStringLiteral("C 宕机了"));
+        QCOMPARE(console::feed::factsText(msg("%1 was suspended", "C")), QStringLiteral("C 曾被挂起"));
+        QCOMPARE(console::feed::factsText(msg("%1 came back", "T")), QStringLiteral("T 恢复了运行"));
     }
 };
 
