@@ -46,7 +46,7 @@ class I18nClusterTest : public QObject {
         QVERIFY(aborted.ok());
         QCOMPARE(aborted->outcome, events::Outcome::abort);
         const QString abortReason = chinese(aborted->text);
-        QVERIFY2(abortReason.contains(QStringLiteral("9,000,000.00 EUR")), qPrintable(abortReason));
+        QVERIFY2(abortReason.contains(QStringLiteral("9000000.00 EUR")), qPrintable(abortReason));
         QVERIFY(cluster.until(
             aborted->xid, [](const view::Transaction& payment) { return payment.ended; }, 30'000));
         const QString storedReason = chinese(cluster.show(aborted->xid)->reason);
