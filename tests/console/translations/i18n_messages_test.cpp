@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Texts that the backend composes are shown in Chinese, and what a user typed is shown as it was typed.
 #include <QMap>
+#include <QTemporaryFile>
 
 #include "base/duration_text.h"
 #include "console/support/broken_life.h"
@@ -158,7 +159,9 @@ class I18nMessagesTest : public QObject {
     }
 
     void errors_in_a_payment_file_are_translated() {
-        const auto read = workload::read_csv("%PDF-1.7\n", "A.pdf");
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write("%PDF-1.7\n") > 0 && file.flush());
+        const auto read = workload::read_payment_file(file.fileName().toStdString());
         QVERIFY(!read.ok());
         QVERIFY(localized(read.error().message).contains(QStringLiteral("PDF 文档")));
         expectChinese(read.error().message);
@@ -198,7 +201,8 @@ class I18nMessagesTest : public QObject {
                         advice.node = T;
                         advice.lsn = lsn;
                         advice.rests_on = advice.would_settle = nodes;
-                        advice.toward = lsn == 0 ? events::Outcome::none : events::Outcome::commit;
+                        const bool open = lsn == 0 && advice.ground != commit::Ground::one_way_left;
+                        advice.toward = open ? events::Outcome::none : events::Outcome::commit;
                         expectChinese(advice::reason_of(advice, true));
                         expectChinese(advice::settled_by(advice));
                     }
