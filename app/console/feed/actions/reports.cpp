@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/actions/reports.h"
 
+#include <QCoreApplication>
+
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
