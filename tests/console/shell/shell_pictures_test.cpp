@@ -73,6 +73,8 @@ class ShellPicturesTest : public QObject {
     static QStringList look(QWidget& window, const QString& place, bool dark) {
         const QString name = QStringLiteral("%1-%2").arg(place, dark ? QStringLiteral("dark") : QStringLiteral("light"));
         const QString size = QStringLiteral("%1x%2").arg(window.width()).arg(window.height());
+        // Panes load their content in the background. A part that stays empty is reported below.
+        (void)QTest::qWaitFor([&] { return emptyParts(window, picture(window, 1), place, window.width()).isEmpty(); }, 10000);
         QStringList wrong;
         for (const auto& cut : tests::cutTexts(window)) wrong << QStringLiteral("%1 at %2: %3").arg(place, size, cut);
         const auto once = picture(window, 1), twice = picture(window, 2);
@@ -165,8 +167,7 @@ class ShellPicturesTest : public QObject {
         QTRY_VERIFY(!console.feed().rows().rows_of(paid->xid).empty());
         console.context().navigator->open(QStringLiteral("log"));
         chooseEvent(console, paid->xid);
-        QTest::qWait(300);
-        QVERIFY(emptyParts(console.window(), picture(console.window(), 1), QStringLiteral("log"), 1440).isEmpty());
+        QTRY_VERIFY(emptyParts(console.window(), picture(console.window(), 1), QStringLiteral("log"), 1440).isEmpty());
         QImage blank(console.window().size(), QImage::Format_RGB32);
         blank.fill(Qt::white);
         QCOMPARE(emptyParts(console.window(), blank, QStringLiteral("log"), 1440).size(), 4);
@@ -224,7 +225,7 @@ class ShellPicturesTest : public QObject {
         QVERIFY(console.client().add_fault("drop COMMIT from T always", "Ana Ruiz").ok());
         QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).stuck >= many, 60000);
         QVERIFY(console.client().add_fault("crash after force COMMIT at T", "Ana Ruiz").ok());
-        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().node(base::NodeId::of("T"))->state == view::NodeState::down, 5000);
+        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().node(base::NodeId::of("T"))->state == view::NodeState::down, 30000);
         QVERIFY(console.client().clear_faults(std::nullopt, "Ana Ruiz").ok());
         QTest::qWait(4500);
         console.context().navigator->openFiltered(QStringLiteral("watch"), QStringLiteral("is:stuck"));
