@@ -18,7 +18,7 @@ bool stands_for(const Rule& kept, const Rule& offered) {
 
 std::vector<Rule> suggested() {
     return {{translatable("Many refusals"), {}, "refused>20%", 300, {}},
-            {translatable("Open for long"), {}, "age>2m", 300, {}},  // in doubt, not delivered or waiting: somebody has to look
+            {translatable("Open for long"), {}, "age>2m", 300, {}},  // in doubt, not delivered or waiting
             {translatable("Slow payments"), {}, "took>2s", 300, {}}};
 }
 

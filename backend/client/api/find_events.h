@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every event that matches, over the whole history: all records of the nodes' logs, what befell the nodes, and what whoever asks has been
-// sent besides, in the one order. It reads every log from its first record on, page by page: for a worker, and for a table that somebody
-// saves.
+// Finds every matching event in the whole history: log records, node events and the events that the caller already has, in global order. It
+// reads every log from its start, so call it from a worker thread.
 #pragma once
 #include <cstdint>
 #include <functional>

@@ -8,9 +8,8 @@
 
 namespace indoubt::client {
 
-// Hands over the newest `tail` events that the cluster still has (0: all), in the order they come, until everything is delivered that was
-// so when it was asked. From a part of that, payments look as if nobody had ended them. `take` runs on another thread, and no more once
-// this returns.
+// Passes the newest `tail` events (0: all) to `take`, until the state at the time of the call is complete. Before that, finished payments
+// may look open. `take` runs on another thread, and is not called after this returns.
 base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std::function<void(events::Event&&)>& take);
 
 // The cluster as it was at a time that lies within `moment`.

@@ -22,7 +22,7 @@ struct RuleState {
 struct RuleList {
     std::vector<RuleState> rules;  // by name
     rules::ChannelSettings channels;
-    Text trouble;  // the last alert that did not reach somebody, and why; empty: none
+    Text trouble;  // the last notification that failed, and why; empty: none
     Coverages coverage;
 };
 

@@ -87,7 +87,7 @@ class Run {
         return m_gone;
     }
 
-    // `unsure`: it was refused, and somebody may have been quicker: look_anew tells, once the view has caught up.
+    // `unsure`: the action was rejected, perhaps because another operator was first. look_anew() decides once the view has caught up.
     Outcome order(const Member& member, bool& unsure) {
         if (auto changed = look_again(member)) return std::move(*changed);
         client::OrderRequest request{

@@ -32,7 +32,7 @@ void say(view::View& known, base::NodeId node, base::Incarnation incarnation, Ev
     known.fold(event);
 }
 
-// The same life has gone on, or has been away, since that was reported: whoever says it again forgets since when.
+// The view already has this incarnation in this state. Reporting it again would reset the time at which the state began.
 bool delivered_already(const view::View& known, const client::NodeStatus& node) {
     const auto* row = known.node(node.node);
     return row && row->incarnation == node.incarnation && view::word(row->state) == node.state;

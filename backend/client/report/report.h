@@ -12,8 +12,7 @@
 
 namespace indoubt::report {
 
-// What a column holds: words of the program's own; names, times and what people typed; a number; how many there were; why somebody did
-// something, in their words or, where nobody was asked, in the program's.
+// What a column holds: the program's text, data that is shown as it is, a number, the reason for an action, or a count.
 enum class Of : unsigned char { words, as_is, number, reason, count };
 
 struct Fact {

@@ -33,10 +33,10 @@ std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders);
 AwaitedPast awaited_past(const Members& members, const std::string& orders_file, const std::set<base::Xid>& open,
                          std::chrono::milliseconds most);
 
-// Those that a start did not find, while the nodes run, once the index has all orders: what waits in `delivered` is left out. The accounts
-// hold by now what these payments have moved, and whoever folds their records would book it again. So their branches come first and name no
-// account, and behind them, when they have been folded, what the coordinator and people have written down, with the whole payment. Of one
-// that `delivered` knows, though not what a node that was down has written of it, the branches are there already.
+// Claims that were not found at startup, read once the index has all operator actions; payments that wait in `delivered` are left out. The
+// balances already include these payments, and folding their records would book them again. So the branches come first, without accounts,
+// followed by the records of the coordinator and the operators, with the whole payment. If `delivered` knows a payment but lacks the
+// records of a node that was down, its branches are already there.
 struct LateClaims {
     std::vector<events::Event> branches, others;
     bool all = true;  // false: a log cannot be read now, or has not all records of some yet

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people said of payments that are still open, before a node's snapshot: claims, notes, and what a second person was asked for. No
-// machine needs it, so no snapshot holds it. Whoever starts a cluster needs it before anybody acts: a claim that is replayed late is a
-// payment that two people have.
+// Claims, notes and approval requests of open payments that precede a node's snapshot. No state machine needs them, so snapshots omit them.
+// They must be replayed before the cluster accepts actions, or two operators could claim the same payment.
 #pragma once
 #include <cstdint>
 #include <map>

@@ -340,7 +340,7 @@ runtime::OutAnswer DatabaseNode::deliver(const base::Xid& xid, const ForeignTran
     order.proof_lsn = decision.lsn;
     order.proof_node = decision.node;
     auto note = by;
-    note.action = base::term(events::word(order.kind));  // which way it ended, for whoever reads the audit
+    note.action = base::term(events::word(order.kind));  // the outcome, for the audit
     order.note = std::make_shared<const events::OperatorNote>(std::move(note));
     return tell(std::move(order));
 }

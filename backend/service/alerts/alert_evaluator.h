@@ -41,7 +41,7 @@ class AlertEvaluator {
     struct List {
         std::vector<Standing> rules;  // by name
         rules::ChannelSettings channels;
-        Text trouble;  // the last alert that did not reach somebody
+        Text trouble;  // the last notification that failed
     };
     // All calls: DATA_LOSS while the file cannot be read. It is looked at again each time, so that mending it is enough.
     Result<List> list();

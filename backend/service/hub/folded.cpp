@@ -37,7 +37,7 @@ bool is_prepared(const events::Event& event) {
     return event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::prepared;
 }
 
-// Its manager has reported it. Else these are the last words of a payment that was over: messages that somebody asked for later, or the
+// Its coordinator has reported the payment. Otherwise these are late events of a finished one: messages that were requested later, or the
 // ABORT of a branch that had not voted.
 bool is_managed(const std::vector<events::Event>& list) {
     return std::ranges::any_of(list, [](const events::Event& event) {

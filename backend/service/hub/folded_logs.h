@@ -10,8 +10,7 @@
 
 namespace indoubt::operators {
 
-// Which lives of nodes are known by more than their records: whoever kept that heard of their beginning. Of the others nobody knows whether
-// the node was up later, and which faults there were.
+// The incarnations whose start was observed live. For the others only log records exist, so uptime and faults are unknown.
 class DeliveredIncarnations {
   public:
     // In the one order. What has to be folded behind this event; nothing: all is known.

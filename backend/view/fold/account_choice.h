@@ -28,7 +28,7 @@ std::vector<std::string> banks_of(const AccountRow& row);
 std::string full_name(const AccountRow& row);
 
 struct ChosenAccount {
-    std::optional<AccountRow> row;  // none: nobody has such an account, or `unclear` says why it is ambiguous
+    std::optional<AccountRow> row;  // none: the account does not exist, or `unclear` says why it is ambiguous
     Text unclear;
 };
 // Of accounts with one number, the one at `bank`; without a bank the only one there is.

@@ -31,8 +31,7 @@ AlsoWait also_wait(const View& view, std::string_view cause, std::int64_t now_hl
 // Of the payments that a link has left behind, which is whole again, those whose votes are still collected. PREPARE and votes are sent
 // once, so what was lost does not come: they end with the coordinator's time for votes. What is decided is delivered again.
 std::size_t still_collected(const View& view, const Cause& cause);
-// A cause as its id names it, whoever wrote it down: a branch that has not received the decision counts as one that does not answer, so
-// "not-delivered.A" is "no-answer.A".
+// The canonical form of a cause id. A branch that lacks the decision counts as not answering: "not-delivered.A" is "no-answer.A".
 std::string cause_id(std::string_view written);
 // "the link from T to B is cut: B does not hear T"
 Text cut_text(const CutLink& cut);

@@ -48,7 +48,7 @@ void judge_request(Transaction& tx, const std::vector<NodeRow>& nodes, std::int6
 
 // All requests in the events of one payment, oldest first. An unanswered request that is followed by another one has expired.
 std::vector<ForceRequest> requests_in(std::vector<events::Event> events);
-// Whoever had asked has ended it: then nobody has declined it.
+// The requester ended the request, so it was not declined.
 bool is_withdrawn(const ForceRequest& request);
 
 }  // namespace indoubt::view

@@ -27,9 +27,9 @@ inline bool is_other_program(const View& view, NodeId node) {
 // Such programs by the names that people know. A node name has room for only 8 letters, as in "pg-subs".
 // "SQLAlchemy", "Narayana": as its transactions say who has made them. One that has none any more goes by its node's name.
 Text program_name(const View& view, const Cause& cause);
-// A subscription ends what it has prepared as soon as its publisher has, and stops for good if anybody else does.
+// A subscription resolves its prepared transactions after its publisher does, and fails permanently if another session resolves them.
 bool settles_itself(NodeId program);
-// A server had ended it against the decision, and somebody has said since that its data is right again.
+// A server ended it against the decision, and an operator has since confirmed that the data is repaired.
 bool put_right(const Transaction& tx);
 
 }  // namespace indoubt::view

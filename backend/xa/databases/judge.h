@@ -16,7 +16,7 @@ namespace indoubt::databases {
 struct Keeping {
     Text where;           // "in its object store, as the file ..."
     Text absent;          // what it means that nothing stands there
-    Text by_itself = {};  // when the manager settles the branch without anybody's help; empty: it does not
+    Text by_itself = {};  // when the manager resolves the branch by itself; empty: it does not
 };
 Keeping keeping(const Maker& maker);
 // "ana with payroll from 10.0.0.7". Nobody here knows whether a manager still runs, but a session that is connected is a sign of it.

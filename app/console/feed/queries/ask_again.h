@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An answer that lacks what a node's log would have contributed says so: "T is not up". It is asked for again when a node is back, or it
-// would go on saying that for as long as nobody asks anything else. While something is still missing it is asked less and less often: a
-// node stays away, an index is being made, or a log is damaged. GUI thread.
+// Repeats a query whose answer was incomplete because a log could not be read: when a node is back, and with backoff while a node is down,
+// an index is being built or a log is damaged. GUI thread only.
 #pragma once
 #include <QObject>
 #include <functional>
