@@ -92,7 +92,8 @@ class Commands:
         folder = os.path.dirname(path)
         entry = self.by_file.get(path) or self.by_file.get(path[:-2] + ".cpp")
         while entry is None and folder:
-            entry = next((entry for file, entry in self.by_file.items() if file.startswith(folder + "/")), None)
+            neighbours = (entry for file, entry in self.by_file.items() if file.startswith(folder + "/"))
+            entry = max(neighbours, key=lambda one: len(one["command"]), default=None)  # It has the most include paths.
             folder = os.path.dirname(folder)
         return entry
 
