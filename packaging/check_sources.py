@@ -92,8 +92,9 @@ class Commands:
         folder = os.path.dirname(path)
         entry = self.by_file.get(path) or self.by_file.get(path[:-2] + ".cpp")
         while entry is None and folder:
-            neighbours = (entry for file, entry in self.by_file.items() if file.startswith(folder + "/"))
-            entry = max(neighbours, key=lambda one: len(one["command"]), default=None)  # It has the most include paths.
+            neighbours = [other for file, other in self.by_file.items() if file.startswith(folder + "/")]
+            neighbours.sort(key=lambda other: len(other["command"]))  # The longest command has the most include paths.
+            entry = neighbours[-1] if neighbours else None
             folder = os.path.dirname(folder)
         return entry
 
