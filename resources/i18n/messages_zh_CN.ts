@@ -28,6 +28,14 @@
         <translation>第 %1 行</translation>
     </message>
     <message>
+        <source>applied</source>
+        <translation>已执行</translation>
+    </message>
+    <message>
+        <source>decided</source>
+        <translation>已决定</translation>
+    </message>
+    <message>
         <source>turned away 1 payment</source>
         <translation>拒收 1 笔支付</translation>
     </message>
@@ -3718,14 +3726,6 @@
     <message>
         <source>%1: %2 by %3</source>
         <translation>%1：%2，由 %3 下达</translation>
-    </message>
-    <message>
-        <source>applied</source>
-        <translation>已执行</translation>
-    </message>
-    <message>
-        <source>decided</source>
-        <translation>已决定</translation>
     </message>
     <message>
         <source>%1 behind %2</source>

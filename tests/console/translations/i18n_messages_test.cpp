@@ -113,6 +113,7 @@ class I18nMessagesTest : public QObject {
         for (const auto& [stage, chinese] : {std::pair{"decided", "已决定"}, std::pair{"applied", "已执行"}}) {
             events::Note note;
             note.text = base::verbatim(stage);
+            if (note.text == "applied") note.topic = events::NoteTopic::applied;
             events::Event event;
             event.kind = events::EventKind::answer;
             event.payload = std::make_shared<const events::Note>(std::move(note));
