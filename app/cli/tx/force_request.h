@@ -9,8 +9,8 @@
 namespace indoubt::cli {
 
 void print_request(const view::ForceRequest& request);  // who asks, for what, on what it rests, and what became of it
-// An outcome that needs a second person is asked for, and not forced: the usual way, and reported as such. The exit code is 1, for nothing
-// is forced yet. False: `error` says something else, or a script reads it.
+// Reports that a forced outcome awaits four-eyes approval. The exit code is 1, because nothing has been forced yet. Returns false if
+// `error` means something else, or if the output is for a script.
 bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error);
 std::string how_to_approve(const base::Xid& xid);
 // When the request was made that stands now, by which an answer to it names it; 0: there is none, or it cannot be read.
