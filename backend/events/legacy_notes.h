@@ -27,7 +27,7 @@ ManagerLog legacy_manager_log(std::string_view reason);
 // The XA server that the reason of a transaction names as not remembering the outcome, if any.
 NodeId legacy_unconfirmed_at(std::string_view reason);
 
-// The facts of a released client's request. It carries what the customer was told inside the reason, and that is all that is read from it.
+// The facts of a released client's request. Only the sentences given to the customer are read, which it carries inside the reason.
 NoteFacts facts_of_request(OrderKind action, std::string_view reason);
 
 }  // namespace indoubt::events

@@ -85,7 +85,7 @@ struct NoteFacts {
     ApprovalRequest request = {};                // request
     std::string approved_by = {};                // action; empty: it needed no approval
     std::string previous_owner = {};             // claim, release; empty: the payment was not claimed
-    std::vector<Text> informed = {};             // remark, request, forced outcome: the sentences that the customer was told
+    std::vector<Text> informed = {};             // remark, request, forced outcome: the sentences given to the customer
     Expiry expiry = {};                          // expiry
     Rejection rejection = {};                    // rejection
     Alert alert = {};                            // alert

@@ -49,7 +49,7 @@ std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const Operato
 
 NoteKind note_kind(OrderKind action);
 
-// The reason of a client's request as it is stored, and as released services expect it: with what the customer was told.
+// The reason of a client's request as it is stored and as released services expect it, including the sentences given to the customer.
 std::string request_reason(OrderKind action, const std::string& comment, const std::vector<Text>& informed);
 // The end of a reason whose facts have `unconfirmed_at`; empty without a server.
 Text unconfirmed_suffix(NodeId server);

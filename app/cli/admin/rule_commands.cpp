@@ -242,7 +242,7 @@ base::Result<std::string> line_of(const std::string& option, const std::string& 
 }
 
 // `given`: which of the two are to be changed.
-void set_ways(Context& context, const RuleOptions& options, bool webhook, bool mail) {
+void change_channels(Context& context, const RuleOptions& options, bool webhook, bool mail) {
     auto address = line_of("--webhook", options.channels.webhook);
     if (!context.take(address)) return;
     auto people = line_of("--mail", join(options.channels.mail, ","));
@@ -285,7 +285,7 @@ void describe_rule(CLI::App& command, RuleOptions& options) {
 void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr<RuleOptions>& options) {
     auto* channel = add_group(app, "channel", "configure and test the notification channels for alerts");
     channel->add_subcommand("list", "show the webhook URL and the mail recipients")->callback([&context] {
-        set_ways(context, {}, false, false);
+        change_channels(context, {}, false, false);
     });
 
     auto* change = channel->add_subcommand("set", "set the webhook URL or the mail recipients, and show the result");
@@ -303,7 +303,7 @@ void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr
                      ->allow_extra_args(false);
     change->add_flag("--enable", options->on, "enable notifications, which are disabled in a cluster restored from a backup");
     change->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
-    change->callback([&context, options, webhook, mail] { set_ways(context, *options, webhook->count() > 0, mail->count() > 0); });
+    change->callback([&context, options, webhook, mail] { change_channels(context, *options, webhook->count() > 0, mail->count() > 0); });
 
     auto* test = channel->add_subcommand("test", "send a test notification and report the result");
     test->add_option("channel", options->channel_kind, "window (the console), desktop, webhook or mail")

@@ -13,7 +13,7 @@ struct ForMany {
     std::string filter, reason, ticket, key;
     bool yes = false;
     std::int64_t look_again_ns = 0;
-    std::vector<Text> informed = {};  // of a note: what the customers were told
+    std::vector<Text> informed = {};  // of a note: the sentences given to the customers
 };
 void order_many(Context& context, client::Action action, const ForMany& options);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the program that stands for the databases (`indoubt --databases`) knows of their transactions beside what the servers tell: the xid
-// that its console shows, and which of them have ended both ways.
+// What the `indoubt --databases` process knows about the databases' transactions beyond what the servers report: the xid that its console
+// shows, and which transactions have a mixed outcome.
 #pragma once
 #include <map>
 #include <set>

@@ -17,7 +17,7 @@ struct Message {
 std::string title(const Message& message);  // one line, such as "Indoubt: many refusals"
 std::string body(const Message& message);   // the text, the start time and the rule's filter
 
-// One JSON object: kind ("alert"), test, rule, rings, text, filter, since (UTC, ISO 8601), since_ns, cluster.
+// One JSON object: "kind" ("alert"), "test", "rule", "rings", "text", "filter", "since" (UTC, ISO 8601), "since_ns", "cluster".
 std::string as_json(const Message& message);
 // A complete mail. User text is encoded, so that it cannot inject a header.
 std::string as_mail(const Message& message, const std::vector<std::string>& to);

@@ -186,7 +186,7 @@ Text Gauge::reading() const {
     return {};
 }
 
-// This text stands in the log and beside the alert for as long as it rings. An age would be wrong a second later.
+// This text is logged and is shown for as long as the alert fires, so it contains no age, which would be wrong a second later.
 Text Gauge::firing_reason() const {
     return m_limit.measure == Measure::age ? msg("a payment is open for longer than %1", more_than_text(m_limit)) : reading();
 }

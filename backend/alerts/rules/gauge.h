@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One rule over the payments of a cluster: what it reads now, when it begins to ring, and when that is over. It keeps sums of each second
-// and looks at no payment twice, so its cost does not grow with the span. The same code judges what happens now and what is read out of the
-// logs, and the caller supplies the time. One thread at a time.
+// Evaluates one rule over a cluster's payments: its current value, when it fires and when it resolves. It keeps sums for each second and
+// reads no payment twice, so its cost does not grow with the span. The same code evaluates live events and events read from the logs, and
+// the caller supplies the time. One thread at a time.
 #pragma once
 #include <cstdint>
 #include <deque>
@@ -40,20 +40,20 @@ class Gauge {
 
     struct Turn {
         bool firing = true;         // false: it is over
-        std::int64_t since_ns = 0;  // since when it rings or rang: with the rule's name, which alert
+        std::int64_t since_ns = 0;  // when it fired; with the rule's name, this identifies the alert
         std::int64_t at_ns = 0;
-        Text text;   // why it begins, in words that stay true while it rings; at the end, what the gauge reads now
+        Text text;   // why it fires, worded to stay true meanwhile; on resolving, the current value
         Text worst;  // at the end: the most that it read
     };
     using Tell = std::function<void(const Turn&)>;
     // Everything that ended before `watermark_ns` has been taken. Judges each second up to there.
     void advance(std::int64_t watermark_ns, const Tell& tell);
 
-    // It rang before this process began, or before the stretch of logs that is read.
+    // The alert fired before this process started, or before the range of the logs that is read.
     void resume(std::int64_t since_ns) { m_since_ns = since_ns; }
     std::int64_t firing_since_ns() const { return m_since_ns; }  // 0: it does not
     Text reading() const;                                        // in words
-    const Text& worst() const { return m_worst_text; }           // the most that it has read while it rings; empty: it does not
+    const Text& worst() const { return m_worst_text; }           // the worst value while it fires; empty if it does not
     std::uint64_t counted() const { return m_counted; }          // payments that matched and ended since it judges
 
   private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// On which ways people have heard that a rule rings, and not yet that it is over. Kept on disk, so that after a restart nobody hears it
-// twice and everybody hears it. A value.
+// The channels that were notified that an alert fires, and not yet that it resolved. The value is kept on disk, so that a restart neither
+// repeats nor loses a notification.
 #pragma once
 #include <cstdint>
 #include <map>

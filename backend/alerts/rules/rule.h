@@ -45,15 +45,15 @@ struct Rule {
 // As it is kept: each part in its canonical spelling. INVALID_ARGUMENT names the part that is wrong, and says what would be right.
 base::Result<Rule> valid(Rule rule);
 
-// The payments that such a rule counts as too much where it begins to ring at that moment, as a filter: of a share those that were refused
-// or slow. It names the span, so it finds the same ones whenever it is asked; only for an age it finds those that are open then. Payments
-// that were turned away before they began are in no list. Of a valid rule.
+// A filter for the payments that a valid rule counts when it fires at that time; for a share, the refused or slow ones. The filter names
+// the time range, so it always finds the same payments, except that for an age it finds those that are open then. Payments that were
+// rejected before they began are in no list.
 std::string counted(const Rule& rule, std::int64_t since_ns);
 
 struct ChannelSettings {
     std::string webhook;            // an http or https address; empty: none
     std::vector<std::string> mail;  // addresses
-    bool off = false;               // alerts stay in the windows: this is a restored copy, and nobody has turned its ways on yet
+    bool off = false;               // no notifications are sent: this is a restored copy whose channels are not enabled yet
     friend bool operator==(const ChannelSettings&, const ChannelSettings&) = default;
 };
 // What somebody changes of them; the rest stays as it is by then.

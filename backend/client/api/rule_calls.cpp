@@ -145,7 +145,7 @@ class GrpcRules final : public RuleCalls {
     const std::unique_ptr<TypeCalls> m_types;
 };
 
-// A simulation or an import's rehearsal rings nobody.
+// A simulation or the dry run of an import has no alert rules.
 class NoRules final : public RuleCalls {
   public:
     Result<RuleList> list() override { return none(); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Alerts that reach people, as the client interface has them (operator_client.h): rules, their trial on the past, and the ways on which
-// they ring. Calls block up to their deadline.
+// The alert calls of the client interface (operator_client.h): rules, their trial on past payments, and notification channels. Calls block
+// up to their deadline.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -16,7 +16,7 @@ namespace indoubt::client {
 
 struct RuleState {
     rules::Rule rule;
-    std::int64_t since_hlc = 0;  // since when it rings; 0: it does not
+    std::int64_t since_hlc = 0;  // since when it fires; 0: it does not
     Text says;                   // now, in words
 };
 struct RuleList {
@@ -27,7 +27,7 @@ struct RuleList {
 };
 
 struct PastAlert {
-    std::int64_t from_hlc = 0, until_hlc = 0;  // until: 0, it would ring now
+    std::int64_t from_hlc = 0, until_hlc = 0;  // until: 0 if it would still be firing
     Text text;                                 // the worst that it would have said
 };
 struct RuleTrial {

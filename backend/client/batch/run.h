@@ -19,7 +19,7 @@ struct Intent {
     // Each payment's order has a key made of this and its xid. Who runs the same again with the same key orders nothing twice.
     std::string key;
     std::int64_t look_again_ns = 0;   // of a note, a claim or a release
-    std::vector<Text> informed = {};  // of a note: what the customers were told
+    std::vector<Text> informed = {};  // of a note: the sentences given to the customers
 };
 
 enum class End : std::uint8_t {

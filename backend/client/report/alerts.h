@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rules that rang in a stretch of time, from when until when: what a rule says stands in the logs as an order of its own.
+// The alerts that fired in a time range, with their start and end. Each transition of a rule is logged as an operator note.
 #pragma once
 #include "client/api/operator_client.h"
 #include "client/report/past_cause.h"

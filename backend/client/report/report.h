@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A report of one thing, for a colleague, a ticket or a file: sentences, facts, charts and tables; and the two ways to write it down. Names
-// and references may hold anything: in both ways they stay text (base/shown_text.h). Pure functions; any thread.
+// A report for a colleague, a ticket or a file, made of sentences, facts, charts and tables, and its two output formats. Names and
+// references may contain anything, and both formats keep them as plain text (base/shown_text.h). Pure functions; any thread.
 #pragma once
 #include <functional>
 #include <string>

@@ -34,7 +34,7 @@ bool all_voted(const view::Transaction& t) {
     return !t.branches.empty() && std::all_of(t.branches.begin(), t.branches.end(), [](const auto& one) { return one.prepared_hlc != 0; });
 }
 
-// Whose votes went the same ways.
+// The key that groups payments whose votes took the same routes.
 std::vector<base::NodeId> routes_of(const view::Transaction& t) {
     std::vector<base::NodeId> routes;
     for (const auto& branch : t.branches) routes.push_back(branch.node);

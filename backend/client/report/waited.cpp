@@ -23,7 +23,7 @@ namespace {
 constexpr std::int64_t second_long = 1'000'000'000;
 constexpr std::int64_t around_ns = 60 * second_long;     // looked at first on each side of the stretch
 constexpr std::int64_t goes_on_ns = 30 * second_long;    // what is wrong so near to the border of what is known may go on behind it
-constexpr std::int64_t made_good_ns = 60 * second_long;  // after a mend; who waits longer waits for something else, too
+constexpr std::int64_t made_good_ns = 60 * second_long;  // after a repair; a longer wait has another cause as well
 constexpr int around_most = 7;                           // each look at twice as much: two hours
 
 class Search {
@@ -100,7 +100,7 @@ class Search {
         std::vector<std::size_t> places;
         m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
             const PastCause& one = m_breaks[place];
-            // It ended before the mend or within a minute of it, so nothing else held it up.
+            // It ended before the repair or within a minute of it, so nothing else delayed it.
             const bool made_good = one.until_hlc == 0 || end - one.until_hlc <= made_good_ns;
             const bool meets = one.since_hlc <= m_span.until_hlc && (made_good ? end : one.until_hlc) >= m_span.from_hlc;
             if (meets && waited_for(payment, one, m_reader.now_hlc)) places.push_back(place);
@@ -177,7 +177,7 @@ class Search {
         for (PastCause& one : forced_among(m_client, all, m_known.nodes, m_reader.now_hlc))
             if (one.meets(m_span.from_hlc, m_span.until_hlc)) causes.push_back(std::move(one));
         for (PastCause& one : alerts_in(m_client, begin, m_known.orders, m_span, m_reader.now_hlc)) causes.push_back(std::move(one));
-        // Who waits is tried again some seconds after a mend: a stretch that begins then tells what was wrong.
+        // Waiting payments are retried a few seconds after a repair, so a time range that begins then still reports the cause.
         std::erase_if(causes, [&](const PastCause& one) { return one.payments.empty() && !one.meets(m_span.from_hlc, m_span.until_hlc); });
         std::stable_sort(causes.begin(), causes.end(), [](const auto& a, const auto& b) { return a.since_hlc < b.since_hlc; });
         for (PastCause& one : causes)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The start's first half: every node's log is opened and read, and what cannot be read is classified by what it affects. A file that is
-// damaged, gone or somebody else's concerns its node, which stays down with the reason while the others serve. What an option or another
-// version of this program would mend concerns the cluster, and so does a directory in which no log can say whose it is.
+// The first half of startup: every node's log is opened and read, and failures are classified by what they affect. A damaged, missing or
+// foreign file affects only its node, which stays down with the reason while the others serve. A failure that an option or another version
+// of this program would fix affects the cluster, and so does a directory in which no log identifies its owner.
 #include <algorithm>
 #include <future>
 #include <map>

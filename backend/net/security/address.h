@@ -21,7 +21,7 @@ std::string uri_of(std::string_view address);
 // it stands leads to no directory.
 std::string address_given(const std::string& address);
 
-// The same text, or two ways to one socket.
+// Whether the texts are equal or name the same socket.
 bool same_address(const std::string& one, const std::string& other);
 
 }  // namespace indoubt::security

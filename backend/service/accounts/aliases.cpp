@@ -79,7 +79,7 @@ base::Result<base::NodeId> node_of_name(const view::View& view, const events::Pa
             node = holder->node;
             continue;
         }
-        // Closing the account and returning a misdirected payment are the two ways to move its money.
+        // Its money can move only by closing the account or by returning a misdirected payment.
         if (row.state == events::AccountState::closing || !payment.follows.empty()) return leg.node;
         const std::string meant = view::full_name(*holder);
         return base::invalid_argument(

@@ -30,7 +30,7 @@ struct ActionRequest {
     std::int64_t asked_hlc = 0;       // the approval request that the caller answers; 0 means the open one
     std::int64_t look_again_ns = 0;   // the reminder to set with a note, claim or release (events::OperatorNote)
     bool pays_file = false;           // the note concerns no payment: it records the import of the file named in the reason
-    std::vector<Text> informed = {};  // what the customer was told (events::NoteFacts)
+    std::vector<Text> informed = {};  // the sentences given to the customer (events::NoteFacts)
 };
 
 class ActionPipeline {

@@ -227,7 +227,7 @@ void AlertEvaluator::end_alert(const std::string& rule, std::int64_t since_ns, c
     m_turns.push_back({{rule, since_ns, false, why, {}}, {}});
 }
 
-// The logs tell what rang last. A rule that is gone meanwhile rings no more.
+// Restores the firing alerts from the logs. The alert of a rule that has since been removed resolves.
 void AlertEvaluator::resume_firing() {
     std::map<std::string, std::pair<events::Alert, Record>> last;
     ScheduleAlert schedule;
@@ -322,8 +322,8 @@ bool AlertEvaluator::write(const Record& note, Repeat repeat) {
     return comes;
 }
 
-// Before any of them is written down: while no node is up that has to wait, and that is when somebody should come. Whoever has heard that a
-// rule rings hears that it is over, too.
+// Runs before the transitions are logged, because logging waits while no node is up, which is when an operator is needed most. A channel
+// that was notified that an alert fires is also notified when it resolves.
 void AlertEvaluator::notify_transitions() {
     std::lock_guard lock(m_mutex);
     for (Turn& turn : m_turns) {

@@ -35,7 +35,7 @@ class AlertEvaluator {
 
     struct Standing {
         rules::Rule rule;
-        std::int64_t since_ns = 0;  // since when it rings; 0: it does not
+        std::int64_t since_ns = 0;  // since when it fires; 0: it does not
         Text reading;
     };
     struct List {
@@ -43,7 +43,7 @@ class AlertEvaluator {
         rules::ChannelSettings channels;
         Text trouble;  // the last notification that failed
     };
-    // All calls: DATA_LOSS while the file cannot be read. It is looked at again each time, so that mending it is enough.
+    // All calls return DATA_LOSS while the file cannot be read. Each call retries it, so repairing the file is enough.
     Result<List> list();
     Result<rules::Rule> set(rules::Rule rule, const events::OperatorNote& by);
     Result<rules::ChannelSettings> set(const rules::ChannelsChange& change, const events::OperatorNote& by);
@@ -71,7 +71,7 @@ class AlertEvaluator {
     void judge();
     void judge_schedule();
     Result<> acknowledge_schedule(const events::OperatorNote& by);
-    void resume_firing();  // with what rang when the last process ended
+    void resume_firing();  // with the alerts that were firing when the last process ended
     void take_up();        // m_mutex; the same, once the rules are known
     void notify_transitions();
     void write_turns();

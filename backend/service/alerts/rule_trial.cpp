@@ -81,7 +81,7 @@ class Trial {
     }
     RuleTrial take() {
         m_trial.payments = m_gauge.counted();
-        if (!m_trial.alerts.empty() && !m_gauge.worst().empty()) m_trial.alerts.back().text = m_gauge.worst();  // it rings still
+        if (!m_trial.alerts.empty() && !m_gauge.worst().empty()) m_trial.alerts.back().text = m_gauge.worst();  // still firing
         return std::move(m_trial);
     }
 

@@ -15,7 +15,7 @@ namespace indoubt::operators {
 
 struct RuleTrial {
     struct Alert {
-        std::int64_t from_ns = 0, until_ns = 0;  // until: 0, it would ring now
+        std::int64_t from_ns = 0, until_ns = 0;  // until: 0 if it would still be firing
         Text text;                               // the worst that it would have said
     };
     std::vector<Alert> alerts;  // the newest so many, oldest first

@@ -20,7 +20,7 @@ class LastFold {
                   LogCursor& cursor, const Host& host) const;
     const LogPlaces& places() const { return m_places; }
 
-    // The two ways to begin: with a keyframe, or none and the first record; or with what is there, of which `marks` tell more.
+    // Begins with a keyframe (without one, at the first record), or with the existing state, which `marks` describe further.
     Result<> begin(const std::optional<storage::Keyframe>& keyframe);
     void go_on(std::vector<events::Event>& marks) const;  // those that are folded already leave
 

@@ -33,8 +33,8 @@ struct ReadablePart {
     bool to_the_moment = false;  // nothing is missing before `until_hlc`
     static constexpr std::int64_t all = std::numeric_limits<std::int64_t>::max();
 };
-// What can be read of a damaged log from its beginning on, as a new log. A write-ahead log that does not belong to the database would hide
-// what that holds alone, so both ways are tried. `how` to open it with its write-ahead log. Errors: `to` cannot be written.
+// Copies the readable beginning of a damaged log to a new log. A foreign write-ahead log would hide the database's own contents, so it is
+// read both with and without it. `how` is the mode for opening it with its write-ahead log. Fails if `to` cannot be written.
 base::Result<ReadablePart> copy_readable(const std::string& from, Connection::Mode how, std::int64_t until_hlc, const std::string& to);
 
 }  // namespace indoubt::storage

@@ -224,7 +224,7 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
                 : msg("The payment itself counts: please do not pay again.")};
 }
 
-// With four-eyes approval, the customer was told at the time of the request, not of the approval.
+// With four-eyes approval, the customer was informed at the time of the request, not of the approval.
 static std::int64_t written_hlc(const view::GivenOrder& order, const std::vector<view::GivenOrder>& orders) {
     if (order.facts.approved_by.empty()) return order.hlc;
     std::int64_t asked = 0;

@@ -22,7 +22,7 @@ struct OtherAttempts {
 // Whole sentences in their order.
 std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts = {});
 
-// What the customer was last told about a payment.
+// The most recent information that the customer was given about a payment.
 struct CustomerInformed {
     std::string by;
     std::int64_t hlc = 0;

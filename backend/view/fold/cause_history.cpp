@@ -34,7 +34,7 @@ void CauseHistory::node_away(const Diagnosis& diagnosis, NodeId id, NodeState st
 }
 
 void CauseHistory::begin(const Diagnosis& diagnosis, Outage broken) {
-    std::erase_if(m_outages, [&](const Outage& one) { return !one.lasts() && broken.since_hlc - one.mended_hlc > catch_up_ns; });
+    std::erase_if(m_outages, [&](const Outage& one) { return !one.lasts() && broken.since_hlc - one.repaired_hlc > catch_up_ns; });
     if (broken.kind == Cause::Kind::cut_link)
         know_all(diagnosis, broken.since_hlc);
     else
@@ -74,7 +74,7 @@ void CauseHistory::end_outages(const Diagnosis& diagnosis, const std::function<b
     if (std::ranges::none_of(m_outages, [&](const Outage& one) { return one.lasts() && which(one); })) return;
     know_all(diagnosis, hlc);
     for (Outage& one : m_outages)
-        if (one.lasts() && which(one)) one.mended_hlc = hlc;
+        if (one.lasts() && which(one)) one.repaired_hlc = hlc;
 }
 
 const Episode* CauseHistory::episode(Cause::Kind kind, NodeId id, std::int64_t since_hlc) const {

@@ -20,10 +20,10 @@ struct Outage {
     bool both_ways = false;
     std::uint64_t fault = 0;  // The fault that cuts the link.
     std::string xid = {};     // The payment whose messages are lost; empty for all payments.
-    std::int64_t since_hlc = 0, mended_hlc = 0;
+    std::int64_t since_hlc = 0, repaired_hlc = 0;
     bool hurts = false;                    // A payment has been stuck because of it.
     CauseBegin begin = CauseBegin::known;  // How reliable since_hlc is.
-    bool lasts() const { return mended_hlc == 0; }
+    bool lasts() const { return repaired_hlc == 0; }
 };
 
 // A cause that only shows in payments, such as a slow node or a lock. It lasts while affected payments follow each other closely.

@@ -16,7 +16,7 @@ Text text(const View& view, const Cause& cause);
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc);
 // not_delivered: what is missing is no decision but votes, of a node that answers other payments.
 bool lacks_votes(const View& view, const Cause& cause);
-// Of the payments of what is broken those that wait for something else that is broken, too: to mend this alone does not free them.
+// The payments of a cause that also wait for another cause, so that repairing this one alone does not free them.
 struct WaitsBesides {
     std::size_t payments = 0;
     std::vector<std::string> names = {};  // "C", "T -> B"

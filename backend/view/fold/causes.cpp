@@ -146,7 +146,7 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
             const Outage& broken = state.causes.outages()[group.broken];
             cause.peer = broken.peer;
             cause.both_ways = broken.both_ways;
-            cause.mended_hlc = broken.mended_hlc;
+            cause.mended_hlc = broken.repaired_hlc;
             group.hurts = broken.hurts || !group.members.empty();
         } else if (const Episode* episode = state.causes.episode(cause.kind, cause.node, cause.since_hlc)) {
             cause.since_hlc = episode->since_hlc;

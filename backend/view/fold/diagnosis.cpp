@@ -43,7 +43,7 @@ std::optional<Reason> Diagnosis::repaired(const Transaction& tx, std::int64_t no
     const auto& outages = m_causes.outages();
     for (std::size_t i = outages.size(); i-- > 0;) {
         const Outage& one = outages[i];
-        if (one.lasts() || tx.begun_hlc > one.mended_hlc || now_hlc - one.mended_hlc > catch_up_ns) continue;
+        if (one.lasts() || tx.begun_hlc > one.repaired_hlc || now_hlc - one.repaired_hlc > catch_up_ns) continue;
         if (concerns(one, tx, m_nodes.find(tx.xid.coordinator))) return Reason{one.kind, one.node, one.since_hlc, i};
     }
     return std::nullopt;
@@ -88,8 +88,8 @@ std::optional<Reason> Diagnosis::why_in_doubt(Slot slot, const Transaction& tx, 
     if (const auto healed = repaired(tx, now_hlc)) return healed;
     std::int64_t since = tx.in_doubt_hlc;  // Time spent in an outage does not count.
     for (const Outage& one : m_causes.outages())
-        if (!one.lasts() && tx.begun_hlc < one.mended_hlc && concerns(one, tx, m_nodes.find(tx.xid.coordinator)))
-            since = std::max(since, one.mended_hlc);
+        if (!one.lasts() && tx.begun_hlc < one.repaired_hlc && concerns(one, tx, m_nodes.find(tx.xid.coordinator)))
+            since = std::max(since, one.repaired_hlc);
     if (tx.decision != Outcome::none && tx.decision_durable) since = std::max(since, tx.decided_hlc);
     if (now_hlc - since <= stuck_after_ns) return std::nullopt;  // It is making progress.
     if (tx.decision != Outcome::none && tx.decision_durable) {

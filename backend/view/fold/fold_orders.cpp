@@ -20,8 +20,8 @@ bool is_plain_note(const events::OperatorNote& order) {
     return order.facts.kind == events::NoteKind::remark && order.look_again_ns == 0 && order.facts.informed.empty();
 }
 
-// Who has the payment, when somebody should look at it again, and when its customer was told. True: it was released with a remark for
-// whoever takes it, and nobody has.
+// Sets the payment's owner, its reminder, and when its customer was informed. Returns true if it was released with a hand-over remark and
+// has not been claimed since.
 bool follow(Transaction& tx, const std::vector<Said>& all) {
     bool handed_over = false;
     tx.claimed_by.clear();

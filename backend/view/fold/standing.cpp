@@ -35,12 +35,12 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     if (since > now_hlc) return Standing::not_begun;
     for (const Cause& cause : causes(now_hlc))
         if (names(id, cause.id())) return Standing::lasts;
-    // What broke and was mended has its payments only from before.
+    // A repaired outage affects only the payments that began before the repair.
     for (const Outage& one : state.causes.outages()) {
         if (!names(id, place_of(one.kind, one.node, one.peer, one.since_hlc).id())) continue;
-        const auto left = [&](Slot slot) { return state.payments.get(slot)->begun_hlc <= one.mended_hlc; };
+        const auto left = [&](Slot slot) { return state.payments.get(slot)->begun_hlc <= one.repaired_hlc; };
         const auto open = state.payments.open_slots();
-        if (one.lasts() || (now_hlc - one.mended_hlc <= catch_up_ns && std::ranges::any_of(open, left))) return Standing::lasts;
+        if (one.lasts() || (now_hlc - one.repaired_hlc <= catch_up_ns && std::ranges::any_of(open, left))) return Standing::lasts;
     }
     for (const Episode& one : state.causes.episodes()) {
         if (now_hlc - one.until_hlc <= quiet_ns && names(id, place_of(one.kind, one.node, {}, one.since_hlc).id())) return Standing::lasts;
@@ -65,7 +65,7 @@ CauseBegin View::begin_of(const Cause& cause) const {
     switch (cause.kind) {
         case Kind::node_down:
             for (const Outage& one : state.causes.outages())
-                if (one.kind == cause.kind && one.node == cause.node && one.mended_hlc == cause.mended_hlc) return one.begin;
+                if (one.kind == cause.kind && one.node == cause.node && one.repaired_hlc == cause.mended_hlc) return one.begin;
             return CauseBegin::known;
         case Kind::lost_records: {
             const auto& times = state.logs.loss_times(cause.node);

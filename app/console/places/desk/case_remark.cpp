@@ -22,7 +22,7 @@ struct Remark {
     std::int64_t hlc = 0;
 };
 
-// What the customer was told stands beside what to tell them (informed_box.h).
+// The record that the customer was informed is shown with the suggested message instead (informed_box.h).
 Remark remarkOf(const std::string& actor, const events::NoteFacts& facts, std::int64_t hlc) {
     const bool note = facts.kind == events::NoteKind::remark;
     if (facts.comment.empty() || (!note && facts.kind != events::NoteKind::claim && facts.kind != events::NoteKind::release)) return {};

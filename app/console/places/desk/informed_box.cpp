@@ -22,8 +22,8 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_button(widgets::secondaryButton(tr("I told the customer this"), this, true)),
-      m_informed(widgets::wrappedLabel("customerTold", theme::TextRole::Small, widgets::Ink::Muted, this)) {
-    m_button->setObjectName(QStringLiteral("toldCustomer"));
+      m_informed(widgets::wrappedLabel("customerInformed", theme::TextRole::Small, widgets::Ink::Muted, this)) {
+    m_button->setObjectName(QStringLiteral("markCustomerInformed"));
     widgets::letFocusRest(this);                   // when the button goes off: not in a list elsewhere
     m_informed->setProperty("indoubtRing", true);  // the focus goes there from the button, and Tab goes on behind it
     auto* lines = theme::tight<QVBoxLayout>(this, 6);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below what to tell the customer: what they have been told last, by whom and when, and the button that writes it down once it is said.
-// "payment.told" in the palette does the same. GUI thread.
+// Shown below the suggested message for the customer: when and by whom the customer was last informed, what was said, and a button that
+// records it. The palette has a command that does the same. GUI thread.
 #pragma once
 #include <QWidget>
 

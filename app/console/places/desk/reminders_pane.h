@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below the queue: payments that are over, and whose customers still wait for word. The switch above the queue says whose: all, each with
-// whoever has claimed it, one's own, or those that nobody has. They leave with a note that says what the customer was told, or with the
-// claim of whoever has told them nothing before. It hides where there are none. GUI thread.
+// The list below the queue of finished payments whose customers have not been informed. The switch above the queue selects all (with their
+// owners), the user's own, or the unclaimed ones. A payment leaves the list with a "customer informed" note, or on release if the customer
+// was never informed before. The pane is hidden when empty. GUI thread.
 #pragma once
 #include <vector>
 

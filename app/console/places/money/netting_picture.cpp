@@ -32,8 +32,8 @@ void paintPlate(QPainter& painter, const theme::Tokens& tokens, QPointF at, cons
     painter.drawText(box, Qt::AlignCenter, name);
 }
 
-// `bend`: how far it leaves the straight line to the right of its way, so that two ways between the same banks lie apart. `label`: where
-// the amount has its place on the way, 0 to 1.
+// `bend` is how far the arrow curves to the right, which separates two arrows between the same banks. `label` is the position of the amount
+// along the arrow, from 0 to 1.
 void paintArrow(QPainter& painter, const theme::Tokens& tokens, QPointF from, QPointF to, qreal width, qreal bend, const QString& amount,
                 qreal label) {
     const QPointF way = to - from;
@@ -65,7 +65,7 @@ void paintArrow(QPainter& painter, const theme::Tokens& tokens, QPointF from, QP
     theme::drawTabular(painter, box, Qt::AlignCenter, amount);
 }
 
-// In a ring that is stretched to fill the room: arrows need their length. The empty id is its middle.
+// Places the banks on an ellipse that fills the area, so that the arrows are long enough. The empty id is the centre.
 Places around(const QRectF& room, const std::set<base::NodeId>& banks) {
     Places places{{base::NodeId(), QPointF()}};
     QPolygonF all{QPointF()};
@@ -73,12 +73,12 @@ Places around(const QRectF& room, const std::set<base::NodeId>& banks) {
         const qreal angle = 2 * std::numbers::pi * static_cast<qreal>(i++) / static_cast<qreal>(banks.size()) - std::numbers::pi / 2;
         all << (places[bank] = QPointF(std::cos(angle), std::sin(angle)));
     }
-    const QRectF ring = all.boundingRect();
+    const QRectF bounds = all.boundingRect();
     constexpr qreal edge = plate_size + 12;
     for (auto& [bank, at] : places) {
-        const QPointF off = at - ring.center();
-        at = room.center() + QPointF(off.x() * (room.width() - edge) / std::max(ring.width(), 1.0),
-                                     off.y() * (room.height() - edge) / std::max(ring.height(), 1.0));
+        const QPointF off = at - bounds.center();
+        at = room.center() + QPointF(off.x() * (room.width() - edge) / std::max(bounds.width(), 1.0),
+                                     off.y() * (room.height() - edge) / std::max(bounds.height(), 1.0));
     }
     return places;
 }

@@ -48,7 +48,7 @@ void LastIncident::see(const view::View& view, const std::vector<view::Cause>& c
         if (!keepsWaiting(cause.kind)) continue;
         auto past = known(cause);
         if (past == m_causes.end()) {
-            if (cause.mended_hlc != 0) continue;  // mended before anybody saw it here: it is named by its mend, and has no end to tell
+            if (cause.mended_hlc != 0) continue;  // repaired before this console saw it, so there is no end to report
             if (cause.since_hlc > m_lastedHlc) {
                 m_causes.clear();
                 m_listed = std::make_shared<Listed>();

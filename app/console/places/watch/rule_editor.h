@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A rule as somebody writes it: which payments, what is too much, whom it rings. It is tried on the past beside the form.
+// The editor of an alert rule: its filter, threshold and notification channels. A trial on past payments is shown beside the form.
 #pragma once
 #include <QList>
 #include <memory>

@@ -148,7 +148,7 @@ void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
     if (!rows.isEmpty()) m_table->setCurrentIndex(m_rows->index(0, 0));
 }
 
-// The payments that it counts, as they stood when it would have begun to ring.
+// Opens the payments that the rule counts, as they were when it would have fired.
 void RuleTrial::open() {
     const int place = m_rows->given(m_table->currentIndex().row());
     if (place < 0 || place >= static_cast<int>(m_alerts.size())) return;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a rule would have said of the past, before anybody is rung: progress, the answer, and each alert, which opens its moment.
+// The trial of a rule on past payments, without notifications: its progress, its result, and each alert, which opens its point in time.
 #pragma once
 #include <QTimer>
 #include <QWidget>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watch, page *Rules*: what is too much for somebody, what each rule reads now, and the ways on which its alerts reach people. A rule is
-// written, and tried on the past, in the editor that takes the list's place meanwhile.
+// The Rules page of Watch: the alert rules, their current values and the notification channels. While a rule is edited or tried on past
+// payments, the editor replaces the list.
 #pragma once
 #include <QWidget>
 #include <optional>

@@ -103,10 +103,10 @@ report::Span incidentWith(std::vector<Trouble> troubles, report::Span shown) {
 }
 
 report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span firing) {
-    std::erase_if(troubles, [&](const Trouble& one) {  // nobody has mended it for long: it is another matter
+    std::erase_if(troubles, [&](const Trouble& one) {  // a long-standing outage is a separate incident
         return firing.from_hlc - one.from_hlc > an_hour && one.until_hlc >= firing.until_hlc;
     });
-    report::Span all = firing;  // it rings for all that it has seen, also if there was some quiet between
+    report::Span all = firing;  // the alert covers all that the rule saw, including quiet intervals
     for (auto one = incidentAt(troubles, firing.until_hlc); one && firing.from_hlc - one->until_hlc <= rules_look_back;
          one = incidentAt(troubles, one->from_hlc - 1))
         all = {std::min(one->from_hlc, all.from_hlc), std::max(one->until_hlc, all.until_hlc)};
@@ -139,7 +139,7 @@ report::Span untilSettled(report::Span incident, const view::View& newest, const
         if (wait.from_hlc - incident.until_hlc > quiet_ns) break;
         incident.until_hlc = std::max(incident.until_hlc, wait.until_hlc);
     }
-    // A rule may ring on, and somebody may write a remark, days later.
+    // A rule may keep firing, and an operator may add a remark days later.
     const std::int64_t over = incident.until_hlc;
     const auto goesOn = [&](std::int64_t from, std::int64_t until) {
         if (from <= over && until - over <= an_hour) incident.until_hlc = std::max(incident.until_hlc, until);

@@ -27,13 +27,13 @@ std::optional<report::Span> incidentAt(std::vector<Trouble> troubles, std::int64
 // The incident that `shown` is of: with what broke just before it, and all that came while it lasted.
 report::Span incidentWith(std::vector<Trouble> troubles, report::Span shown);
 
-// What a rule rings for: rules look back, so it may have been over by then, and have had pauses. Nothing broke: the time since it rings.
+// The incident for which a rule fires. Rules look back, so it may have ended or paused by then. With no outage, it is the firing time.
 report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span firing);
 
-// Rules that rang and are over, since then.
+// The alerts that fired and have resolved since the given time.
 std::vector<Trouble> resolvedAlerts(const view::EventRows& rows, std::int64_t sinceHlc);
-// With the end of the last payment that it held up, and of what rang for it, for until then something is wrong; and with the last order
-// about one of those payments: people go on for a while after the last breakdown has been mended.
+// Extends an incident to the end of the last payment that it delayed and of its alerts, and to the last operator action on one of those
+// payments, because operators keep working for a while after the last repair.
 report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& firing, std::int64_t nowHlc);
 
 }  // namespace indoubt::console::shell

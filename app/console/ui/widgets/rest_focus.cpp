@@ -75,8 +75,8 @@ void restFocus(const QWidget* going) {
     if (!focus || (focus != going && !going->isAncestorOf(focus))) return;
     QWidget* place = restingPlace(going);
     if (!place) return;
-    const auto* ring = going->window()->findChild<QFocusFrame*>();
-    place->setFocus(ring && ring->widget() == focus ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);  // who sees where it is still does
+    const auto* frame = going->window()->findChild<QFocusFrame*>();
+    place->setFocus(frame && frame->widget() == focus ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);  // who sees where it is still does
     new SecondEnter(place);
 }
 

@@ -62,7 +62,7 @@ class LikelySearch {
         return situation;
     }
 
-    // After an abort most ways only spread it.
+    // After an abort, most traces only propagate it.
     static std::uint64_t price_of(const Situation& situation) {
         const bool committed = (situation.deeds & (did_commit | led_commit | told_commit)) != 0;
         const bool aborted = (situation.deeds & (did_abort | led_abort | told_abort)) != 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The search along likely ways (likely.h) on a thread and a model of its own, beside the complete search. It ends by a number of states
-// and never by time, so whoever waits for it gets the same answer on every run. Its memory, 256 MiB at most, is not counted in
-// that of the complete search.
+// The search along likely traces (likely.h), on its own thread and model beside the complete search. It ends after a number of states and
+// never by time, so the caller gets the same answer on every run. Its memory, 256 MiB at most, is not counted in that of the complete
+// search.
 #pragma once
 #include <atomic>
 #include <future>

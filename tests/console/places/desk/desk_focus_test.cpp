@@ -47,13 +47,13 @@ class DeskFocusTest : public QObject {
         const auto paid = console.client().submit(tests::story_payment("FOCUS-2"), std::nullopt, client::Wait::decided);
         QVERIFY(paid.ok());
         console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
-        const auto reported = [&] { return console.find<QPushButton>(QStringLiteral("toldCustomer")); };
+        const auto reported = [&] { return console.find<QPushButton>(QStringLiteral("markCustomerInformed")); };
         QTRY_VERIFY_WITH_TIMEOUT(reported() && reported()->isEnabled(), 10'000);
         reported()->setFocus(Qt::TabFocusReason);
         QTest::keyClick(reported(), Qt::Key_Return);
-        QCOMPARE(focused(), QStringLiteral("customerTold"));  // where Enter does nothing
-        QTRY_VERIFY(console.text(QStringLiteral("customerTold")).contains(QStringLiteral("told them")));
-        QCOMPARE(focused(), QStringLiteral("customerTold"));
+        QCOMPARE(focused(), QStringLiteral("customerInformed"));  // where Enter does nothing
+        QTRY_VERIFY(console.text(QStringLiteral("customerInformed")).contains(QStringLiteral("told them")));
+        QCOMPARE(focused(), QStringLiteral("customerInformed"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         const auto* advice = console.find<QWidget>(QStringLiteral("advicePane"));
         QVERIFY2(advice->isAncestorOf(QApplication::focusWidget()) && QApplication::focusWidget() != reported(), qPrintable(focused()));

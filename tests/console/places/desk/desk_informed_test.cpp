@@ -33,8 +33,8 @@ class DeskInformedTest : public QObject {
         pane.show();
         connect(&m_fed.feed(), &feed::Feed::advanced, &pane, &desk::AdvicePane::refresh);
         pane.refresh();
-        auto* button = pane.findChild<QPushButton*>(QStringLiteral("toldCustomer"));
-        auto* informed = pane.findChild<QLabel*>(QStringLiteral("customerTold"));
+        auto* button = pane.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
+        auto* informed = pane.findChild<QLabel*>(QStringLiteral("customerInformed"));
         QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), 10'000);
         QVERIFY(!informed->isVisible());
         const auto words = advice::customer_words(m_fed.feed().view(), *m_fed.feed().view().find(paid->xid));

@@ -68,7 +68,7 @@ class DeskRemindersTest : public QObject {
         fed.selection().clear();
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
         QCOMPARE(fed.selection().xid(), paid->xid);
-        auto* informed = place.findChild<QPushButton*>(QStringLiteral("toldCustomer"));
+        auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
         QTest::mouseClick(informed, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
@@ -137,7 +137,7 @@ class DeskRemindersTest : public QObject {
         QCOMPARE(whose->label(2), QStringLiteral("Unclaimed 1"));
         QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("CALL-6"));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
-        auto* informed = place.findChild<QPushButton*>(QStringLiteral("toldCustomer"));
+        auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
         QTest::mouseClick(informed, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
