@@ -66,6 +66,7 @@ enum class NoteTopic : std::uint8_t {
     flow_summary = 7,    // note: the detail holds the figures of earlier payments
     day_began = 8,       // note: `count` is the current day
     applied = 9,         // answer: every branch has applied the outcome
+    unrecorded = 10,     // note: the state of the node is unknown until its next recorded start
 };
 
 struct ServerReport;

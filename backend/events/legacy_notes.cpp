@@ -322,6 +322,7 @@ NoteTopic legacy_topic(std::string_view text) {
         {"this event cannot be read: ", NoteTopic::unreadable},
         {"payments before: ", NoteTopic::flow_summary},
         {"applied", NoteTopic::applied},
+        {"not known from here on: ", NoteTopic::unrecorded},
     };
     for (const auto& [prefix, topic] : prefixes)
         if (text.starts_with(prefix)) return topic;

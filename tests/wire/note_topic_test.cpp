@@ -38,6 +38,7 @@ class NoteTopicTest : public QObject {
             {"payments before: 0 0 1 1 0 0", NoteTopic::flow_summary},
             {"it is 2026-12-24", NoteTopic::day_began},
             {"applied", NoteTopic::applied},
+            {"not known from here on: whether this node was up, and which faults there were", NoteTopic::unrecorded},
             {"decided", NoteTopic::none},
             {"it is over", NoteTopic::none},
         };

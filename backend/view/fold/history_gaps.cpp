@@ -4,14 +4,11 @@
 
 namespace indoubt::view {
 
-static constexpr std::string_view not_known = translatable("not known from here on: whether this node was up, and which faults there were");
-
-bool begins_gap(const events::Event& event) {
-    return event.kind == events::EventKind::note && event.xid.empty() && event.note() && event.note()->text == not_known;
-}
+bool begins_gap(const events::Event& event) { return event.topic() == events::NoteTopic::unrecorded; }
 
 events::Event gap_from(base::NodeId node, std::int64_t hlc) {
-    return synthetic_event(events::EventKind::note, node, hlc, base::term(not_known));
+    const Text text = msg("not known from here on: whether this node was up, and which faults there were");
+    return synthetic_event(events::EventKind::note, node, hlc, text, events::NoteTopic::unrecorded);
 }
 
 events::Event synthetic_event(events::EventKind kind, base::NodeId node, std::int64_t hlc, Text text, events::NoteTopic topic,
