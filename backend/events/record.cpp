@@ -91,4 +91,19 @@ std::uint64_t hash_value(const Record& record) {
     return hasher.value();
 }
 
+std::shared_ptr<Record> end_after_loss(const Record& scheduled, const Record& lost) {
+    auto over = std::make_shared<Record>();
+    over->kind = RecordKind::scheduled_over;
+    over->idempotency_key = scheduled.idempotency_key;
+    over->low_water = scheduled.low_water;
+    over->at_ns = lost.at_ns;
+    over->text = msg("records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid");
+    auto parking = std::make_shared<Parking>(*scheduled.parking);
+    parking->end = ParkedEnd::refused;
+    over->parking = std::move(parking);
+    return over;
+}
+
+bool is_end_after_loss(const Record& over) { return over.parking && over.parking->end == ParkedEnd::refused && over.outcome == Outcome::none; }
+
 }  // namespace indoubt::events

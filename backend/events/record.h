@@ -166,4 +166,9 @@ std::string word(const Record& record);  // "PREPARED", "COMMIT", "ABORT", "END"
 std::uint64_t hash_value(const Record& record);
 std::size_t rough_bytes(const Record& record);  // in a message; rather too many
 
+// Lost records may include a withdrawal, so a scheduled payment of that node ends as refused and an operator decides. This record has no
+// outcome. Every other refusal, in every released version, has the outcome `abort`.
+std::shared_ptr<Record> end_after_loss(const Record& scheduled, const Record& lost);
+bool is_end_after_loss(const Record& over);
+
 }  // namespace indoubt::events

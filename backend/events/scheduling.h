@@ -25,11 +25,6 @@ struct Parking {
     friend bool operator==(const Parking&, const Parking&) = default;
 };
 
-// A node that lost records may have lost a withdrawal among them. What waited there therefore never begins by itself: it ends as refused,
-// with this text, and a person decides.
-inline constexpr std::string_view scheduled_before_loss = translatable(
-    "records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid");
-
 inline constexpr int scheduled_late_days = 10;   // so long after its day it is still begun; then it expires, and a person decides
 inline constexpr int scheduled_shown_days = 30;  // so long after its day one that never began is still listed
 // The end of that time, UTC. It counts from the payment's day, not from its withdrawal: a file is imported again around its day, and the

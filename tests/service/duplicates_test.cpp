@@ -57,6 +57,7 @@ events::EarlierPayment in_vain(const Said& said, events::ParkedEnd end, std::str
     auto over = std::make_shared<events::Record>();
     over->kind = events::RecordKind::scheduled_over;
     over->text = base::verbatim(text);
+    if (end == events::ParkedEnd::refused) over->outcome = events::Outcome::abort;
     over->parking = std::make_shared<const events::Parking>(events::Parking{"dated", said.date, end, {}});
     waited.over = std::move(over);
     return waited;
@@ -217,7 +218,9 @@ class DuplicatesTest : public QObject {
         add("withdrawn, now with a date five days later", "S", dated("2026-12-23"), in_vain(said, ParkedEnd::withdrawn));
         add("withdrawn last month", "N", said, in_vain(dated("2026-11-18"), ParkedEnd::withdrawn));
         add("withdrawn, now with another amount", "N", but([](Said& s) { s.minor = 10001; }), in_vain(said, ParkedEnd::withdrawn));
-        add("its withdrawal may be lost", "S", said, in_vain(said, ParkedEnd::refused, events::scheduled_before_loss));
+        auto lost = in_vain(said, ParkedEnd::none);
+        lost.over = events::end_after_loss(*lost.over, {});
+        add("its withdrawal may be lost", "S", said, lost);
         add("refused on its day", "T", said, in_vain(said, ParkedEnd::refused, "insufficient funds"));
         add("it could not begin for ten days", "T", said, in_vain(said, ParkedEnd::expired));
         add("refused on its day, and now another date", "N", dated("2026-12-23"), in_vain(said, ParkedEnd::refused, "insufficient funds"));

@@ -120,16 +120,8 @@ void ScheduledPayments::lose(const events::Record& lost) {
     for (const auto& [key, entry] : m_entries)
         if (entry.waits() && entry.scheduled->proof_lsn == 0) own.push_back(entry.scheduled);
     for (const RecordPtr& scheduled : own) {
-        auto over = std::make_shared<events::Record>();
-        over->kind = RecordKind::scheduled_over;
+        const auto over = events::end_after_loss(*scheduled, lost);
         over->coordinator = over->forced = true;
-        over->idempotency_key = scheduled->idempotency_key;
-        over->low_water = scheduled->low_water;
-        over->at_ns = lost.at_ns;
-        over->text = base::term(events::scheduled_before_loss);
-        auto parking = std::make_shared<events::Parking>(*scheduled->parking);
-        parking->end = events::ParkedEnd::refused;
-        over->parking = std::move(parking);
         put(over, 0);
     }
 }

@@ -72,8 +72,7 @@ class Pairing {
 
     static Made made(const EarlierPayment& paid) {
         if (!paid.over) return Made::paid;
-        const bool maybe_withdrawn =
-            paid.over->parking->end == events::ParkedEnd::withdrawn || paid.over->text == events::scheduled_before_loss;
+        const bool maybe_withdrawn = paid.over->parking->end == events::ParkedEnd::withdrawn || events::is_end_after_loss(*paid.over);
         return maybe_withdrawn ? Made::withdrawn : Made::in_vain;
     }
 

@@ -58,16 +58,7 @@ bool ScheduledTable::lose(NodeId node, const events::Record& lost, std::int64_t 
     bool any = false;
     for (const ScheduledRow& row : rows()) {
         if (row.over || row.node != node || row.scheduled->proof_lsn != 0) continue;
-        auto over = std::make_shared<events::Record>();
-        over->kind = RecordKind::scheduled_over;
-        over->idempotency_key = row.key();
-        over->low_water = row.scheduled->low_water;
-        over->at_ns = lost.at_ns;
-        over->text = base::term(events::scheduled_before_loss);
-        auto parking = std::make_shared<events::Parking>(*row.scheduled->parking);
-        parking->end = ParkedEnd::refused;
-        over->parking = std::move(parking);
-        any = take(node, std::move(over), hlc) || any;
+        any = take(node, events::end_after_loss(*row.scheduled, lost), hlc) || any;
     }
     return any;
 }

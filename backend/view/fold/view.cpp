@@ -17,7 +17,7 @@ constexpr std::size_t changed_max = 1u << 18;  // beyond this, whoever asks read
 void find_begun(const View& view, std::span<ScheduledRow> rows) {
     std::unordered_map<std::string_view, ScheduledRow*> unknown;
     for (ScheduledRow& row : rows)
-        if (row.over && row.over->text == events::scheduled_before_loss) unknown.emplace(row.key(), &row);
+        if (row.over && events::is_end_after_loss(*row.over)) unknown.emplace(row.key(), &row);
     for (std::size_t i = view.size(); !unknown.empty() && i-- > 0;) {
         const Transaction& payment = view.at(i);
         if (!payment.payment || payment.state == PaymentState::aborting || payment.state == PaymentState::aborted) continue;
