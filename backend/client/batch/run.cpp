@@ -24,11 +24,9 @@ constexpr std::chrono::milliseconds between_questions{20}, without_clock{500};
 
 bool aborts(client::Action order) { return order == client::Action::abort || order == client::Action::refuse; }
 
-// What ends no payment: words about it, the word of a second person, which stands before the order itself, and that a request has lapsed.
-bool is_remark(const events::OperatorNote& order) {
-    const events::NoteKind kind = order.facts.kind;
-    return (kind >= events::NoteKind::remark && kind <= events::NoteKind::expiry) ||
-           order.action == events::word(events::OrderKind::unmask);
+// Remarks, claims and the steps of an approval end no payment.
+bool ends_no_payment(const events::OperatorNote& order) {
+    return order.facts.kind >= events::NoteKind::remark && order.facts.kind <= events::NoteKind::expiry;
 }
 
 using OrderPtr = std::shared_ptr<const events::OperatorNote>;
@@ -41,11 +39,11 @@ OrderPtr order_in(const events::Event& event) {
 // The last order that ends payments; null: nobody has given one. A payment knows its last order of any kind, and somebody may have written
 // a note on it since: then its history tells.
 base::Result<OrderPtr> last_order(client::OperatorClient& client, const view::Transaction& payment) {
-    if (!payment.order || !is_remark(*payment.order)) return payment.order;
+    if (!payment.order || !ends_no_payment(*payment.order)) return payment.order;
     const auto history = client.timeline(payment.xid);
     if (!history) return history.error();
     for (auto event = history->rbegin(); event != history->rend(); ++event)
-        if (auto order = events::as_given(order_in(*event)); order && !events::is_refused(*order) && !is_remark(*order)) return order;
+        if (auto order = events::as_given(order_in(*event)); order && !events::is_refused(*order) && !ends_no_payment(*order)) return order;
     return OrderPtr();
 }
 
