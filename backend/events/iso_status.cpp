@@ -2,7 +2,7 @@
 // Codes: ISO 20022 external code sets, payment transaction status and status reason.
 #include "events/iso_status.h"
 
-#include "events/refusal_details.h"
+#include "events/legacy_notes.h"
 
 namespace indoubt::events {
 

@@ -4,6 +4,7 @@
 #pragma once
 #include <memory>
 #include <string_view>
+#include <vector>
 
 #include "events/at_server.h"
 #include "events/event.h"
@@ -26,6 +27,12 @@ NoteTopic legacy_topic(std::string_view text);
 ManagerLog legacy_manager_log(std::string_view reason);
 // The XA server that the reason of a transaction names as not remembering the outcome, if any.
 NodeId legacy_unconfirmed_at(std::string_view reason);
+
+// The protocols record these details of a refusal only in its text, which is fixed by the log format and the protocol transcripts.
+// The names of the branches whose votes the coordinator gave up waiting for. Empty for any other refusal.
+std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view text);
+// Whether a branch refused because an operator asked it to, and not because a peer asked for the outcome.
+bool refused_for_operator(Refusal refusal, std::string_view text);
 
 // The facts of a released client's request. Only the sentences given to the customer are read, which it carries inside the reason.
 NoteFacts facts_of_request(OrderKind action, std::string_view reason);

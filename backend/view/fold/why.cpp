@@ -5,7 +5,7 @@
 
 #include "base/money.h"
 #include "base/text.h"
-#include "events/refusal_details.h"
+#include "events/legacy_notes.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
