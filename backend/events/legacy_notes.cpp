@@ -346,6 +346,11 @@ ManagerLog legacy_manager_log(std::string_view reason) {
 
 NodeId legacy_unconfirmed_at(std::string_view reason) { return cut_unconfirmed(reason); }
 
+Text legacy_suspicion(const Text& refusal) {
+    const std::size_t colon = refusal.english().rfind(": ");
+    return colon == std::string::npos ? refusal : refusal.substr(colon + 2);
+}
+
 std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view text) {
     constexpr std::string_view before = "no vote from ", after = " within ", between = ", ";
     std::vector<std::string_view> names;

@@ -27,6 +27,8 @@ NoteTopic legacy_topic(std::string_view text);
 ManagerLog legacy_manager_log(std::string_view reason);
 // The XA server that the reason of a transaction names as not remembering the outcome, if any.
 NodeId legacy_unconfirmed_at(std::string_view reason);
+// Why a row is a suspected duplicate, from the text of its refusal.
+Text legacy_suspicion(const Text& refusal);
 
 // The protocols record these details of a refusal only in its text, which is fixed by the log format and the protocol transcripts.
 // The names of the branches whose votes the coordinator gave up waiting for. Empty for any other refusal.

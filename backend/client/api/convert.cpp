@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "base/reason_code.h"
+#include "events/legacy_notes.h"
 #include "net/transport/status.h"
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
@@ -161,6 +162,8 @@ SubmitReply from_message(const v1::SubmitReply& message) {
         const auto& earlier = message.earlier();
         reply.earlier = EarlierPayment{{}, earlier.paid_on(), earlier.execution_date(), earlier.end_to_end_id(), earlier.reference(), earlier.file(), earlier.parked_until(), earlier.withdrawn_on(), earlier.withdrawn_by(), Text::decoded(earlier.withdrawn_reason(), earlier.withdrawn_reason_ids())};
         if (auto xid = from_message(earlier.xid()); xid) reply.earlier->xid = *xid;
+        if (reply.refusal == events::Refusal::suspected_duplicate)
+            reply.earlier->suspicion = earlier.suspicion().empty() ? events::legacy_suspicion(reply.text) : Text::decoded(earlier.suspicion(), earlier.suspicion_ids());
     }
     return reply;
 }

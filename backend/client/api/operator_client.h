@@ -61,6 +61,7 @@ struct EarlierPayment {                 // that a row of a payment file repeats,
     // whether it was withdrawn.
     std::string withdrawn_on = {}, withdrawn_by = {};
     Text withdrawn_reason = {};
+    Text suspicion = {};  // of a suspected duplicate: why it is suspected
 };
 struct SubmitReply {
     Xid xid;

@@ -46,7 +46,10 @@ void fill(const Progress& progress, v1::SubmitReply& reply) {
     reply.set_duplicate(progress.duplicate);
     reply.set_applied(progress.stage == Progress::Stage::applied);
     reply.set_parked_until(progress.parked_until);
-    if (progress.earlier) fill(*progress.earlier, *reply.mutable_earlier());
+    if (!progress.earlier) return;
+    v1::EarlierPayment& earlier = *reply.mutable_earlier();
+    fill(*progress.earlier, earlier);
+    to_fields(progress.suspicion, earlier.mutable_suspicion(), earlier.mutable_suspicion_ids());
 }
 
 bool last_answer(const Progress& progress, v1::Wait wait) {

@@ -43,6 +43,7 @@ struct Progress {
     std::shared_ptr<const events::EarlierPayment> earlier = nullptr;  // that a row of a file repeats
     std::string parked_until = {};  // applied, without an outcome: it is kept, and begins on this day
     base::ReasonCode reason = {};   // failed
+    Text suspicion = {};            // of a suspected duplicate: why it is suspected
     base::Error error() const { return {code, text, reason}; }
 };
 using ProgressCallback = std::function<void(const Progress&)>;

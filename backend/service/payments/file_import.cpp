@@ -17,6 +17,7 @@ Progress applied_answer(const Judged& judged) {
 Progress suspected_answer(const Judged& judged, Text why) {
     Progress progress = aborted_with(events::Refusal::suspected_duplicate, std::move(why));
     progress.earlier = judged.earlier;
+    progress.suspicion = judged.earlier->over ? judged.earlier->over->text : base::term(judged.why);
     return progress;
 }
 

@@ -120,12 +120,10 @@ QString FileRows::whyText(std::size_t order) const {
         code = row->code;
         remark = row->remark;
     }
-    // Which payment it repeats stands beside it; why that is thought comes last.
+    // Another column names the earlier payment, so only the suspicion is shown.
     const auto& earlier = m_run.earlier(order);
     if (m_run.standing(order) == Standing::PaidBefore) reason.clear();
-    if (const auto last = reason.english().rfind(": ");
-        m_run.standing(order) == Standing::Suspected && earlier && last != std::string::npos)
-        reason = reason.substr(last + 2);
+    if (m_run.standing(order) == Standing::Suspected && earlier) reason = earlier->suspicion;
     const bool withdrawn = m_run.standing(order) == Standing::Suspected && earlier && !earlier->withdrawn_by.empty();
     QString text = withdrawn ? tr("withdrawn by %1: %2").arg(qs(earlier->withdrawn_by), feed::localized(earlier->withdrawn_reason))
                              : feed::localized(reason.empty() ? remark : reason);
