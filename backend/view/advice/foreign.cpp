@@ -49,11 +49,9 @@ std::vector<Text> where_it_stands(const Kept& kept) {
 
 }  // namespace
 
-// The payment stores the name without ids. If the manager is not known, the name begins with the program's own words.
 Text made_by(const view::Transaction& t) {
-    const std::string name = t.payment ? t.payment->debtor.name : t.xid.coordinator.name();
-    const Text unknown = msg("an application");
-    return name.starts_with(unknown.english()) ? unknown + name.substr(unknown.size()) : base::verbatim(name);
+    if (!t.payment) return base::verbatim(t.xid.coordinator.name());
+    return t.xid.coordinator == view::unknown_program ? msg("an application") : base::verbatim(t.payment->debtor.name);
 }
 
 Text kept_where(const view::Transaction& t) { return kept_of(t).where; }

@@ -9,7 +9,8 @@
 
 namespace indoubt::view {
 
-inline constexpr NodeId own_node = NodeId::of("INDOUBT");  // the coordinator of such a cluster, and of no other one
+inline constexpr NodeId own_node = NodeId::of("INDOUBT");     // the coordinator of such a cluster, and of no other one
+inline constexpr NodeId unknown_program = NodeId::of("app");  // stands for every transaction manager that is not recognised
 
 inline bool has_databases(const events::ClusterShape& shape) { return shape.coordinator == own_node; }
 
