@@ -67,6 +67,7 @@ enum class NoteTopic : std::uint8_t {
     day_began = 8,       // note: `count` is the current day
     applied = 9,         // answer: every branch has applied the outcome
     unrecorded = 10,     // note: the state of the node is unknown until its next recorded start
+    shutdown = 11,       // crash: the node was stopped with the whole cluster
 };
 
 struct ServerReport;

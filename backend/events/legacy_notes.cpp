@@ -323,6 +323,7 @@ NoteTopic legacy_topic(std::string_view text) {
         {"payments before: ", NoteTopic::flow_summary},
         {"applied", NoteTopic::applied},
         {"not known from here on: ", NoteTopic::unrecorded},
+        {"the cluster stops", NoteTopic::shutdown},
     };
     for (const auto& [prefix, topic] : prefixes)
         if (text.starts_with(prefix)) return topic;

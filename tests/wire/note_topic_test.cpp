@@ -39,6 +39,7 @@ class NoteTopicTest : public QObject {
             {"it is 2026-12-24", NoteTopic::day_began},
             {"applied", NoteTopic::applied},
             {"not known from here on: whether this node was up, and which faults there were", NoteTopic::unrecorded},
+            {"the cluster stops", NoteTopic::shutdown},
             {"decided", NoteTopic::none},
             {"it is over", NoteTopic::none},
         };

@@ -93,7 +93,8 @@ void NodeControl::stop() {
     m_worker.stop();
     std::lock_guard lock(m_mutex);
     std::vector<std::thread> ending;
-    for (const auto& node : m_members) ending.emplace_back([&node] { node->end(msg("the cluster stops"), true); });
+    for (const auto& node : m_members)
+        ending.emplace_back([&node] { node->end(msg("the cluster stops"), true, {}, events::NoteTopic::shutdown); });
     for (auto& thread : ending) thread.join();
 }
 

@@ -177,7 +177,7 @@ void Life::run() {
         broken = m_broken;
     }
     const bool by_itself = !broken.empty() || m_driver->crashed();
-    tell_crash(broken.empty() ? why : msg("its log failed: %1", broken));
+    tell_crash(broken.empty() ? why : msg("its log failed: %1", broken), broken.empty() ? m_end_topic.load() : events::NoteTopic::none);
     {
         std::lock_guard lock(m_state_mutex);
         m_loop_over = true;
@@ -186,10 +186,10 @@ void Life::run() {
     if (by_itself) m_settings.ended(m_incarnation, broken.empty() ? why : broken, !broken.empty());
 }
 
-void Life::tell_crash(const Text& why) {
+void Life::tell_crash(const Text& why, events::NoteTopic topic) {
     if (!m_driver->crashed()) {
         if (m_driver->announced()) m_sampler.hub().busy();
-        m_driver->crash_now(why);
+        m_driver->crash_now(why, topic);
         m_sampler.flush();
     }
     m_sampler.hub().idle();
@@ -321,18 +321,21 @@ LifeFigures Life::figures() const {
     return {m_incarnation, m_forced.load(std::memory_order_relaxed), m_messages.load(std::memory_order_relaxed), m_instances.load(std::memory_order_relaxed), m_unbooked.load(std::memory_order_relaxed), m_log->stats()};
 }
 
-void Life::finish(const Text& why, bool gently) {
+void Life::finish(const Text& why, bool gently, events::NoteTopic topic) {
     if (m_finished) return;
     m_finished = true;
     {
         std::lock_guard lock(m_state_mutex);
-        if (m_why.empty()) m_why = why;
+        if (m_why.empty()) {
+            m_why = why;
+            m_end_topic = topic;
+        }
         m_ending = true;
     }
     m_state_changed.notify_all();
     m_mailbox.close();
     if (m_thread.joinable()) m_thread.join();
-    else if (m_driver) tell_crash(why);  // it started and never ran: its restart must not stand alone
+    else if (m_driver) tell_crash(why, topic);  // it started and never ran: its restart must not stand alone
     if (m_network && !m_network->stop(stop_streams_ms)) {  // under load
         m_settings.log_line("node " + m_name + ": its links take their time to end");
         m_network->stop(stop_streams_most_ms);

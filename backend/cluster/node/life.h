@@ -114,7 +114,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const { return m_log->read(from_lsn, most); }
 
     // Kills it: the last event is `crash` with `why`. `gently`: what is queued at the log is written first (a stop, not a crash).
-    void finish(const Text& why, bool gently);
+    void finish(const Text& why, bool gently, events::NoteTopic topic = {});
 
   private:
     struct Wake { std::function<void()> after_batch; };
@@ -129,7 +129,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     void run();
     static void fetch_messages_ahead(std::span<const Input> rest);
     bool process(runtime::DriverInput&& input);
-    void tell_crash(const Text& why);
+    void tell_crash(const Text& why, events::NoteTopic topic);
     void stand_still(base::Turn& turn);
     void publish_figures();
     base::Error gone() const;
@@ -153,6 +153,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     std::atomic<bool> m_pause_wanted{false}, m_paused{false};
     bool m_loop_over = false;                                  // m_state_mutex: nobody will pause or resume any more
     Text m_why, m_broken, m_suspend_why, m_resume_why;  // m_state_mutex
+    std::atomic<events::NoteTopic> m_end_topic{};       // of m_why
     base::ErrorCode m_broken_code = base::ErrorCode::ok;       // m_state_mutex
     std::atomic<std::uint64_t> m_forced{0}, m_messages{0}, m_instances{0}, m_unbooked{0};
     base::Incarnation m_incarnation = 0;

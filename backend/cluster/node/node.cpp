@@ -59,7 +59,7 @@ void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::f
     own->go();
 }
 
-void Node::end(const Text& why, bool gently, Text problem) {
+void Node::end(const Text& why, bool gently, Text problem, events::NoteTopic topic) {
     std::shared_ptr<Life> own;
     {
         std::lock_guard lock(m_mutex);
@@ -70,7 +70,7 @@ void Node::end(const Text& why, bool gently, Text problem) {
         if (!problem.empty()) m_problem = std::move(problem);
     }
     if (!own) return;
-    own->finish(why, gently);
+    own->finish(why, gently, topic);
     promote();
     std::lock_guard lock(m_mutex);
     m_last = own->figures();

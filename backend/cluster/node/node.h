@@ -30,7 +30,7 @@ class Node {
     base::Result<> begin(std::shared_ptr<const events::ClusterShape> shape);
     // Dials its peers and runs. `eager`: dial now. Addresses of peers that never listened are left out.
     void go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager);
-    void end(const Text& why, bool gently, Text problem = {});
+    void end(const Text& why, bool gently, Text problem = {}, events::NoteTopic topic = {});
 
     // Somebody has a reason to keep this payment's trace, also what this node made before it went down: its ring is the shell's.
     // False: the node is down; promote() is due, on the control thread. Any thread; only enqueues.

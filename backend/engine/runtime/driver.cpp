@@ -455,11 +455,12 @@ bool Driver::crash(const FaultVerdict& verdict) {
     return false;
 }
 
-void Driver::crash_now(const Text& why) {
+void Driver::crash_now(const Text& why, events::NoteTopic topic) {
     if (m_crashed) return;
     read_clock();
     events::Note note;
     note.text = why;
+    note.topic = topic;
     record_note(EventKind::crash, {}, std::move(note));
     if (!m_announced) announce();
     m_crashed = true;

@@ -73,7 +73,7 @@ class Driver {
     std::optional<std::int64_t> next_timer_ns() const;
 
     // The shell kills this node (an operator's order, a stop): emits the crash event, after which the driver must be dropped.
-    void crash_now(const Text& why);
+    void crash_now(const Text& why, events::NoteTopic topic = {});
     bool crashed() const { return m_crashed; }
     bool announced() const { return m_announced; }  // its events are published
     std::int64_t last_hlc() const { return m_hlc; }

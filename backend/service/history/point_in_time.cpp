@@ -11,12 +11,11 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr std::ptrdiff_t marks_max = 10'000;                        // the newest
-constexpr std::size_t rejected_max = 5'000;                         // events that tell of payments which were turned away
-constexpr std::size_t kept_accounts_max = 20'000;                   // a fold with more takes too much memory to lie about
-constexpr std::uint64_t folded_records_max = 2'000'000;             // more are not worth waiting for: their keyframes come soon
-constexpr std::int64_t marks_most_ms = 5'000;                       // a start has yet to open their file
-constexpr std::string_view with_the_cluster = "the cluster stops";  // so a node goes down that nothing is wrong with
+constexpr std::ptrdiff_t marks_max = 10'000;             // the newest
+constexpr std::size_t rejected_max = 5'000;              // events that tell of payments which were turned away
+constexpr std::size_t kept_accounts_max = 20'000;        // a fold with more takes too much memory to lie about
+constexpr std::uint64_t folded_records_max = 2'000'000;  // more are not worth waiting for: their keyframes come soon
+constexpr std::int64_t marks_most_ms = 5'000;            // a start has yet to open their file
 
 // The last record of each node's log before it starts again among these events: what a disk had then says the start itself.
 FoldedLogs::Lsns first_incarnations(const std::vector<events::Event>& list) {
@@ -127,7 +126,7 @@ static std::vector<events::Event> marks_of(const Keyframes& keyframes) {
         if (mark.kind == events::EventKind::restart) begun.emplace(mark.node, mark.incarnation);
     for (auto& mark : all) {
         if (mark.kind == events::EventKind::elect || mark.kind == events::EventKind::note) continue;
-        if (mark.kind == events::EventKind::crash && mark.note() && mark.note()->text == with_the_cluster) continue;
+        if (mark.topic() == events::NoteTopic::shutdown) continue;
         if (mark.kind == events::EventKind::append) {
             if (begun.contains({mark.node, mark.incarnation})) continue;
             mark.kind = events::EventKind::restart;
