@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // No code searches the text of an error or of an event's note. It reads Error::reason (base/reason_code.h) or Note::topic instead.
 #include <QRegularExpression>
+#include <algorithm>
 
 #include "architecture/source_tree.h"
 #include "support/paths.h"
@@ -11,17 +12,41 @@ using namespace indoubt::tests::architecture;
 class MessageTextTest : public QObject {
     Q_OBJECT
 
+    struct Exemption {
+        const char* path;
+        const char* code;  // a part of the exempt line
+    };
+    static constexpr Exemption exemptions[] = {
+        // These texts are not our messages: errors of the gRPC library, a rule in the fault language, and a simulated counter.
+        {"backend/client/api/convert.cpp", "any_of(ended,"},
+        {"app/console/places/timeline/events_model.cpp", "detail().english()).section("},
+        {"backend/verify/simulation/lost_disk.cpp", "answer.text != \"0\""},
+        // The API defines the detail of a note as a part of its text.
+        {"backend/events/event.cpp", "colon = text.english().find("},
+        // These only avoid showing the same words twice, or restore the id of a stored word.
+        {"app/cli/tx/many_payments.cpp", "outcome.text.starts_with(end)"},
+        {"app/console/places/log/facts.cpp", "find(std::to_string(n.count))"},
+        {"backend/events/title.cpp", "note.text == stage"},
+    };
+
+    static bool is_exempt(const QString& path, const QString& line) {
+        return std::ranges::any_of(exemptions, [&](const Exemption& one) { return path == one.path && line.contains(one.code); });
+    }
+
     static QStringList searches(const QVector<SourceFile>& tree) {
-        // The messages of database servers are not ours, and some of their errors have no code.
-        static const QRegularExpression checked("^(app|backend)/(?!xa/databases/)");
+        // The messages of database servers are not ours, and some of their errors have no code. Older texts have one parser.
+        static const QRegularExpression checked("^(app|backend)/(?!xa/databases/|events/legacy_notes\\.cpp)");
         static const QRegularExpression search(
-            "((\\.|->)message|error_message\\(\\)|\\bnote(\\(\\))?(\\.|->)text)\\)*"
-            "(\\.(starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf)\\([^']| [=!]= \")");
+            "((\\.|->)message|error_message\\(\\)|english\\(\\)|\\b(note(\\(\\))?|over|outcome|reply|answer)(\\.|->)text)\\)*"
+            "(\\.(starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf|section)\\([^']| [=!]= \")"
+            "|\\b(note(\\(\\))?|over)(\\.|->)text [=!]= | [=!]= (base::)?(msg|term)\\("
+            "|(_with|find|contains)\\(\\w+\\.english\\(\\)\\)");
         QStringList found;
         for (const SourceFile& file : tree) {
             if (!file.path.contains(checked)) continue;
             for (qsizetype line = 0; line < file.lines.size(); ++line)
-                if (file.lines[line].contains(search)) found << QString("%1:%2").arg(file.path).arg(line + 1);
+                if (file.lines[line].contains(search) && !is_exempt(file.path, file.lines[line]))
+                    found << QString("%1:%2").arg(file.path).arg(line + 1);
         }
         return found;
     }
@@ -33,8 +58,11 @@ class MessageTextTest : public QObject {
     }
 
     void a_branch_on_text_is_caught() {
-        for (const char* line : {"if (error.message.find(\"newer\") != npos)", "qs(reply.error().message).contains(word)",
-                                 "status.error_message().starts_with(prefix)", "event.note()->text == \"applied\""})
+        for (const char* line :
+             {"if (error.message.find(\"newer\") != npos)", "qs(reply.error().message).contains(word)",
+              "status.error_message().starts_with(prefix)", "event.note()->text == \"applied\"", "event.note()->text == not_known",
+              "row.over->text == events::after_loss", "name.starts_with(unknown.english())", "reason.english().rfind(\": \")",
+              "qs(text.english()).section(word, 0, 0)", "why == msg(\"stopped\")"})
             QVERIFY2(searches({{"app/cli/x.cpp", {line}}}).size() == 1, line);
         for (const char* line : {"say(error.message);", "if (error.message.empty())", "m_links.find(envelope.message->to)"})
             QVERIFY2(searches({{"app/cli/x.cpp", {line}}}).isEmpty(), line);
