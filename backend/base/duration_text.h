@@ -8,23 +8,13 @@
 
 namespace indoubt::base {
 
-enum class TimeUnit : std::uint8_t { ns, us, ms, s, min, h, d };
-
-struct DurationParts {
-    std::string number;
-    TimeUnit unit = TimeUnit::s;
-    std::int64_t rest = 0;  // In the next smaller unit; not shown if 0.
-};
-
 // A measured time, such as an age: "2.9 ms", "41 s", "2 min 5 s", "1 h 12 min". A time that is not positive is "0 s".
-DurationParts duration_parts(std::int64_t ns);
 Text duration_text(std::int64_t ns);
 
 // The same with one unit and a sign, for labels: "2.9 ms", "41 s", "2 min", "-1 h".
 Text short_duration_text(std::int64_t ns);
 
 // A configured time, in the largest unit from hours to milliseconds that divides it: "90 s", "5 min", "24 h".
-DurationParts exact_duration_parts(std::int64_t ns);
 Text exact_duration_text(std::int64_t ns);
 // The same as it is written in an option or an alert rule: "90s", "5m", "24h". Programs parse this.
 std::string duration_literal(std::int64_t ns);

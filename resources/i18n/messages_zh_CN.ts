@@ -20,6 +20,10 @@
         <translation>%1 宕机</translation>
     </message>
     <message>
+        <source>%1 µs</source>
+        <translation>%1 µs</translation>
+    </message>
+    <message>
         <source>the server does not answer</source>
         <translation>服务器没有应答</translation>
     </message>
@@ -400,12 +404,24 @@
         <translation>%1 分钟</translation>
     </message>
     <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 分 %2 秒</translation>
+    </message>
+    <message>
         <source>%1 h</source>
         <translation>%1 小时</translation>
     </message>
     <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 小时 %2 分</translation>
+    </message>
+    <message>
         <source>%1 d</source>
         <translation>%1 天</translation>
+    </message>
+    <message>
+        <source>%1 d %2 h</source>
+        <translation>%1 天 %2 小时</translation>
     </message>
     <message>
         <source>a node name has 1 to 8 characters, got "%1"</source>

@@ -146,22 +146,8 @@ QString datedText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision p
     return QLocale::c().toString(then.date(), day) + QStringLiteral(", ") + clockText(then, precision);
 }
 
-static QString translatedDuration(const base::DurationParts& parts) {
-    const QString number = qs(parts.number);
-    switch (parts.unit) {
-        case base::TimeUnit::ns: return number + QStringLiteral(" ns");
-        case base::TimeUnit::us: return Wording::tr("%1 µs").arg(number);
-        case base::TimeUnit::ms: return Wording::tr("%1 ms").arg(number);
-        case base::TimeUnit::s: return Wording::tr("%1 s").arg(number);
-        case base::TimeUnit::min: return parts.rest ? Wording::tr("%1 min %2 s").arg(number).arg(parts.rest) : Wording::tr("%1 min").arg(number);
-        case base::TimeUnit::h: return parts.rest ? Wording::tr("%1 h %2 min").arg(number).arg(parts.rest) : Wording::tr("%1 h").arg(number);
-        case base::TimeUnit::d: return parts.rest ? Wording::tr("%1 d %2 h").arg(number).arg(parts.rest) : Wording::tr("%1 d").arg(number);
-    }
-    return number;
-}
-
-QString ageText(std::int64_t ns) { return translatedDuration(base::duration_parts(ns)); }
-QString exactDurationText(std::int64_t ns) { return translatedDuration(base::exact_duration_parts(ns)); }
+QString ageText(std::int64_t ns) { return localized(base::duration_text(ns), {{"%1 us", translatable("%1 µs")}}); }
+QString exactDurationText(std::int64_t ns) { return localized(base::exact_duration_text(ns)); }
 
 QString endText(const view::Transaction& t, std::int64_t nowHlc) {
     if (t.contradictory()) {
