@@ -10,8 +10,6 @@ Executor::Executor(QObject* parent) : QObject(parent) {
     // Few threads: a call mostly waits. One long call (an import) must not hold up a crash order.
     m_pool.setMaxThreadCount(4);
     m_pool.setObjectName(QStringLiteral("executor"));
-    m_scans.setMaxThreadCount(1);  // what somebody types is one question, and payments need the other cores
-    m_scans.setObjectName(QStringLiteral("scan"));
 }
 
 Executor::~Executor() {

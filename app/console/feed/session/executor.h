@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "client/api/operator_client.h"
+#include "feed/session/serial_queue.h"
 
 namespace indoubt::console::feed {
 
@@ -90,7 +91,8 @@ class Executor : public QObject {
     std::stop_source beginScan();
     static void giveWay();
     std::shared_ptr<client::OperatorClient> m_client;
-    QThreadPool m_pool, m_scans;
+    QThreadPool m_pool;
+    SerialQueue m_scans{"scan"};  // One scan at a time, because payments need the other cores.
     std::vector<std::stop_source> m_underWay;  // scans that were not asked to stop; some are over
     std::size_t m_ordersToGo = 0;
 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What Feed holds beside its values; include from feed*.cpp only.
 #pragma once
-#include <QThreadPool>
 #include <QTimer>
 
+#include "feed/session/serial_queue.h"
 #include "feed/stream/feed.h"
 #include "feed/stream/feed_engine.h"
 #include "feed/stream/past_window.h"
@@ -23,8 +23,6 @@ struct Feed::Inside {
               QMetaObject::invokeMethod(
                   feed, [feed, arrived] { feed->arrive(std::move(*arrived)); }, Qt::QueuedConnection);
           }) {
-        pool.setMaxThreadCount(1);
-        clock.setMaxThreadCount(1);
         ask.setInterval(500);
     }
     ~Inside() {
@@ -36,7 +34,7 @@ struct Feed::Inside {
     PastWindow past;
     std::shared_ptr<client::OperatorClient> client;
     std::unique_ptr<client::Subscription> subscription;  // touched on the pool's one thread only, and at the end
-    QThreadPool pool, clock;
+    SerialQueue pool{"feed calls"}, clock{"feed clock"};
     QTimer second, play, ask;
     bool asks = false;  // what time it is there: one call at a time
     base::Xid playing;

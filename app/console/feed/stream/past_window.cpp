@@ -12,15 +12,9 @@ constexpr std::size_t range_events = 20'000;  // some seconds of full load, or a
 constexpr std::size_t delivered_max = 32;     // as view::History keeps
 }  // namespace
 
-PastWindow::PastWindow(std::function<void(PastShown&&)> show) : m_show(std::move(show)) {
-    m_thread.setMaxThreadCount(1);
-    m_thread.setObjectName(QStringLiteral("past"));
-}
+PastWindow::PastWindow(std::function<void(PastShown&&)> show) : m_show(std::move(show)) {}
 
-PastWindow::~PastWindow() {
-    forget();
-    m_thread.waitForDone();
-}
+PastWindow::~PastWindow() { forget(); }
 
 void PastWindow::load(std::shared_ptr<client::OperatorClient> client, quint64 number, const PastAim& aim) {
     m_latest = number;

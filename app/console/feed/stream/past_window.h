@@ -3,13 +3,13 @@
 // on past its end gets the next. Everything slow happens on a thread of its own, and the latest order wins.
 #pragma once
 #include <QString>
-#include <QThreadPool>
 #include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
 
 #include "client/api/operator_client.h"
+#include "feed/session/serial_queue.h"
 #include "view/store/history.h"
 
 namespace indoubt::console::feed {
@@ -56,7 +56,7 @@ class PastWindow {
     view::RowId m_behind = view::no_row;  // what was last shown ends with it,
     quint64 m_shown = 0;                  // and answered this order
     std::vector<std::pair<base::Xid, std::vector<events::Event>>> m_delivered;
-    QThreadPool m_thread;
+    SerialQueue m_thread{"past"};
 };
 
 }  // namespace indoubt::console::feed

@@ -12,15 +12,9 @@ constexpr int firstScreenMs = 40;  // so long the worker gathers before it shows
 constexpr std::size_t screenRows = 60;
 }  // namespace
 
-LogFilter::LogFilter(QObject* parent) : QObject(parent) {
-    m_pool.setMaxThreadCount(1);
-    m_pool.setObjectName(QStringLiteral("log filter"));
-}
+LogFilter::LogFilter(QObject* parent) : QObject(parent) {}
 
-LogFilter::~LogFilter() {
-    cancel();
-    m_pool.waitForDone();
-}
+LogFilter::~LogFilter() { cancel(); }
 
 void LogFilter::cancel() {
     m_generation->fetch_add(1);

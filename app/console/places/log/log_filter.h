@@ -5,11 +5,11 @@
 // The rows and the view are frozen copies, so the worker needs no lock.
 #pragma once
 #include <QObject>
-#include <QThreadPool>
 #include <atomic>
 #include <memory>
 #include <vector>
 
+#include "feed/session/serial_queue.h"
 #include "feed/session/session.h"
 #include "view/filter/filter.h"
 
@@ -50,9 +50,9 @@ class LogFilter : public QObject {
     void part(const indoubt::console::log::FilterPart& part);
 
   private:
-    QThreadPool m_pool;
     std::shared_ptr<std::atomic<quint64>> m_generation = std::make_shared<std::atomic<quint64>>(0);
     bool m_running = false;
+    feed::SerialQueue m_pool{"log filter"};
 };
 
 }  // namespace indoubt::console::log

@@ -11,14 +11,9 @@
 namespace indoubt::console::log {
 
 LogLanguage::LogLanguage(const feed::Context& context, std::function<void()> counted)
-    : m_context(context), m_counted(std::move(counted)), m_base(feed::paymentFilterLanguage(context)), m_life(std::make_shared<QObject>()) {
-    m_pool.setMaxThreadCount(1);
-}
+    : m_context(context), m_counted(std::move(counted)), m_base(feed::paymentFilterLanguage(context)), m_life(std::make_shared<QObject>()) {}
 
-LogLanguage::~LogLanguage() {
-    m_life.reset();
-    m_pool.waitForDone();
-}
+LogLanguage::~LogLanguage() { m_life.reset(); }
 
 widgets::FilterVerdict LogLanguage::check(const QString& text) const { return m_base->check(text); }
 

@@ -3,10 +3,10 @@
 // worker; a completion that is open is refreshed when the numbers are there.
 #pragma once
 #include <QHash>
-#include <QThreadPool>
 #include <functional>
 #include <memory>
 
+#include "feed/session/serial_queue.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/filter_field.h"
 
@@ -32,7 +32,7 @@ class LogLanguage : public widgets::FilterLanguage {
     mutable Counts m_counts;
     mutable QString m_asked;
     std::shared_ptr<QObject> m_life;  // gone with this: late answers are dropped
-    mutable QThreadPool m_pool;
+    mutable feed::SerialQueue m_pool{"log counts"};
 };
 
 }  // namespace indoubt::console::log

@@ -20,7 +20,7 @@ void yieldToTheWindow() {
 
 }  // namespace
 
-ClusterHost::ClusterHost(QObject* parent) : QObject(parent) { m_pool.setMaxThreadCount(1); }
+ClusterHost::ClusterHost(QObject* parent) : QObject(parent) {}
 
 ClusterHost::~ClusterHost() {
     m_pool.waitForDone();

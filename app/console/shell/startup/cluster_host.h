@@ -3,11 +3,11 @@
 // GUI thread; signals come on it.
 #pragma once
 #include <QObject>
-#include <QThreadPool>
 #include <memory>
 #include <optional>
 
 #include "client/api/operator_client.h"
+#include "feed/session/serial_queue.h"
 #include "shell/startup/options.h"
 
 namespace indoubt::cluster {
@@ -42,7 +42,7 @@ class ClusterHost : public QObject {
         client::ClusterInfo info;
     };
     static base::Result<std::shared_ptr<Up>> bring(const Options& options, const QString& dataDirectory);
-    QThreadPool m_pool;
+    feed::SerialQueue m_pool{"cluster host"};
     std::unique_ptr<cluster::Cluster> m_cluster;
     std::shared_ptr<client::OperatorClient> m_client;
     client::ClusterInfo m_info;
