@@ -173,10 +173,15 @@ class PaymentsTest : public QObject {
 
     void following_shows_a_payment_while_it_happens() {
         const auto follow = m_daemon->begin({"events", "--follow", "--filter", "kind:decide", "--json", "--limit", "1"});
-        QTest::qWait(500);
-        QCOMPARE(m_daemon->json({"submit", "--from", kMara, "--to", kShop, "--amount", "2.00", "--reference", "LIVE-1"}).code, 0);
         QByteArray seen;
-        QTRY_VERIFY_WITH_TIMEOUT((follow->waitForReadyRead(50), seen += follow->readAllStandardOutput(), seen.contains("decide")), 10'000);
+        const auto printed = [&](const QByteArray& text) {
+            follow->waitForReadyRead(50);
+            return (seen += follow->readAllStandardOutput()).contains(text);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(printed("decide"), 10'000);  // An earlier decision proves that the command has subscribed.
+        const Answer paid = m_daemon->json({"submit", "--from", kMara, "--to", kShop, "--amount", "2.00", "--reference", "LIVE-1"});
+        QCOMPARE(paid.code, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(printed('"' + paid.json().value("xid").toString().toUtf8() + '"'), 10'000);
         follow->terminate();
         QVERIFY(follow->waitForFinished(5000));
         QCOMPARE(follow->exitCode(), 0);

@@ -240,8 +240,7 @@ class ScheduledCommandsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT((acknowledged = acknowledged || daemon.ctl(acknowledge).code == 0), 30'000);
         QTRY_COMPARE_WITH_TIMEOUT(alert(), QString(), 30'000);
         wake_up_tomorrow(daemon);
-        QTest::qWait(1500);  // The rules are judged twice a second.
-        QCOMPARE(alert(), QString());
+        QCOMPARE(alert(), QString());  // AlertEvaluatorTest checks on a fake clock that it does not fire again.
     }
 
     void a_higher_overdraft_limit_pays_one_that_lacked_funds() {

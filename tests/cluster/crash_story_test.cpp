@@ -170,7 +170,8 @@ class CrashStoryTest : public QObject {
         QCOMPARE(live.client().history(mara)->account.held_minor, 0);
     }
 
-    void branches_ask_at_once_when_the_coordinator_is_back_whatever_their_back_off() {
+    // PeerBackTest checks, on a clock that stands still, that they do not wait for the end of the back-off.
+    void branches_that_have_backed_off_learn_the_outcome_when_the_coordinator_is_back() {
         tests::LiveCluster live;
         auto options = live.options();
         options.inquiry_first_ms = 200;
@@ -178,12 +179,11 @@ class CrashStoryTest : public QObject {
         QVERIFY(live.client().add_fault("crash before force COMMIT at T", "Ana").ok());
         const base::Xid xid = submit_into_crash(live, "LONG-WAIT");
         QVERIFY(live.until(xid, all_in_doubt));
-        QTest::qWait(3200);  // asked at 0.2, 0.6, 1.4, 3.0 s: the next would be at 6.2 s
-        QElapsedTimer timer;
-        timer.start();
+        QVERIFY(live.until(xid, [](const view::Transaction& t) {
+            return std::ranges::all_of(t.branches, [](const view::Branch& branch) { return branch.asks >= 2; });
+        }, 30'000));
         QVERIFY(live.client().node(NodeId::of("T"), NodeAction::restart, "Ana").ok());
         QVERIFY(live.until(xid, [](const view::Transaction& t) { return t.state == view::PaymentState::aborted; }));
-        QVERIFY2(timer.elapsed() < 2700, qPrintable(QString("settled %1 ms after the restart").arg(timer.elapsed())));
     }
 
     void a_branch_that_restarts_asks_and_learns() {

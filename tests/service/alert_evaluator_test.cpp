@@ -123,6 +123,26 @@ class AlertEvaluatorTest : public QObject {
         QCOMPARE(evaluator.remove(events::schedule_alert_rule, by_mara).error().code, base::ErrorCode::not_found);
     }
 
+    void an_acknowledged_failure_does_not_fire_again_after_a_restart() {
+        const QTemporaryDir directory;
+        SteppedAlertHost host(directory.path());
+        {
+            AlertEvaluator evaluator(host);
+            host.feed(expired_scheduled_payment("RENT", host.now_ns()));
+            host.evaluate();
+            QVERIFY(evaluator.remove(events::schedule_alert_rule, by_mara).ok());
+            host.advance(10s);
+        }
+        const QStringList before = host.written();
+        QCOMPARE(before.size(), 3);  // The alert, its acknowledgement and its end.
+        AlertEvaluator restarted(host);
+        host.advance(10s);
+        QCOMPARE(host.written(), before);
+        host.feed(expired_scheduled_payment("WAGES", host.now_ns()));
+        host.evaluate();
+        QCOMPARE(host.written().mid(3), QStringList{before.first()});
+    }
+
     void while_no_node_is_up_every_alert_reaches_people() {
         const QTemporaryDir directory;
         const Mailbox mailbox;

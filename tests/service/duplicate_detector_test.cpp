@@ -80,6 +80,14 @@ events::PaymentPtr invoice(const std::string& id, const std::string& file = "fir
     return payment;
 }
 
+// A payment that waits for no invoice. The rows of one call are taken in order, so its submission proves that those before it were judged.
+events::PaymentPtr barrier_payment() {
+    auto payment = std::make_shared<events::Payment>(*invoice("BARRIER", "barrier.csv"));
+    payment->amount.minor = 1;
+    for (auto& leg : payment->legs) leg.amount = payment->amount;
+    return payment;
+}
+
 events::EarlierPayment earlier(const events::PaymentPtr& payment, const Bank& bank, std::uint64_t counter, bool decided = true) {
     return {
         {base::NodeId::of("T"), 1, counter}, events::likeness_of(*payment), payment->refs.file, events::day_of_ns(bank.now_ns()), decided};
@@ -320,15 +328,14 @@ class DuplicateDetectorTest : public QObject {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
-        ProgressLog compared, first, then;
+        ProgressLog compared, first, then, barrier;
         duplicate_detector.compare(one, Rows{compared.row(invoice("E-1"))});
         duplicate_detector.compare(other, Rows{compared.row(invoice("E-1", "corrected.csv"))});
         QTRY_COMPARE(compared.words(), QString("new new"));
         duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});
         QTRY_COMPARE(bank.open(), QString("E-1"));
-        duplicate_detector.pay(other, Rows{then.row(invoice("E-1", "corrected.csv"))});
-        QTest::qWait(50);
-        QCOMPARE(bank.open(), QString("E-1"));
+        duplicate_detector.pay(other, Rows{then.row(invoice("E-1", "corrected.csv")), barrier.row(barrier_payment())});
+        QTRY_COMPARE(bank.open(), QString("E-1 BARRIER"));
         bank.decide(commits ? Outcome::commit : Outcome::abort);
         if (!commits) QTRY_COMPARE(bank.open(), QString("E-1"));
         bank.decide(Outcome::commit);
@@ -386,13 +393,12 @@ class DuplicateDetectorTest : public QObject {
         ProgressLog first, then;
         duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});
         QTRY_COMPARE(bank.open(), QString("E-1"));
-        duplicate_detector.pay(other, Rows{then.row(invoice("E-2", "second.csv"), true)});  // it waits for its turn
-        QTest::qWait(50);
+        duplicate_detector.pay(other, Rows{then.row(invoice("E-2", "second.csv"), true), then.row(barrier_payment())});
+        QTRY_COMPARE(bank.open(), QString("E-1 BARRIER"));  // E-2 waits for its turn.
         duplicate_detector.leave(other);
         bank.decide(Outcome::abort);
-        QTest::qWait(50);
+        duplicate_detector.stop();  // Runs the job that the decision has queued.
         QCOMPARE(bank.open(), QString());
-        duplicate_detector.stop();
     }
 };
 

@@ -404,7 +404,7 @@ class OpenTest : public QObject {
             told = log.synced_lsn();
             options.vfs->set_fold_sync_fails(false);  // too late
             log.append_samples(log.log().stats().appended_lsn + 100);
-            QTest::qWait(50);
+            log.log().close();  // A working writer would sync its queue before it ends.
             QCOMPARE(log.synced_lsn(), told);
         }
         WaitedLog again(path);
@@ -450,10 +450,9 @@ class OpenTest : public QObject {
             options.vfs->set_sync_fails(false);
             options.vfs->set_write_fails(false);
             log.append_samples(83);  // never retried, even though the disk is well again
-            QTest::qWait(80);
-            QCOMPARE(log.synced_lsn(), 43u);
             QVERIFY(log.log().stats().failed);
-            log.log().close();
+            log.log().close();  // A working writer would sync its queue before it ends.
+            QCOMPARE(log.synced_lsn(), 43u);
         }
         WaitedLog again(path.toStdString());
         QVERIFY2(again.ok(), again.ok() ? "" : again.error().message.c_str());

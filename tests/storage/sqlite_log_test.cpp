@@ -108,9 +108,7 @@ class SqliteLogTest : public QObject {
             log.log().abandon();
             reported = log.synced_lsn();
             QCOMPARE(reported, 3u);
-            const std::size_t before = log.syncs().size();
-            QTest::qWait(20);
-            QCOMPARE(log.syncs().size(), before);
+            QCOMPARE(log.syncs().back().lsn, 3u);  // abandon() has joined the writer thread, so no report can follow.
         }
         WaitedLog again(path);
         QVERIFY(again.recovered().last_lsn >= 3 && again.recovered().last_lsn <= 7);  // the group in flight may have landed

@@ -41,6 +41,26 @@ class PeerBackTest : public QObject {
         QVERIFY(cluster.wire.empty());
     }
 
+    void a_branch_asks_at_once_when_its_coordinator_is_reachable_whatever_its_back_off() {
+        HandCluster cluster;
+        cluster.open_story_accounts();
+        cluster.fault("T", "crash before force COMMIT at T");
+        cluster.submit(HandCluster::payment("INV-1"));
+        cluster.settle();
+        QVERIFY(cluster.node("T").down);
+        for (const int factor : {1, 2, 4}) cluster.pass_ms(factor * base::limits::inquiry_first_ms);
+
+        auto& branch = *cluster.node("A").driver;
+        branch.handle(runtime::AskNow{NodeId::of("B")});  // B is not its coordinator.
+        branch.fire_timers();
+        QVERIFY(cluster.wire.empty());
+        branch.handle(runtime::AskNow{NodeId::of("T")});
+        branch.fire_timers();
+        QCOMPARE(cluster.wire.size(), std::size_t{1});
+        QCOMPARE(cluster.wire.front().message->kind, MessageKind::inquiry);
+        QCOMPARE(cluster.wire.front().message->to, NodeId::of("T"));
+    }
+
     void who_asks_again_while_a_payment_is_under_way_is_told_that_it_is_a_duplicate() {
         HandCluster cluster;
         cluster.open_story_accounts();

@@ -71,9 +71,10 @@ class MoneySettingsTest : public QObject {
         QCOMPARE(row()->kind, events::AccountKind::wallet);
         QCOMPARE(row()->ceiling_minor, std::int64_t{100'000});
         const auto second = open("W-1");  // money for the first would go astray
-        QTest::qWait(300);
+        // The answer either closes the dialog or gives its button the reason for the rejection.
+        QTRY_VERIFY_WITH_TIMEOUT(!second || !second->actButton()->accessibleDescription().isEmpty(), 10'000);
         QVERIFY(second);
-        QTRY_VERIFY(!second->actButton()->isEnabled());
+        QVERIFY(!second->actButton()->isEnabled());
         delete second;
     }
 

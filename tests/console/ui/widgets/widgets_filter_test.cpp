@@ -133,7 +133,9 @@ void WidgetsFilterTest::a_term_that_is_being_typed_is_no_mistake_until_its_compl
     QSignalSpy invalid(field, &FilterField::filterInvalid);
     QTest::keyClicks(field, "kind:");
     QTRY_VERIFY(field->completionOpen());
-    QTest::qWait(400);
+    const auto* settle = field->findChild<QTimer*>(QString(), Qt::FindDirectChildrenOnly);
+    QVERIFY(settle);
+    QTRY_VERIFY(!settle->isActive());  // The field reports a mistake when this timer fires.
     QCOMPARE(invalid.count(), 0);
     QTest::keyClick(field, Qt::Key_Escape);
     QTRY_COMPARE(invalid.count(), 1);
