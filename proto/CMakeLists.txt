@@ -15,6 +15,11 @@ function(indoubt_messages target)
   target_compile_options(${target} PRIVATE -w)
 endfunction()
 indoubt_messages(messages ${message_protos})
+# Generated files cannot share a translation unit, and most of a small one's compile time goes into these headers.
+set(protobuf_headers message.h generated_message_bases.h generated_message_reflection.h generated_message_util.h extension_set.h
+                     repeated_field.h unknown_field_set.h wire_format.h)
+list(TRANSFORM protobuf_headers REPLACE "(.+)" "<google/protobuf/\\1>")
+indoubt_precompile(messages ${protobuf_headers})
 # What reflection tells of the services. They hold no message, so nothing calls for these files, and a linker would leave them out.
 indoubt_messages(service_descriptors ${service_protos})
 target_link_libraries(service_descriptors PUBLIC messages)

@@ -37,7 +37,7 @@ endif()
 # indoubt_precompile(TARGET headers...): precompiled headers, unless INDOUBT_PCH is off. ccache would hash the result, 170 MB, for each
 # file that uses it, a second every time; it takes the note beside it instead, which says all that the header was made from.
 option(INDOUBT_PCH "Precompile headers that many files share" ON)
-execute_process(COMMAND dpkg-query -W qt6-base-dev libstdc++-*-dev libc6-dev libcli11-dev nlohmann-json3-dev libfmt-dev
+execute_process(COMMAND dpkg-query -W qt6-base-dev libstdc++-*-dev libc6-dev libcli11-dev nlohmann-json3-dev libfmt-dev libprotobuf-dev
                 OUTPUT_VARIABLE indoubt_header_versions RESULT_VARIABLE indoubt_headers_unknown ERROR_QUIET)
 function(indoubt_precompile target)
   if(NOT INDOUBT_PCH)
