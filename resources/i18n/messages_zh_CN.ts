@@ -3572,6 +3572,10 @@
         <translation>分录合计不为零：剩 %1</translation>
     </message>
     <message>
+        <source>records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid</source>
+        <translation>保存它的节点丢失了记录，其中可能有它的撤回；如果仍要支付，请重新提交</translation>
+    </message>
+    <message>
         <source>reference</source>
         <translation>参考号</translation>
     </message>
@@ -3598,10 +3602,6 @@
     <message>
         <source>file</source>
         <translation>文件</translation>
-    </message>
-    <message>
-        <source>records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid</source>
-        <translation>保存它的节点丢失了记录，其中可能有它的撤回；如果仍要支付，请重新提交</translation>
     </message>
     <message>
         <source>durable %1</source>
