@@ -181,6 +181,7 @@ class PaymentsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(printed("decide"), 10'000);  // An earlier decision proves that the command has subscribed.
         const Answer paid = m_daemon->json({"submit", "--from", kMara, "--to", kShop, "--amount", "2.00", "--reference", "LIVE-1"});
         QCOMPARE(paid.code, 0);
+        QCOMPARE(m_daemon->json({"tx", "timeline", "LIVE-1"}).code, 0);  // A commit decision is published only if its trace is kept.
         QTRY_VERIFY_WITH_TIMEOUT(printed('"' + paid.json().value("xid").toString().toUtf8() + '"'), 10'000);
         follow->terminate();
         QVERIFY(follow->waitForFinished(5000));
