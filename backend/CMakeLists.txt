@@ -34,11 +34,12 @@ indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 
 indoubt_library(storage        LAYERS disk tables search log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
+indoubt_library(storage/read_model ARROWS storage view wire)
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
-                ARROWS clearing types rules channels view wire rpc transport runtime storage security LIBRARIES gRPC::grpc++_reflection)
+                ARROWS clearing types rules channels view wire rpc transport runtime storage read_model security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS databases service transport storage runtime)
 
 # What the console and the command line share.

@@ -19,10 +19,12 @@
 #include "events/account_settings.h"
 #include "events/event.h"
 #include "events/order.h"
+#include "view/filter/payment_query.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
 #include "view/fold/users.h"
 #include "view/fold/view.h"
+#include "view/queries/complete_until.h"
 
 namespace indoubt::client {
 
@@ -113,7 +115,7 @@ struct OrderQuestion {
 struct OrderList {
     std::vector<view::GivenOrder> orders;  // newest first
     bool more = false;                  // older ones match too
-    Text missing;                // in words: what may not be in it, for a log could not be asked or is not indexed yet
+    view::CompleteUntil complete_until = {};
     Coverages coverage;
 };
 
@@ -131,23 +133,24 @@ using view::NodeAction;
 
 struct TransactionList {
     std::vector<view::TransactionPtr> transactions;
-    std::uint64_t matched = 0;          // before the limit
+    std::optional<std::uint64_t> matched;  // all matches, before the limit; absent if it was not asked for, or an older service does not know
     std::int64_t now_hlc = 0;
     Coverages coverage;
-    bool complete = true;               // false: `matched` is only a lower bound, or a log could not be searched
-    std::int64_t indexed_hlc = 0;       // payments begun later, and no longer in the service's memory, cannot be found yet; 0: all can
-    Text missing = {};           // in words: which logs could not be asked; empty: all were
-    // Of a page():
-    std::string next = {};              // there may be more, and this asks for them; empty: that was all
-    std::int64_t looked_back_hlc = 0;   // the logs were searched back to payments that began then; 0: no log was, or all of them were
+    view::CompleteUntil complete_until = {};
+    std::string next = {};              // of a page(): asks for the next page; empty: this is the last one
 };
 struct PageRequest {
     std::string filter;
     std::size_t limit = 0;              // rows of one page; 0: 1000
-    Xid below;                          // begins with the payment before this one; empty: with the newest
+    view::PaymentOrder order = {};
     std::string from = {};              // `next` of the page before
-    std::uint32_t within_ms = 0;        // answer after so long with what was found by then, perhaps nothing yet; 0: a few seconds
+    // Counting can take much longer than the first page, so an interactive list asks for the two separately.
+    enum class Wanted : std::uint8_t { rows_and_total, rows, total } wanted = Wanted::rows_and_total;
+    std::string actor = {};             // for is:mine and claimed:me
+    std::vector<Xid> watched = {};      // for is:watched
 };
+// Receives the rows of an export in order, a few hundred at a time. False stops the export.
+using TakePayments = std::function<bool(const std::vector<view::TransactionPtr>&)>;
 
 struct AccountList {
     std::vector<view::AccountRow> accounts;
@@ -242,11 +245,13 @@ class OperatorClient {
     virtual Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) = 0;
     virtual Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage = nullptr) = 0;  // the payment after it
 
-    // Long answers come whole, however many pages they take.
+    // The newest `limit` matches and their total, however many pages they take.
     virtual Result<TransactionList> list(const std::string& filter, std::size_t limit) = 0;
-    // A page of it, which comes when it is full or after a few seconds. For somebody who types or scrolls: `stop` ends the call, here and at
-    // the service, with UNAVAILABLE.
+    // One page. `stop` ends the call, here and at the service, with UNAVAILABLE.
     virtual Result<TransactionList> page(const PageRequest& request, std::stop_token stop = {}) = 0;
+    // Every match (or the first `request.limit`, unless that is 0) from one state of the history, in bounded memory. The result has no
+    // rows; `matched` is the number of rows that were delivered.
+    virtual Result<TransactionList> export_payments(const PageRequest& request, const TakePayments& take, std::stop_token stop = {}) = 0;
     virtual Result<Xid> resolve_reference(const std::string& text) = 0;  // whole or short xid, or a reference that fits one payment
     // The payments whose whole XID, short XID, idempotency key or reference is `text`, newest first. NOT_FOUND if there is none.
     virtual Result<std::vector<Xid>> exact_matches(const std::string& /*text*/) {

@@ -17,16 +17,6 @@
 
 namespace indoubt::report {
 
-std::string time_text(std::int64_t utc_ns, view::Zone zone) {
-    if (utc_ns == 0) return {};
-    const std::int64_t shown = view::shown_ns(utc_ns, zone), minutes = (shown - utc_ns) / 60'000'000'000;
-    const std::string text = view::utc_text(shown);  // "2026-11-20T09:15:30.221000000Z"
-    char offset[32];
-    std::snprintf(offset, sizeof offset, " %c%02d:%02d", minutes < 0 ? '-' : '+', std::abs(static_cast<int>(minutes)) / 60,
-                  std::abs(static_cast<int>(minutes)) % 60);
-    return text.substr(0, 10) + " " + text.substr(11, 12) + offset;
-}
-
 std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone zone) {
     constexpr std::size_t day = 10, offset = 23;  // letters before each
     std::string text = time_text(utc_ns, zone);

@@ -27,7 +27,7 @@ struct Span {
     std::int64_t from_hlc = 0, until_hlc = 0;
 };
 
-std::string time_text(std::int64_t utc_ns, view::Zone zone);  // "2026-11-20 09:15:30.221 +01:00"; 0: empty
+using view::time_text;
 // Without the day and the offset that it shares with a time which the reader has before them.
 std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone zone);
 std::string span_text(Span span, view::Zone zone);   // "2026-11-20 09:02:10 - 09:15:30 +01:00"

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <ctime>
 #include <iterator>
 
@@ -224,6 +225,16 @@ std::optional<WrittenTime> read_time(std::string_view text) {
     if (!clock || !read_zone(text, time.offset_s)) return std::nullopt;
     time.covers = {midnight + clock->from, midnight + clock->to};
     return time;
+}
+
+std::string time_text(std::int64_t utc_ns, Zone zone) {
+    if (utc_ns == 0) return {};
+    const std::int64_t shown = shown_ns(utc_ns, zone), minutes = (shown - utc_ns) / 60'000'000'000;
+    const std::string text = utc_text(shown);  // "2026-11-20T09:15:30.221000000Z"
+    char offset[32];
+    std::snprintf(offset, sizeof offset, " %c%02d:%02d", minutes < 0 ? '-' : '+', std::abs(static_cast<int>(minutes)) / 60,
+                  std::abs(static_cast<int>(minutes)) % 60);
+    return text.substr(0, 10) + " " + text.substr(11, 12) + offset;
 }
 
 }  // namespace indoubt::view

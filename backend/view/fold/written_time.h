@@ -27,7 +27,8 @@ struct Stretch {
 };
 // When a clock of that zone shows something of this stretch. An hour that comes twice is meant twice.
 std::vector<Stretch> utc_of(Stretch shown, Zone zone);
-std::string utc_text(std::int64_t utc_ns);  // "2026-11-20T08:15:30.000000000Z"
+std::string utc_text(std::int64_t utc_ns);              // "2026-11-20T08:15:30.000000000Z"
+std::string time_text(std::int64_t utc_ns, Zone zone);  // "2026-11-20 09:15:30.221 +01:00"; 0: empty
 
 struct WrittenTime {
     Stretch covers;                        // ns since 1970 or, without a date, since midnight: 09:15 covers a minute

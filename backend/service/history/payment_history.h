@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Answers queries over all payments from the read model plus the live set: the payments in the hub's view that are open, or have changed
+// since the read model's watermark. The two are split by XID, so no payment is missed or counted twice. Any thread.
+#pragma once
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "storage/read_model/snapshot.h"
+#include "view/queries/complete_until.h"
+
+namespace indoubt::operators {
+
+class Follower;
+class Host;
+class Keyframes;
+
+// One consistent state of the history. One thread at a time.
+class HistoryReading {
+  public:
+    const view::View& view() const { return m_view; }
+    std::int64_t now_hlc() const { return m_now_hlc; }  // the hub's watermark; ages are measured against it
+    const view::CompleteUntil& complete_until() const { return m_complete_until; }
+
+    // Each matching payment once, in the order of the query. `query.context` must refer to view().
+    base::Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit);
+    base::Result<std::uint64_t> count(const view::Filter& filter, const view::FilterContext& context);
+    base::Result<view::TransactionPtr> find(const base::Xid& xid);  // null: there is none
+
+    // For totals and operator actions. The snapshot excludes the live set, and is null while there is no readable file.
+    const std::vector<view::TransactionPtr>& live() const { return m_live; }
+    read_model::Snapshot* file() { return m_file ? &*m_file : nullptr; }
+
+  private:
+    friend class PaymentHistory;
+    view::View m_view;
+    std::int64_t m_now_hlc = 0;
+    view::CompleteUntil m_complete_until;
+    std::vector<view::TransactionPtr> m_live;
+    std::optional<read_model::Snapshot> m_file;
+};
+
+class PaymentHistory {
+  public:
+    explicit PaymentHistory(Host& host);
+    ~PaymentHistory();
+    void start();  // starts the follower; until then only the hub's view is read
+    void stop();
+
+    enum class Needs : std::uint8_t {
+        payments,  // waits for the follower only if a payment has left the hub before the file has it
+        actions,   // waits until the file has every record that is on disk now, because operator actions have no live set
+    };
+    // Waits for at most `patience`, and never for a long rebuild. The reading then says how far it is complete.
+    base::Result<HistoryReading> read(Needs needs, const read_model::Cancelled& cancelled = {},
+                                      std::chrono::milliseconds patience = std::chrono::seconds(3));
+
+    Keyframes& keyframes();
+
+  private:
+    Host& m_host;
+    std::unique_ptr<Follower> m_follower;
+};
+
+}  // namespace indoubt::operators

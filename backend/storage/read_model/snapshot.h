@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One read transaction on the read model: all answers of a snapshot describe the same state. One thread at a time.
+// Errors: DATA_LOSS if the file is damaged, and ABORTED once `cancelled` has returned true.
+#pragma once
+#include <functional>
+#include <limits>
+#include <memory>
+#include <span>
+#include <string>
+
+#include "storage/read_model/rows.h"
+#include "view/filter/payment_query.h"
+
+namespace indoubt::storage {
+class Connection;
+}
+
+namespace indoubt::read_model {
+
+using Cancelled = std::function<bool()>;
+using VisitPayment = std::function<bool(view::TransactionPtr)>;  // false: stop
+inline constexpr std::uint64_t no_limit = std::numeric_limits<std::int64_t>::max();
+
+class Snapshot {
+  public:
+    static Result<Snapshot> open(const std::string& path, Cancelled cancelled);
+    Snapshot(Snapshot&&) noexcept;
+    Snapshot& operator=(Snapshot&&) noexcept;
+    ~Snapshot();
+
+    const Progress& progress() const;
+    // From now on scan() and count() skip these payments, because the caller has a newer state of them.
+    Result<> exclude(std::span<const Xid> xids);
+
+    // Exactly the rows for which Filter::matches holds, in the order of view::comes_before.
+    Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const VisitPayment& visit);
+    Result<std::uint64_t> count(const view::Filter& filter, const view::FilterContext& context);
+    Result<view::TransactionPtr> find(const Xid& xid);  // null: there is no such row; exclude() does not apply
+
+    storage::Connection& connection();  // for the other queries of this library
+
+  private:
+    struct Parts;
+    explicit Snapshot(std::unique_ptr<Parts> parts);
+    std::unique_ptr<Parts> m_parts;
+};
+
+}  // namespace indoubt::read_model

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The only connection that writes or checkpoints the read model. One thread.
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "storage/read_model/rows.h"
+
+namespace indoubt::read_model {
+
+class Writer {
+  public:
+    // Replaces a file that is missing, damaged, of another version or of another cluster with an empty one.
+    static Result<Writer> open(const std::string& path, std::uint64_t cluster);
+    Writer(Writer&&) noexcept;
+    Writer& operator=(Writer&&) noexcept;
+    ~Writer();
+
+    const Progress& progress() const;
+    Result<std::optional<PaymentRow>> find(const Xid& xid);
+    Result<std::vector<PaymentRow>> open_payments();
+    // All or nothing. DATA_LOSS means that the file is damaged.
+    Result<> commit(const Batch& batch);
+    // Starts an empty file. Snapshots that are open keep reading the old one.
+    Result<> reset();
+
+  private:
+    struct Parts;
+    explicit Writer(std::unique_ptr<Parts> parts);
+    std::unique_ptr<Parts> m_parts;
+};
+
+}  // namespace indoubt::read_model
