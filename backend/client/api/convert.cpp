@@ -146,6 +146,13 @@ Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
     return info;
 }
 
+view::CompleteUntil from_message(const v1::CompleteUntil& message) {
+    using Reason = view::CompleteUntil::Reason;
+    // A reason that this version does not know still means that the answer is incomplete.
+    const Reason reason = v1::CompleteUntil::Reason_IsValid(message.reason()) ? static_cast<Reason>(message.reason()) : Reason::other_service;
+    return {message.hlc(), reason, message.percent(), Text::decoded(message.detail(), message.detail_ids())};
+}
+
 SubmitReply from_message(const v1::SubmitReply& message) {
     SubmitReply reply;
     if (auto xid = from_message(message.xid()); xid) reply.xid = *xid;

@@ -24,6 +24,7 @@ Result<view::Posting> from_message(const v1::Posting& message);
 Result<NodeStatus> from_message(const v1::NodeStatus& message);
 Result<ClusterInfo> from_message(const v1::ClusterInfo& message);
 Result<Fault> from_message(const v1::Fault& message);
+view::CompleteUntil from_message(const v1::CompleteUntil& message);
 SubmitReply from_message(const v1::SubmitReply& message);
 Result<ParkedPayment> from_message(const v1::ParkedPayment& message);
 Result<view::GivenOrder> from_message(const v1::GivenOrder& message);

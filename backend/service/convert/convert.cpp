@@ -65,6 +65,13 @@ view::Person from_message(const v1::Person& message) {
     return person;
 }
 
+void to_message(const view::CompleteUntil& bound, v1::CompleteUntil& out) {
+    out.set_hlc(bound.hlc);
+    out.set_reason(static_cast<v1::CompleteUntil::Reason>(bound.reason));
+    out.set_percent(bound.percent);
+    to_fields(bound.detail, out.mutable_detail(), out.mutable_detail_ids());
+}
+
 void to_message(const view::AccountRow& row, v1::AccountRow& out) {
     wire::to_generated(row, out);
     out.set_account(base::parts_of(row.account).number);

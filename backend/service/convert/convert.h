@@ -13,6 +13,7 @@
 #include "view/fold/given_order.h"
 #include "view/fold/users.h"
 #include "view/fold/view.h"
+#include "view/queries/complete_until.h"
 
 namespace indoubt::operators {
 
@@ -44,6 +45,7 @@ Requester requester_of(const Request& request) {
     return by;
 }
 void to_message(const view::Transaction& transaction, v1::Transaction& out);
+void to_message(const view::CompleteUntil& bound, v1::CompleteUntil& out);
 void to_message(const view::AccountRow& row, v1::AccountRow& out);
 void to_message(const view::Posting& posting, v1::Posting& out);
 void to_message(const NodeFacts& facts, v1::NodeStatus& out);
