@@ -75,6 +75,7 @@ int main(int argc, char** argv) {
     app.add_option("--memory", options.memory_mb, "About how much the process takes at most; older payments and events are then read from disk")
         ->type_name("MB")
         ->capture_default_str();
+    app.add_option("--memory-payments", options.memory_payments)->check(CLI::Range(1, 1'000'000))->group("");  // for tests
     app.add_option("--search-days", options.search_days, "After so many days a payment's texts leave the search index; whoever searches then has older ones looked at one by one (0: never)")
         ->type_name("DAYS")
         ->capture_default_str();

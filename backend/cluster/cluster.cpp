@@ -109,8 +109,8 @@ base::Result<> Cluster::Impl::prepare() {
     m_facts.faults_allowed = m_options.databases.empty() && (m_options.environment == "sandbox" || m_options.environment == "drill");
     m_facts.prepare_timeout_ms = m_options.prepare_timeout_ms;
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
-    m_hub.limit(shares.hub);
-    m_memory.emplace(m_hub, shares.hub, m_options.memory_mb);
+    m_hub.limit(hub_limits(m_options, shares));
+    m_memory.emplace(m_hub, hub_limits(m_options, shares), m_options.memory_mb);
     for (const auto& member : m_members.shape().members) add_node(member, *sockets, shares.ring_events);
     m_desk = std::make_unique<LeaderDesk>(m_members.managers(), m_options.prepare_timeout_ms);
     return base::Ok{};

@@ -121,7 +121,7 @@ class Cluster::Impl : public operators::Host {
     Links m_links{m_members};
     const Audit m_audit{m_members, m_log};
     LostRecords m_lost_records{m_members, m_hub, m_log};
-    HistoryReplay m_history_replay{m_members, m_hub, m_clock, m_options.retold_events_max, m_directory.orders_file(), m_options.index_wait_ms};
+    HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options), m_directory.orders_file(), m_options.index_wait_ms};
     const LogQueries m_queries{m_members, m_clock, m_options.index_wait_ms};
     FaultControl m_fault_control{m_members, m_faults, m_audit};
     NodeControl m_node_control{m_members, m_links, m_lost_records, m_history_replay, m_audit, m_options, m_log};

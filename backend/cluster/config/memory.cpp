@@ -11,6 +11,8 @@ namespace {
 constexpr std::size_t process_mb = 60, node_mb = 15;
 constexpr std::size_t of_an_event = 110, of_a_payment = 5000, of_a_traced_event = 2000;
 
+constexpr std::size_t events_per_payment = 30, records_per_payment = 10;
+
 constexpr int looks_a_judgement = 4;
 constexpr auto look_every = std::chrono::milliseconds(base::memory_judged_every) / looks_a_judgement;
 
@@ -25,6 +27,17 @@ MemoryShares share_out(int memory_mb, std::size_t nodes) {
     shares.hub.payments = rest / 5 / of_a_payment;
     shares.ring_events = std::clamp<std::size_t>(rest * 3 / 10 / of_a_traced_event / nodes, 1024, base::limits::trace_ring_events_max);
     return shares;
+}
+
+operators::HubLimits hub_limits(const ClusterOptions& options, const MemoryShares& shares) {
+    if (!options.memory_payments) return shares.hub;
+    const std::size_t payments = std::min(*options.memory_payments, shares.hub.payments);
+    return {std::min(shares.hub.events, payments * events_per_payment), shares.hub.bytes, payments};
+}
+
+std::size_t replayed_records_max(const ClusterOptions& options) {
+    if (!options.memory_payments) return options.retold_events_max;
+    return std::min(options.retold_events_max, *options.memory_payments * records_per_payment);
 }
 
 operators::HubLimits part_of(const operators::HubLimits& share, double part) {

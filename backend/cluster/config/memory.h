@@ -6,6 +6,7 @@
 
 #include "base/periodic_task.h"
 #include "base/process_memory.h"
+#include "cluster/config/options.h"
 #include "service/hub/hub.h"
 
 namespace indoubt::cluster {
@@ -17,6 +18,10 @@ struct MemoryShares {
     std::size_t ring_events = 0;  // of each node's trace
 };
 MemoryShares share_out(int memory_mb, std::size_t nodes);
+
+// What the hub keeps, and how many log records are replayed into it at a start; ClusterOptions::memory_payments reduces both.
+operators::HubLimits hub_limits(const ClusterOptions& options, const MemoryShares& shares);
+std::size_t replayed_records_max(const ClusterOptions& options);
 
 operators::HubLimits part_of(const operators::HubLimits& share, double part);
 
