@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <unordered_map>
-#include <unordered_set>
 
+#include "cli/common/completeness.h"
 #include "cli/common/render.h"
 #include "client/api/find_events.h"
 #include "client/api/read_state.h"
@@ -19,32 +19,24 @@ constexpr view::CsvLook local_times{view::local_zone, false, nullptr};
 }  // namespace
 
 void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most) {
-    constexpr std::size_t page_most = 1000;
     client::PageRequest request;
     request.filter = filter;
-    std::unordered_set<base::Xid, base::IdHash>
-        listed;  // between two pages a payment may leave the service's memory, and its log tells it again
-    std::string missing, unindexed;
-    do {
-        request.limit = most == 0 ? page_most : std::min(page_most, most - listed.size());
-        auto page = client.page(request);
-        if (!context.take(page)) return;
-        if (request.from.empty()) say("{}\n", view::csv_row(view::payment_heads()));
-        for (const auto& payment : page->transactions)
-            if (listed.insert(payment->xid).second) say("{}\n", view::csv_row(view::payment_cells(*payment, local_times)));
-        request.from = page->next;
-        if (!page->missing.empty()) missing = page->missing;
-        if (unindexed.empty()) unindexed = still_indexed(page->indexed_hlc, page->now_hlc);
-    } while (!request.from.empty() && (most == 0 || listed.size() < most));
-    context.message(missing);
-    context.message(unindexed);
-    if (!request.from.empty()) context.message("The export stopped at --limit; more payments may match.");
-}
-
-std::string still_indexed(std::int64_t indexed_hlc, std::int64_t now_hlc) {
-    constexpr std::int64_t in_memory_ns = 1'000'000'000;  // under load the index is always a little behind, and the service has those
-    if (indexed_hlc == 0 || indexed_hlc + in_memory_ns > now_hlc) return "";
-    return "What began after " + local_time(indexed_hlc) + " is still being indexed, and may be missing.";
+    request.actor = context.actor;
+    request.limit = most == 0 ? 0 : most + 1;  // the extra row shows whether the limit cuts the export short
+    std::size_t received = 0;
+    const auto print_heads = [] { say("{}\n", view::csv_row(view::payment_heads())); };  // not before the filter is accepted
+    const auto exported = client.export_payments(request, [&](const std::vector<view::TransactionPtr>& payments) {
+        for (const auto& payment : payments) {
+            if (++received == 1) print_heads();
+            if (most == 0 || received <= most) say("{}\n", view::csv_row(view::payment_cells(*payment, local_times)));
+        }
+        return true;
+    });
+    if (!exported && received > 0) context.message("The export is incomplete: it stopped after " + counted(received, "payment") + ".");
+    if (!context.take(exported)) return;
+    if (received == 0) print_heads();
+    warn_if_incomplete(context, exported->complete_until);
+    if (most != 0 && received > most) context.message("The export stopped at --limit; more payments match.");
 }
 
 void print_accounts_csv(const std::vector<view::AccountRow>& accounts) {

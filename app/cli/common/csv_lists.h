@@ -8,10 +8,7 @@
 
 namespace indoubt::cli {
 
-// After a crash the newest payments are indexed anew; empty: whatever a list could miss is there.
-std::string still_indexed(std::int64_t indexed_hlc, std::int64_t now_hlc);
-
-// Page by page, the newest first, also what only the nodes' logs still know; 0: all that match.
+// The newest `most` matches, in bounded memory; 0: all of them.
 void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most);
 void print_accounts_csv(const std::vector<view::AccountRow>& accounts);
 // Those that were found already, and all that match over the whole history.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/common/render.h"
 #include "client/api/read_state.h"
 #include "view/filter/filter.h"
 
@@ -16,6 +17,18 @@ bool may_have_been_over(const view::Transaction& payment, const client::Coverage
         std::any_of(coverage.begin(), coverage.end(), [&](const auto& one) { return !one.reached && one.node == payment.xid.coordinator; });
     return unread && payment.open() &&
            std::none_of(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.in_doubt(); });
+}
+
+view::CompleteUntil completeness_of(const client::Moment& moment, std::size_t unreported) {
+    using Reason = view::CompleteUntil::Reason;
+    std::string gaps = moment.missing.english();
+    if (gaps.ends_with('.')) gaps.pop_back();
+    if (unreported > 0)
+        gaps += (gaps.empty() ? "" : "; ") + counted(unreported, "payment") +
+                " left out: without the coordinator's log it is unknown whether they had finished";
+    if (!gaps.empty()) return {0, Reason::unreadable_log, 0, base::verbatim(gaps)};
+    if (!moment.first) return {0, Reason::behind, 0, base::verbatim("payments that had finished long before that time are not listed")};
+    return {};
 }
 
 }  // namespace
@@ -39,13 +52,11 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
     client::TransactionList list;
     list.now_hlc = at;
     list.coverage = moment->coverage;
-    list.missing = moment->missing;
-    list.complete = moment->first && moment->missing.empty();
     view::FilterContext context;
     context.view = &then;
     context.now_hlc = at;
     context.zone = view::local_zone;
-    std::size_t unreported = 0;
+    std::size_t matched = 0, unreported = 0;
     for (std::size_t i = then.size(); i-- > 0;) {
         auto payment = then.find(then.at(i).xid);
         if (!payment || !wanted->matches(*payment, context)) continue;
@@ -53,12 +64,11 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
             ++unreported;
             continue;
         }
-        ++list.matched;
+        ++matched;
         if (list.transactions.size() < limit) list.transactions.push_back(std::move(payment));
     }
-    if (unreported > 0)
-        list.missing += (list.missing.empty() ? "" : ". ") + std::to_string(unreported) + (unreported == 1 ? " payment" : " payments") +
-                        " left out: without the log of the node that managed them nobody knows whether they were over";
+    list.matched = matched;
+    list.complete_until = completeness_of(*moment, unreported);
     return list;
 }
 

@@ -302,9 +302,11 @@ Became became_now(client::OperatorClient& client, const std::string& run) {
     Became now;
     const auto count = [&](const char* state) {
         const auto found = client.list("ref:" + run + " " + state, 1);
-        now.indexing |= found && found->indexed_hlc != 0;
-        now.exact = now.exact && found && found->complete;
-        return found ? found->matched : 0;
+        using Reason = view::CompleteUntil::Reason;
+        const Reason reason = found ? found->complete_until.reason : Reason::other_service;
+        now.indexing |= reason == Reason::behind || reason == Reason::rebuilding;
+        now.exact = now.exact && reason == Reason::none;
+        return found ? found->matched.value_or(found->transactions.size()) : 0;
     };
     now.committed = count("state:committed"), now.aborted = count("state:aborted"), now.open = count("is:open");
     return now;

@@ -8,6 +8,7 @@
 #include <csignal>
 
 #include "base/bounded_read.h"
+#include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
@@ -88,11 +89,9 @@ std::string next_command(const batch::Group& group, const std::string& filter) {
     return fmt::format("indoubtctl tx {} {}", command, group.payments.front().xid.short_text());
 }
 
-bool is_complete(const batch::Summary& summary) { return summary.over_before_exact && summary.missing.empty(); }
-
 void print(const batch::Summary& summary, const std::string& filter) {
     if (summary.payments() + summary.over_before == 0)
-        return say("{}\n", is_complete(summary) ? "No payment matches." : "No payment was found, but the search is incomplete.");
+        return say("{}\n", summary.complete_until.exact() ? "No payment matches." : "No payment was found, but the search is incomplete.");
     Table table({{"PAYMENTS", Align::right}, {"AMOUNT", Align::right}, {"WHAT"}, {"WHY", Align::left, 0}});
     for (const bool ordered : {true, false})
         for (const batch::Group& group : summary.groups())
@@ -100,7 +99,7 @@ void print(const batch::Summary& summary, const std::string& filter) {
                 table.row({count_text(group.payments.size()), group.money.empty() ? "-" : amounts(group.money), what_becomes(group),
                            reasons_text(group)});
     if (summary.over_before > 0)
-        table.row({(summary.over_before_exact ? "" : "at least ") + count_text(summary.over_before), "-", "left out",
+        table.row({(summary.complete_until.exact() ? "" : "at least ") + count_text(summary.over_before), "-", "left out",
                    "over before, nothing is left to do"});
     table.print();
     for (const batch::Group& group : summary.groups())
@@ -128,8 +127,13 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
                           {"amounts", money_json(group.money)},
                           {"xids", list_of(group.payments, [](const batch::Member& one) { return one.xid.text(); })}});
     }
-    return {{"payments", summary.payments()}, {"over_before", summary.over_before},     {"complete", is_complete(summary)},
-            {"missing", summary.missing},     {"amounts", money_json(summary.money())}, {"groups", groups}};
+    return {{"payments", summary.payments()},
+            {"over_before", summary.over_before},
+            {"complete", summary.complete_until.exact()},
+            {"complete_until", to_json(summary.complete_until)},
+            {"missing", view::incomplete_text(summary.complete_until, view::local_zone)},
+            {"amounts", money_json(summary.money())},
+            {"groups", groups}};
 }
 
 // A person says yes, once. Nobody is asked who cannot answer.
@@ -245,7 +249,7 @@ void order_many(Context& context, Action action, const ForMany& options) {
     line.clear();
     if (!summary) return context.fail(summary.error());
     if (!context.json) print(*summary, options.filter);
-    context.message(summary->missing);
+    warn_if_incomplete(context, summary->complete_until);
     const std::size_t all = summary->ordered();
     const batch::Intent intent{context.actor,         options.reason,
                                options.ticket,        options.key.empty() ? Context::new_key() : options.key,
@@ -280,6 +284,7 @@ void order_many(Context& context, Action action, const ForMany& options) {
     }
     print(results, all);
     print_left_out(*summary);
+    if (!summary->complete_until.exact()) say("The selection was incomplete: more payments may match the filter.\n");
     if (results.of(End::not_tried) + results.of(End::not_known) > 0)
         context.message("The same command with --key " + intent.key + " goes on, and orders nothing twice.");
 }

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "base/duration_text.h"
+#include "cli/common/completeness.h"
 #include "view/advice/if_forced.h"
 #include "cli/tx/advise.h"
 #include "client/batch/surroundings.h"
@@ -58,13 +59,17 @@ void list(Context& context, const PaymentOptions& options) {
     if (options.csv) return print_payments_csv(context, *client, filter, options.limit);
     auto found = *at == 0 ? client->list(filter, options.limit) : payments_at(*client, filter, options.limit, *at, broken);
     if (!context.take(found)) return;
-    if (*at != 0) context.message(found->missing);
-    const std::string unindexed = still_indexed(found->indexed_hlc, found->now_hlc);
-    context.message(unindexed);
     if (*at == 0) broken = batch::broken_around(*client, found->coverage, found->transactions);
+    const std::uint64_t matched = found->matched.value_or(found->transactions.size());
+    const bool exact = found->complete_until.exact();
     if (context.json) {
         const Json rows = list_of(found->transactions, [&](const auto& tx) { return to_json(*tx, found->now_hlc, broken); });
-        return context.print({{"transactions", rows}, {"matched", found->matched}, {"complete", found->complete}, {"coverage", to_json(found->coverage)}});
+        warn_if_incomplete(context, found->complete_until);
+        return context.print({{"transactions", rows},
+                              {"matched", matched},
+                              {"complete", exact},
+                              {"complete_until", to_json(found->complete_until)},
+                              {"coverage", to_json(found->coverage)}});
     }
     Table table({{"PAYMENT"},
                  {"REFERENCE", Align::left, 24},
@@ -86,24 +91,17 @@ void list(Context& context, const PaymentOptions& options) {
                    tx->open() || tx->reason.empty() ? view::why(*tx, broken) : view::why_aborted(*tx)});
     }
     const std::size_t rows = found->transactions.size();
-    const bool gaps = !found->missing.empty() || !unindexed.empty();
-    if (table.empty() && gaps)
+    if (table.empty() && !exact)
         say("No payment was found, but the search is incomplete.\n");
     else if (table.empty())
         say("{}\n", options.filter.empty() ? "No payments yet. Make one: indoubtctl submit --demo" : "No payment matches.");
     else
         table.print();
-    if (found->matched > rows)
-        say("{} of {}{}; --limit shows more\n", count_text(rows), found->complete ? "" : "at least ", count_text(found->matched));
-    else if (!found->complete && rows == options.limit)
+    if (matched > rows)
+        say("{} of {}{}; --limit shows more\n", count_text(rows), exact ? "" : "at least ", count_text(matched));
+    else if (!exact && rows == options.limit)
         say("{0} of at least {0}; --limit may show more\n", count_text(rows));
-    const bool all_reached = std::all_of(found->coverage.begin(), found->coverage.end(), [](const auto& one) { return one.reached; });
-    if (!found->complete && all_reached && *at != 0 && found->missing.empty())
-        context.message("Payments that were over long before then are not among them.");
-    else if (!found->complete && all_reached && *at == 0 && !found->missing.empty())
-        context.message(found->missing);
-    else if (!found->complete && all_reached && *at == 0 && found->indexed_hlc == 0 && rows < options.limit)
-        context.message("The logs could not be searched to their end, so older payments may be missing.");
+    warn_if_incomplete(context, found->complete_until);
     context.message(missing_coverage(found->coverage));
 }
 
@@ -357,7 +355,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
 
     auto* all = tx->add_subcommand("list", "payments, newest first");
     all->add_option("--filter", options->filter, "for example: is:stuck age>30s node:B")->type_name("EXPR");
-    all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 100'000));
+    all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 1'000'000'000));
     all->add_option("--at", options->at, "as they stood then: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
     all->add_flag("--csv", options->csv, "for spreadsheets, with whole ids; all that match, unless --limit is given")->excludes(all->get_option("--at"));
     all->callback([&context, options, all] {

@@ -67,7 +67,7 @@ base::Result<std::string> listed_id(Context& context, const std::string& typed) 
 }
 
 std::vector<EndedApart> ended_apart(Context& context) {
-    constexpr std::size_t most = 100;
+    constexpr std::size_t most = 100'000;
     std::vector<EndedApart> all;
     auto* const client = databases_client(context);
     if (!client) return all;

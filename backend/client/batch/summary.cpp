@@ -2,7 +2,6 @@
 #include "client/batch/summary.h"
 
 #include <algorithm>
-#include <unordered_set>
 
 #include "view/advice/evidence.h"
 #include "view/filter/filter.h"
@@ -15,13 +14,10 @@ namespace {
 using client::Action;
 using commit::Verdict;
 
-constexpr std::size_t page_rows = 5000;
 constexpr const char* still_open = "state:active,preparing,in-doubt,blocked,committing,aborting";
-// Over, but a branch was forced and nobody has compared it yet. The service has these in memory, and need not search its logs for them.
+// Over, but a branch was forced and nobody has compared it yet.
 constexpr const char* forced = "is:uncompared,uncorrected";
 constexpr const char* forced_or_awaited = "is:uncompared,uncorrected,to-tell,look-again";
-constexpr std::uint32_t forced_within_ms = 500;
-constexpr std::int64_t index_lag_ns = 1'000'000'000;  // the service still has newer payments in memory
 
 Judgement leave(Judgement judged, Left why, Text reason) {
     judged.order.reset();
@@ -156,49 +152,34 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     const auto parsed = view::Filter::parse(filter);
     if (!parsed) return parsed.error();
     if (parsed->empty()) return base::invalid_argument(msg("filter: say which payments are meant, for example state:in-doubt"));
-    // Of those that are over only a note says anything; all others are counted, and not listed one by one.
+    const std::string named = "(" + view::filter_naming(filter, wanted.actor) + ")";
+    const bool of_people = wanted.order == Action::claim || wanted.order == events::OrderKind::release_claim;
+    const std::string actionable = std::string("(") + still_open + " or " + (of_people ? forced_or_awaited : forced) + ")";
+    // Only a note applies to every finished payment. For other actions the finished ones are counted, not listed.
     const bool all = wanted.order == Action::note;
     client::PageRequest request;
-    const std::string named = view::filter_naming(filter, wanted.actor);
-    request.filter = all ? named : "(" + named + ") and " + still_open;
-    request.limit = page_rows;
+    request.actor = wanted.actor;
+    request.filter = all ? named : named + " and " + actionable;
     Summary summary(std::move(wanted));
-    std::unordered_set<base::Xid, base::IdHash>
-        known;  // between two pages a payment may leave the service's memory: then the logs tell it again
-    Text missing;
-    do {
-        const auto page = client.page(request);
-        if (!page) return page.error();
-        for (const auto& payment : page->transactions)
-            if (known.insert(payment->xid).second) summary.add(nodes, *payment);
-        if (!page->missing.empty()) missing = page->missing;
-        if (missing.empty() && page->indexed_hlc != 0 && page->indexed_hlc + index_lag_ns <= page->now_hlc)
-            missing = msg("The newest payments are still being indexed, and some may be missing.");
-        request.from = page->next;
-        if (!found(summary.payments())) return base::unavailable(msg("given up while payments were looked for"));
-    } while (!request.from.empty());
-    summary.missing = std::move(missing);
+    bool given_up = false;
+    const auto listed = client.export_payments(request, [&](const std::vector<view::TransactionPtr>& payments) {
+        for (const auto& payment : payments) summary.add(nodes, *payment);
+        given_up = !found(summary.payments());
+        return !given_up;
+    });
+    if (given_up) return base::unavailable(msg("given up while payments were looked for"));
+    if (!listed) return listed.error();
+    summary.complete_until = listed->complete_until;
     if (all) return summary;
-    const bool of_people = summary.wanted().order == Action::claim || summary.wanted().order == events::OrderKind::release_claim;
-    client::PageRequest rest;
-    rest.filter = "(" + named + ") and " + (of_people ? forced_or_awaited : forced);
-    rest.limit = page_rows;
-    rest.within_ms = forced_within_ms;
-    for (bool more = true; more;) {
-        const auto also = client.page(rest);
-        if (!also) return also.error();
-        for (const auto& payment : also->transactions)
-            if (known.insert(payment->xid).second) summary.add(nodes, *payment);
-        if (!found(summary.payments())) return base::unavailable(msg("given up while payments were looked for"));
-        more = !also->next.empty() && also->next != rest.from && also->looked_back_hlc == 0;  // else the logs come next
-        rest.from = also->next;
-    }
-    client::PageRequest count;
-    count.filter = named;
-    count.limit = 1;
-    const auto matched = client.page(count);
-    if (matched) summary.over_before = matched->matched - std::min<std::uint64_t>(matched->matched, summary.payments());
-    summary.over_before_exact = matched && matched->complete;
+    request.filter = named;
+    request.limit = 1;
+    request.wanted = client::PageRequest::Wanted::total;
+    const auto total = client.page(request);
+    // The selection stands without the count, so a failure here must not prevent the action.
+    const view::CompleteUntil uncounted{0, view::CompleteUntil::Reason::other_service, 0,
+                                        msg("the finished payments could not be counted")};
+    summary.complete_until = view::earlier_of(summary.complete_until, total ? total->complete_until : uncounted);
+    if (total) summary.over_before = std::max<std::uint64_t>(total->matched.value_or(0), summary.payments()) - summary.payments();
     return summary;
 }
 

@@ -13,6 +13,7 @@
 #include "client/api/operator_client.h"
 #include "events/stake.h"
 #include "view/advice/remedy.h"
+#include "view/queries/complete_until.h"
 
 namespace indoubt::batch {
 
@@ -76,9 +77,8 @@ class Summary {
     std::size_t ordered() const;
     bool rest_is_over() const;
 
-    std::size_t over_before = 0;    // they fit the filter too, and were over before anybody looked: they are in no group
-    bool over_before_exact = true;  // false: over_before is a lower bound
-    Text missing;                   // in words: who could not be asked for further payments; empty: all were
+    std::size_t over_before = 0;         // they fit the filter too, and were over before anybody looked: they are in no group
+    view::CompleteUntil complete_until;  // unless it is exact, more payments may match and over_before is a lower bound
 
   private:
     Wanted m_wanted;
@@ -87,7 +87,7 @@ class Summary {
     events::Sums m_money;
 };
 
-// Everything that fits the filter, page by page. `found`: how many so far; false gives it up.
+// Every payment that matches the filter. `found`: how many so far; false gives it up.
 base::Result<Summary> summarize(client::OperatorClient& client, const view::View& nodes, const std::string& filter, Wanted wanted,
                                 const std::function<bool(std::size_t found)>& found);
 

@@ -161,7 +161,7 @@ class Forecaster {
         const auto is_capped = [](const auto& entry) { return entry.second.line && entry.second.line->ceiling_minor != 0; };
         if (std::none_of(m_accounts.begin(), m_accounts.end(), is_capped)) return;
         const auto open = m_client.list("is:open", open_payments_max);
-        if (!open || open->matched > open->transactions.size()) {
+        if (!open || open->matched.value_or(open_payments_max + 1) > open->transactions.size()) {
             for (auto& entry : m_accounts)
                 if (is_capped(entry)) entry.second.balance.add(entry.second.line->ceiling_minor, false);
             return;
