@@ -74,6 +74,8 @@ base::Result<> Cluster::Impl::start() {
     m_history_replay.tell_history();
     m_hub.start();
     m_node_control.run();
+    m_journal.open();
+    m_journal.start();
     for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
     if (m_options.databases.empty())
         if (auto done = open_first_accounts(); !done) return done;
@@ -203,6 +205,7 @@ void Cluster::Impl::stop() {
     m_rejections.stop();
     m_memory.reset();
     m_hub.stop();
+    m_journal.close();
     m_server.reset();
     std::error_code ignored;
     if (const auto socket = security::socket_of(m_facts.address)) std::filesystem::remove(*socket, ignored);

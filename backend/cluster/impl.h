@@ -17,6 +17,7 @@
 #include "cluster/plan.h"
 #include "cluster/control/rejections.h"
 #include "net/security/registry.h"
+#include "service/history/journal.h"
 
 namespace indoubt::operators {
 class OperatorServer;
@@ -36,6 +37,7 @@ class Cluster::Impl : public operators::Host {
     const operators::ClusterFacts& facts() const override { return m_facts; }
     std::vector<operators::NodeFacts> nodes() const override;
     operators::Hub& hub() override { return m_hub; }
+    operators::Journal& journal() override { return m_journal; }
     std::int64_t now_ns() const override { return m_clock.host_ns(); }
     events::Day today() const override { return m_clock.today(); }
     base::Clock& clock() const override { return *m_options.service_clock; }
@@ -117,6 +119,7 @@ class Cluster::Impl : public operators::Host {
     operators::Hub m_hub;
     std::optional<MemoryKeeper> m_memory;
     Rejections m_rejections{m_hub, m_clock};
+    operators::Journal m_journal{*this, {[this] { m_rejections.report(); }, [this](const Text& what) { m_log(Remark::trouble, what.english()); }}};
     Members m_members;
     Links m_links{m_members};
     const Audit m_audit{m_members, m_log};

@@ -6,6 +6,7 @@
 #include <mutex>
 
 #include "events/notes.h"
+#include "service/history/journal.h"
 #include "service/host/host.h"
 #include "support/fake_clock.h"
 #include "support/transfer.h"
@@ -111,6 +112,10 @@ class FakeHost : public operators::Host {
         return node_facts;
     }
     operators::Hub& hub() override { return m_hub; }
+    operators::Journal& journal() override {
+        std::call_once(m_journal_opened, [this] { m_journal.open(); });
+        return m_journal;
+    }
     std::int64_t now_ns() const override { return m_now; }
 
     Result<> submit(events::PaymentPtr, std::optional<events::ProtocolChoice>, operators::ProgressCallback progress) override {
@@ -223,6 +228,8 @@ class FakeHost : public operators::Host {
     std::uint64_t m_seq = 0;
     operators::ClusterFacts m_facts;
     operators::Hub m_hub;
+    std::once_flag m_journal_opened;
+    operators::Journal m_journal{*this};
     operators::HubSource& m_source;
 };
 

@@ -52,6 +52,7 @@ using AnswerCallback = std::function<void(const runtime::OutAnswer&)>;
 // What to say of an XID that another cluster has issued; `here`: this one.
 base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here);
 
+class Journal;         // service/history/journal.h
 class PaymentHistory;  // service/history/payment_history.h
 
 class Host {
@@ -62,6 +63,7 @@ class Host {
     virtual std::vector<NodeFacts> nodes() const = 0;                     // quick
     virtual Hub& hub() = 0;
     virtual PaymentHistory& history() = 0;
+    virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
     virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; of the computer's clock and zone, as people set them
     virtual base::Clock& clock() const { return base::real_clock(); }     // quick; for deadlines, pauses and periodic tasks

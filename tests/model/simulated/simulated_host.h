@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "service/history/journal.h"
 #include "model/simulated/simulated_cluster.h"
 #include "support/fake_clock.h"
 
@@ -55,6 +56,10 @@ class SimulatedHost final : public operators::Host {
         return all;
     }
     operators::Hub& hub() override { return m_hub; }
+    operators::Journal& journal() override {
+        std::call_once(m_journal_opened, [this] { m_journal.open(); });
+        return m_journal;
+    }
     std::int64_t now_ns() const override { return m_cluster.now_ns(); }
     base::Clock& clock() const override { return m_clock; }
 
@@ -159,6 +164,8 @@ class SimulatedHost final : public operators::Host {
     operators::ClusterFacts m_facts;
     mutable FakeClock m_clock;
     operators::Hub m_hub;
+    std::once_flag m_journal_opened;
+    operators::Journal m_journal{*this};
 };
 
 }  // namespace indoubt::tests
