@@ -17,6 +17,7 @@
 #include "cluster/plan.h"
 #include "cluster/control/rejections.h"
 #include "net/security/registry.h"
+#include "service/history/payment_history.h"
 #include "service/history/journal.h"
 
 namespace indoubt::operators {
@@ -37,6 +38,7 @@ class Cluster::Impl : public operators::Host {
     const operators::ClusterFacts& facts() const override { return m_facts; }
     std::vector<operators::NodeFacts> nodes() const override;
     operators::Hub& hub() override { return m_hub; }
+    operators::PaymentHistory& history() override { return m_history; }
     operators::Journal& journal() override { return m_journal; }
     std::int64_t now_ns() const override { return m_clock.host_ns(); }
     events::Day today() const override { return m_clock.today(); }
@@ -133,6 +135,7 @@ class Cluster::Impl : public operators::Host {
     std::unique_ptr<LeaderDesk> m_desk;  // where any of several managers may lead
     std::unique_ptr<KeyAdmission> m_admission;  // null: one coordinator knows every key
     std::unique_ptr<DatabaseNodes> m_databases;  // null: this cluster has participants of its own
+    operators::PaymentHistory m_history{*this};
     std::unique_ptr<operators::OperatorServer> m_server;
     std::optional<security::Registration> m_registration;
     std::future<void> m_tidied;

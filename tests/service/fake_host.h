@@ -7,6 +7,7 @@
 
 #include "events/notes.h"
 #include "service/history/journal.h"
+#include "service/history/payment_history.h"
 #include "service/host/host.h"
 #include "support/fake_clock.h"
 #include "support/transfer.h"
@@ -112,6 +113,7 @@ class FakeHost : public operators::Host {
         return node_facts;
     }
     operators::Hub& hub() override { return m_hub; }
+    operators::PaymentHistory& history() override { return m_history; }
     operators::Journal& journal() override {
         std::call_once(m_journal_opened, [this] { m_journal.open(); });
         return m_journal;
@@ -231,6 +233,7 @@ class FakeHost : public operators::Host {
     std::once_flag m_journal_opened;
     operators::Journal m_journal{*this};
     operators::HubSource& m_source;
+    operators::PaymentHistory m_history{*this};
 };
 
 // A FakeHost, or a class derived from it, whose periodic tasks run only in advance(). Its UTC time follows the clock.

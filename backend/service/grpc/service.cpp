@@ -15,6 +15,7 @@
 #include "service/grpc/handlers.h"
 #include "service/history/keyframes.h"
 #include "service/history/last_fold.h"
+#include "service/history/payment_history.h"
 #include "service/alerts/metrics.h"
 #include "service/actions/once.h"
 #include "service/grpc/queries.h"
@@ -75,7 +76,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
                                &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
-        m_keyframes.stop();
+        m_host.history().stop();
     }
 
     // ---- streams and payments: no worker, they only enqueue ----
@@ -161,10 +162,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
     grpc::ServerWriteReactor<v1::ReadMomentReply>* ReadMoment(CallbackServerContext* context, const v1::ReadMomentRequest* request) override {
         if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ReadMomentReply>>(admitted.status);
-        return make_point_in_time_stream(m_host, m_keyframes, m_last_fold, m_past, *request);
+        return make_point_in_time_stream(m_host, m_host.history().keyframes(), m_last_fold, m_past, *request);
     }
     ServerUnaryReactor* GetHistorySpan(CallbackServerContext* context, const v1::GetHistorySpanRequest* request, v1::GetHistorySpanReply* reply) override {
-        return on(m_past, context, request, [this, request, reply] { return get_history_span(m_host, m_keyframes, *request, *reply); });
+        return on(m_past, context, request, [this, request, reply] { return get_history_span(m_host, m_host.history().keyframes(), *request, *reply); });
     }
     ServerUnaryReactor* ListFaults(CallbackServerContext* context, const v1::ListFaultsRequest* request, v1::ListFaultsReply* reply) override {
         return on(m_queries, context, request, [this, reply] {
@@ -193,7 +194,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
     grpc::ServerWriteReactor<v1::TryRuleReply>* TryRule(CallbackServerContext* context, const v1::TryRuleRequest* request) override {
         if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::TryRuleReply>>(admitted.status);
-        return make_trial_stream(m_host, m_keyframes, m_trials, *request);
+        return make_trial_stream(m_host, m_host.history().keyframes(), m_trials, *request);
     }
 
     ServerUnaryReactor* GetPositions(CallbackServerContext* context, const v1::GetPositionsRequest* request, v1::GetPositionsReply* reply) override {
@@ -314,7 +315,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     LastingCalls m_lasting{m_users};
     ActionPipeline m_actions{m_host, m_users};
     OnceTable m_once;
-    Keyframes m_keyframes{m_host, m_host.data_file(storage::history_file)};  // without a directory, SQLite uses a temporary file
+    const PaymentHistory::Running m_following{m_host.history()};
     LastFold m_last_fold;  // used only by jobs of m_past
     PaymentAdmission m_admission{m_host};
     SettlementScheduler m_settlement{m_host, m_admission};

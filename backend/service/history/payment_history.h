@@ -47,6 +47,17 @@ class PaymentHistory {
     ~PaymentHistory();
     void start();  // starts the follower; until then only the hub's view is read
     void stop();
+    // Follows the logs for as long as it exists.
+    class Running {
+      public:
+        explicit Running(PaymentHistory& history) : m_history(history) { history.start(); }
+        ~Running() { m_history.stop(); }
+        Running(const Running&) = delete;
+        Running& operator=(const Running&) = delete;
+
+      private:
+        PaymentHistory& m_history;
+    };
 
     enum class Needs : std::uint8_t {
         payments,  // waits for the follower only if a payment has left the hub before the file has it
@@ -56,7 +67,7 @@ class PaymentHistory {
     base::Result<HistoryReading> read(Needs needs, const read_model::Cancelled& cancelled = {},
                                       std::chrono::milliseconds patience = std::chrono::seconds(3));
 
-    Keyframes& keyframes();
+    Keyframes& keyframes();  // only after start()
 
   private:
     Host& m_host;

@@ -10,6 +10,7 @@
 
 #include "service/history/journal.h"
 #include "model/simulated/simulated_cluster.h"
+#include "service/history/payment_history.h"
 #include "support/fake_clock.h"
 
 namespace indoubt::tests {
@@ -56,6 +57,7 @@ class SimulatedHost final : public operators::Host {
         return all;
     }
     operators::Hub& hub() override { return m_hub; }
+    operators::PaymentHistory& history() override { return m_history; }
     operators::Journal& journal() override {
         std::call_once(m_journal_opened, [this] { m_journal.open(); });
         return m_journal;
@@ -164,6 +166,7 @@ class SimulatedHost final : public operators::Host {
     operators::ClusterFacts m_facts;
     mutable FakeClock m_clock;
     operators::Hub m_hub;
+    operators::PaymentHistory m_history{*this};
     std::once_flag m_journal_opened;
     operators::Journal m_journal{*this};
 };
