@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/read_model/schema.h"
+
+#include <sqlite3.h>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/limits.h"
+#include "view/export/fields.h"
+#include "wire/checksum.h"
+#include "wire/decoder.h"
+#include "wire/encoder.h"
+
+namespace indoubt::read_model {
+namespace {
+
+constexpr std::size_t checksum_bytes = 4;
+constexpr std::size_t xid_number_bytes = 16;
+
+void append_big_endian(std::string& out, std::uint64_t value, std::size_t bytes) {
+    while (bytes-- > 0) out += static_cast<char>(value >> (8 * bytes) & 0xff);
+}
+
+std::uint64_t read_big_endian(std::string_view bytes) {
+    std::uint64_t value = 0;
+    for (const char byte : bytes) value = value << 8 | static_cast<unsigned char>(byte);
+    return value;
+}
+
+std::int64_t flags_of(const view::Transaction& payment) {
+    std::int64_t flags = 0;
+    const auto set = [&flags](std::int64_t bit, bool holds) { flags |= holds ? bit : 0; };
+    const auto set_shared = [&](const auto& part) {
+        set(flag::refusal, !part.reason.empty() || part.refusal != view::Refusal::none);
+        set(flag::forced, part.heuristic != view::Heuristic::none || part.damage);
+    };
+    set_shared(payment);
+    for (const view::Branch& branch : payment.branches) {
+        set_shared(branch);
+        set(flag::locks, branch.locked || branch.waiting || branch.held_minor != 0);
+    }
+    set(flag::open, payment.open());
+    set(flag::refusal, payment.state == view::PaymentState::aborted || payment.decision == view::Outcome::abort);
+    set(flag::slow, !payment.open() && payment.age_ns(0) > base::limits::stuck_after_ms * 1'000'000);
+    set(flag::faulted, payment.faulted);
+    set(flag::forced, payment.request != nullptr);
+    set(flag::locks, payment.in_doubt_hlc != 0);
+    set(flag::acted_on, payment.order != nullptr);
+    set(flag::claimed, !payment.claimed_by.empty());
+    set(flag::to_tell, payment.to_tell());
+    set(flag::reminder, payment.look_again_ns != 0);
+    set(flag::due, payment.next_due_ns() != 0);
+    set(flag::no_legs, !payment.payment || payment.payment->legs.empty());
+    set(flag::no_content, !payment.payment);
+    return flags;
+}
+
+}  // namespace
+
+const char* const payment_schema = R"(
+CREATE TABLE payment(id INTEGER PRIMARY KEY, xid BLOB NOT NULL, begun INTEGER NOT NULL, ended INTEGER NOT NULL, age INTEGER NOT NULL,
+    due INTEGER NOT NULL, amount INTEGER NOT NULL, currency INTEGER NOT NULL, state INTEGER NOT NULL, flags INTEGER NOT NULL,
+    route INTEGER NOT NULL);
+CREATE UNIQUE INDEX payment_xid ON payment(xid);
+CREATE INDEX payment_begun ON payment(begun);
+CREATE INDEX payment_ended ON payment(ended);
+CREATE INDEX payment_flags ON payment(flags) WHERE flags != 0;
+CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
+CREATE TABLE route(id INTEGER PRIMARY KEY, data BLOB NOT NULL UNIQUE, type BLOB NOT NULL);
+CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize='trigram case_sensitive 1');
+CREATE TABLE position(node INTEGER PRIMARY KEY, lsn INTEGER NOT NULL, hlc INTEGER NOT NULL);
+CREATE TABLE progress(cluster INTEGER NOT NULL, watermark INTEGER NOT NULL, follower BLOB NOT NULL);
+)";
+
+PaymentColumns columns_of(const view::Transaction& payment) {
+    const base::Amount amount = payment.payment ? payment.payment->amount : base::Amount{};
+    return {.begun = payment.begun_hlc,
+            .ended = payment.ended_hlc,
+            .age = payment.open() ? 0 : payment.age_ns(0),
+            .due = payment.next_due_ns(),
+            .amount = amount.minor,
+            .currency = amount.currency.packed(),
+            .state = static_cast<std::int64_t>(payment.state),
+            .flags = flags_of(payment)};
+}
+
+view::Transaction route_of(const view::Transaction& payment) {
+    view::Transaction route;
+    route.xid = Xid(payment.xid.coordinator, 0, 0, payment.xid.cluster);
+    route.state = payment.state;
+    route.protocol.name = payment.protocol.name;
+    route.refusal = payment.refusal;
+    route.faulted = payment.faulted;
+    for (const view::Branch& branch : payment.branches) {
+        view::Branch& shared = route.branches.emplace_back();
+        shared.node = branch.node;
+        shared.vote = branch.vote;
+        shared.refusal = branch.refusal;
+    }
+    if (payment.payment) {
+        auto content = std::make_shared<events::Payment>();
+        content->type = payment.payment->type;
+        content->amount.currency = payment.payment->amount.currency;
+        route.payment = std::move(content);
+    }
+    return route;
+}
+
+std::string xid_key(const Xid& xid) {
+    std::string key = xid.coordinator.name() + '\0';
+    append_big_endian(key, std::uint64_t{xid.incarnation} << 32 | xid.cluster, 8);
+    append_big_endian(key, xid.counter, 8);
+    return key;
+}
+
+Xid xid_of_key(std::string_view key) {
+    if (key.size() <= xid_number_bytes) return {};
+    const std::string_view numbers = key.substr(key.size() - xid_number_bytes);
+    return {NodeId::of(key.substr(0, key.size() - xid_number_bytes - 1)),
+            static_cast<base::Incarnation>(read_big_endian(numbers.substr(0, 4))), read_big_endian(numbers.substr(8)),
+            static_cast<std::uint32_t>(read_big_endian(numbers.substr(4, 4)))};
+}
+
+std::string encode_payment(const view::Transaction& payment) {
+    std::string data;
+    {
+        wire::Encoder encoder(data);
+        encoder.body(payment);
+    }
+    append_big_endian(data, wire::crc32c(data), checksum_bytes);
+    return data;
+}
+
+Result<view::TransactionPtr> decode_payment(std::string_view data) {
+    const std::string_view fields = data.substr(0, data.size() - std::min(data.size(), checksum_bytes));
+    if (fields.empty() || wire::crc32c(fields) != read_big_endian(data.substr(fields.size())))
+        return damaged_file(msg("a payment has a wrong checksum"));
+    auto payment = std::make_shared<view::Transaction>();
+    wire::Failure failure;
+    if (!wire::Decoder(fields, failure, true).body(*payment)) return damaged_file(msg("%1: %2", failure.path, failure.what));
+    return view::TransactionPtr(std::move(payment));
+}
+
+base::Error damaged_file(const Text& detail) { return base::data_loss(msg("the payment history file is damaged (%1)", detail)); }
+
+base::Error file_error(const storage::Connection& connection) {
+    const int code = connection.result_code();
+    const Text detail = base::verbatim(sqlite3_errmsg(connection.get()));
+    if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) return damaged_file(detail);
+    if (code == SQLITE_INTERRUPT) return {base::ErrorCode::aborted, msg("the query was cancelled")};
+    return {code == SQLITE_FULL ? base::ErrorCode::resource_exhausted : base::ErrorCode::unavailable,
+            msg("cannot use %1: %2", connection.path(), detail)};
+}
+
+}  // namespace indoubt::read_model

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The payment tables of the read model, and how a payment becomes their rows. Internal to this library.
+//
+//   payment   one narrow row per XID: id, then the members of PaymentColumns, then route. Indexes: xid, begun, ended and flags.
+//   body      data: the whole payment (encode_payment), under the same id.
+//   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
+//   grams     the full-text index (grams.h), under the same id.
+//   excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/spelling.h"
+#include "storage/read_model/rows.h"
+#include "storage/tables/sqlite.h"
+
+namespace indoubt::read_model {
+
+// Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
+inline constexpr int file_version = 1 * 1000 + base::spelling_version;
+extern const char* const payment_schema;
+
+// The condition that skips the excluded payments in a query on `payment`.
+inline constexpr const char* not_excluded = "payment.id NOT IN temp.excluded";
+
+// The bits of payment.flags. An ordinary committed payment has none. Only a query that says "flags != 0" can use their index.
+namespace flag {
+inline constexpr std::int64_t open = 1 << 0;
+inline constexpr std::int64_t refusal = 1 << 1;  // it is aborted, or it or a branch has a reason or a refusal
+inline constexpr std::int64_t slow = 1 << 2;     // it is finished, and its age is above base::limits::stuck_after_ms
+inline constexpr std::int64_t faulted = 1 << 3;
+inline constexpr std::int64_t forced = 1 << 4;    // it has a heuristic outcome, damage, or a request for a forced outcome
+inline constexpr std::int64_t locks = 1 << 5;     // it is in doubt, or a branch holds money or waits for a lock
+inline constexpr std::int64_t acted_on = 1 << 6;  // an operator action concerned it
+inline constexpr std::int64_t claimed = 1 << 7;
+inline constexpr std::int64_t to_tell = 1 << 8;
+inline constexpr std::int64_t reminder = 1 << 9;
+inline constexpr std::int64_t due = 1 << 10;
+inline constexpr std::int64_t no_legs = 1 << 11;     // an XA transaction, or its content is unknown
+inline constexpr std::int64_t no_content = 1 << 12;  // Transaction::payment is null
+}  // namespace flag
+
+struct PaymentColumns {
+    std::int64_t begun = 0, ended = 0;      // begun_hlc and ended_hlc; 0: unknown
+    std::int64_t age = 0;                   // age_ns() of a finished payment; 0 while it is open
+    std::int64_t due = 0;                   // next_due_ns()
+    std::int64_t amount = 0, currency = 0;  // minor units and Currency::packed(); 0 without content
+    std::int64_t state = 0;                 // view::PaymentState
+    std::int64_t flags = 0;
+};
+PaymentColumns columns_of(const view::Transaction& payment);
+
+// The facts that many payments have in common: state, coordinator, cluster, protocol, type, currency, and each branch's node, vote and
+// refusal. A filter term on these facts is evaluated once per route, not once per payment.
+view::Transaction route_of(const view::Transaction& payment);
+
+// The value of payment.xid. Keys sort as their XIDs do.
+std::string xid_key(const Xid& xid);
+Xid xid_of_key(std::string_view key);
+
+// The value of body.data and route.data. It has a checksum, because SQLite does not detect a changed byte in a value.
+std::string encode_payment(const view::Transaction& payment);
+Result<view::TransactionPtr> decode_payment(std::string_view data);
+
+// The last error of the connection: DATA_LOSS if the file is damaged, and ABORTED if the query was cancelled. Use it instead of
+// Connection::error(), whose advice is about logs.
+base::Error file_error(const storage::Connection& connection);
+base::Error damaged_file(const Text& detail);
+
+}  // namespace indoubt::read_model
