@@ -52,9 +52,7 @@ class ShellYesterdayTest : public QObject {
     void the_payments_list_finds_it() {
         QFETCH(QString, said);
         PaymentsModel model(m_not_delivered->context);
-        auto filter = console::feed::compilePaymentFilter(said, m_not_delivered->context);
-        QVERIFY(filter.ok);
-        model.setFilter(filter.matches, PaymentsModel::Order::NewestFirst, said);
+        model.setFilter(said);
         model.showTo(10);
         QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(), 1, 15000);
         QCOMPARE(model.xidAt(0), m_xid);

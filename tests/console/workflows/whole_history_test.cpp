@@ -11,8 +11,6 @@
 #include <vector>
 
 #include "feed/actions/csv_file.h"
-#include "feed/filter/filter_language.h"
-#include "feed/queries/older_payments.h"
 #include "places/watch/payments_file.h"
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
@@ -58,7 +56,7 @@ class WholeHistoryTest : public QObject {
         QVERIFY(m_cluster.start(options).ok());
         m_all = m_early + tests::submit_many(m_cluster.client(), "LATE", 1100);
         QCOMPARE(m_all.size(), 1500);
-        QTRY_VERIFY_WITH_TIMEOUT(m_cluster.client().list("", 5000)->complete, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(m_cluster.client().list("", 1)->complete_until.exact(), 60'000);
 
         m_parts = std::make_unique<console::shell::Parts>();
         const std::shared_ptr<client::OperatorClient> borrowed(std::shared_ptr<void>(), &m_cluster.client());
@@ -79,8 +77,7 @@ class WholeHistoryTest : public QObject {
     void a_search_lists_every_payment_once() {
         using console::watch::PaymentsModel;
         PaymentsModel model(m_parts->context);
-        const QString filter = QStringLiteral("party:Lindholm");
-        model.setFilter(console::feed::compilePaymentFilter(filter, m_parts->context).matches, PaymentsModel::Order::NewestFirst, filter);
+        model.setFilter(QStringLiteral("party:Lindholm"));
         model.showTo(10'000);
         QTRY_VERIFY_WITH_TIMEOUT(model.settled(), 60'000);
         QStringList listed;
@@ -93,7 +90,7 @@ class WholeHistoryTest : public QObject {
         const QTemporaryDir directory;
         QFile file(directory.filePath(QStringLiteral("payments.csv")));
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        console::feed::saveCsv(m_parts->context, &window, file.fileName(), console::watch::paymentsTable(m_parts->context, {}, {}, true));
+        console::feed::saveCsv(m_parts->context, &window, file.fileName(), console::watch::paymentsTable(m_parts->context, {}));
         QVERIFY(said.wait(60'000) && file.open(QIODevice::ReadOnly));
         QStringList rows = QString::fromUtf8(file.readAll()).trimmed().split(QStringLiteral("\r\n")), exported;
         const auto column = rows.takeFirst().split(u',').indexOf(QStringLiteral("reference"));
@@ -101,27 +98,29 @@ class WholeHistoryTest : public QObject {
         QCOMPARE(tests::sorted_texts(exported), tests::sorted_texts(m_all));
     }
 
-    void the_count_has_a_plus_sign_until_the_logs_are_searched_to_their_end() {
+    void the_count_is_exact_without_scrolling() {
         console::watch::PaymentsPane pane(m_parts->context, nullptr);
         pane.resize(1368, 600);
         pane.show();
         pane.setFilter(QStringLiteral("ref:EARLY"));
         const auto* count = pane.findChild<console::widgets::TextLabel*>(QStringLiteral("paymentsCount"));
-        QTRY_VERIFY2_WITH_TIMEOUT(count->text().endsWith(u'+') || count->text() == u"400", qPrintable(count->text()), 30'000);
-        pane.model()->showTo(10'000);
         QTRY_COMPARE_WITH_TIMEOUT(count->text(), QStringLiteral("400"), 60'000);
+        QVERIFY(pane.model()->rowCount() < 400);
     }
 
-    void a_view_of_the_past_asks_only_for_payments_that_had_begun() {
+    void a_past_time_lists_only_payments_that_had_begun_and_says_if_it_lacks_some() {
         const auto early = m_cluster.client().list("ref:EARLY-398", 1);
         QVERIFY(early.ok() && early->transactions.size() == 1);
         m_parts->feed.scrubToTime(early->transactions.front()->ended_hlc);
         QTRY_VERIFY_WITH_TIMEOUT(
             m_parts->feed.isPast() && !m_parts->feed.partly() && m_parts->feed.view().find(early->transactions.front()->xid), 60'000);
-        const auto then = m_cluster.client().list(
-            console::feed::olderThanShown(m_parts->context, QStringLiteral("ref:EARLY or ref:LATE-1100")).filter, 5000);
-        QVERIFY(then.ok());
-        QCOMPARE(then->transactions.size(), static_cast<std::size_t>(m_early.size()));
+        console::watch::PaymentsModel model(m_parts->context);
+        model.setFilter(QStringLiteral("ref:EARLY or ref:LATE-1100"));
+        model.showTo(10'000);
+        QTRY_VERIFY_WITH_TIMEOUT(model.settled(), 60'000);
+        QVERIFY(model.rowOf(early->transactions.front()->xid) >= 0);
+        for (int row = 0; row < model.rowCount(); ++row) QVERIFY(model.transactionAt(row)->payment->refs.reference.starts_with("EARLY"));
+        QVERIFY(model.rowCount() == m_early.size() || !model.notice().isEmpty());
     }
 
   private:

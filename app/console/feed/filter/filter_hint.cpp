@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/filter/filter_hint.h"
 
+#include <QCoreApplication>
+#include <algorithm>
+#include <utility>
+
+#include "feed/queries/payment_source.h"
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+
 namespace indoubt::console::feed {
 
 QString FilterHint::of(const QString& filter) {
@@ -8,14 +16,56 @@ QString FilterHint::of(const QString& filter) {
     m_scan.request_stop();
     m_filter = filter;
     m_words.clear();
-    auto look = [hint = emptyFilterHintLater(filter, m_counted, m_context)](const std::stop_token& stop, const auto& tell) {
-        tell(hint(stop));
-    };
-    m_scan = m_context.executor->scan<EmptyFilterHint>(this, std::move(look), [this](const EmptyFilterHint& hint) {
-        m_words = emptyFilterWords(hint);
-        if (!m_words.isEmpty()) emit changed();
-    });
+    const auto compiled = compilePaymentFilter(filter, m_context);
+    if (!compiled.ok || compiled.filter.conjuncts().size() < 2) return m_words;
+    if (m_counted == Counted::Payments)
+        countPayments(compiled.filter);
+    else
+        countEvents(compiled.filter);
     return m_words;
+}
+
+void FilterHint::countPayments(const view::Filter& filter) {
+    m_scan = {};
+    const auto stop = m_scan.get_token();
+    const PaymentSource source(m_context, {});
+    const auto work = [source, filter, stop](client::OperatorClient* client) -> base::Result<view::FilterRemoval> {
+        bool exact = true;
+        const auto most = view::removes_most(filter, [&](const view::Filter& part) -> std::size_t {
+            const auto answer = source.withFilter(part.to_text()).page(client, {}, 0, stop);
+            exact = exact && answer && answer->matched && source.incompleteText(answer->complete_until).isEmpty();
+            return answer ? answer->matched.value_or(0) : 0;
+        });
+        return exact ? most : view::FilterRemoval{};
+    };
+    source.run(*m_context.executor, this, work, [this, stop](const base::Result<view::FilterRemoval>& most) {
+        if (most && !stop.stop_requested()) take(*most);
+    });
+}
+
+void FilterHint::countEvents(const view::Filter& filter) {
+    const Feed& feed = *m_context.feed;
+    const Session& session = *m_context.session;
+    auto look = [filter, shown = feed.view(), rows = feed.rows(), events = static_cast<std::size_t>(feed.shownEvents()),
+                 now = feed.nowHlc(), zone = clockOf(session.zone()), actor = session.actor(),
+                 watched = session.watched()](const std::stop_token& stop, const auto& tell) {
+        tell(view::removes_most(filter, [&](const view::Filter& part) {
+            view::EventMatcher matcher(part, rows, {&shown, now, zone, actor, watched.get()});
+            std::size_t count = 0;
+            rows.scan(0, std::min(events, rows.size()), [&](std::size_t, view::RowId id, const view::EventRow& row) {
+                count += matcher.matches(id, row) ? 1U : 0U;
+                return !stop.stop_requested();
+            });
+            return count;
+        }));
+    };
+    m_scan = m_context.executor->scan<view::FilterRemoval>(this, std::move(look), [this](const view::FilterRemoval& most) { take(most); });
+}
+
+void FilterHint::take(const view::FilterRemoval& most) {
+    if (most.matches == 0) return;
+    m_words = QCoreApplication::translate("Filter", "%1 removes most: without it %2 match.").arg(qs(most.term), countText(most.matches));
+    emit changed();
 }
 
 }  // namespace indoubt::console::feed

@@ -3,12 +3,15 @@
 #pragma once
 #include <QObject>
 #include <QString>
+#include <cstdint>
 #include <stop_token>
 
 #include "feed/filter/filter_language.h"
 #include "feed/stream/place.h"
 
 namespace indoubt::console::feed {
+
+enum class Counted : std::uint8_t { Payments, Events };  // what the list shows
 
 class FilterHint : public QObject {
     Q_OBJECT
@@ -23,6 +26,9 @@ class FilterHint : public QObject {
     void changed();
 
   private:
+    void countPayments(const view::Filter& filter);
+    void countEvents(const view::Filter& filter);
+    void take(const view::FilterRemoval& most);
     Context m_context;
     const Counted m_counted;
     QString m_filter, m_words;

@@ -4,7 +4,6 @@
 #pragma once
 #include <functional>
 #include <memory>
-#include <stop_token>
 
 #include "feed/stream/place.h"
 #include "view/filter/filter.h"
@@ -23,11 +22,5 @@ struct PaymentFilter {
     std::function<bool(const view::View&, const view::Transaction&, std::int64_t nowHlc)> matches;
 };
 PaymentFilter compilePaymentFilter(const QString& text, const Context& context);
-
-// For "0 match": which term removes most, or an empty text. It counts for a moment: feed/filter/filter_hint.h has it done by a worker.
-using EmptyFilterHint = view::FilterRemoval;
-enum class Counted : std::uint8_t { Payments, Events };  // what the list shows
-std::function<EmptyFilterHint(const std::stop_token&)> emptyFilterHintLater(const QString& text, Counted counted, const Context& context);
-QString emptyFilterWords(const EmptyFilterHint& hint);
 
 }  // namespace indoubt::console::feed

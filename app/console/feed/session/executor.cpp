@@ -7,8 +7,8 @@
 namespace indoubt::console::feed {
 
 Executor::Executor(QObject* parent) : QObject(parent) {
-    // Few threads: a call mostly waits. One long call (an import) must not hold up a crash order.
-    m_pool.setMaxThreadCount(4);
+    // Few threads: a call mostly waits. Long calls (an import, an export, two for each list) must not hold up an action.
+    m_pool.setMaxThreadCount(10);
     m_pool.setObjectName(QStringLiteral("executor"));
 }
 

@@ -34,6 +34,8 @@ Feed::~Feed() = default;
 
 void Feed::setMemory(std::size_t bytes) { m_inside->engine.setMemory(bytes); }
 
+void Feed::setPaymentsMax(std::size_t payments) { m_inside->engine.setPaymentsMax(payments); }
+
 void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     auto* inside = m_inside.get();
     inside->client = client;

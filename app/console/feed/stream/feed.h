@@ -67,6 +67,7 @@ class Feed : public QObject {
     Feed(std::size_t eventsMax, QObject* parent);  // keeps at most so many events, at least half as many
     // What events and payments in memory may take together, at any time; what is older is asked from the cluster. Any time.
     void setMemory(std::size_t bytes);
+    void setPaymentsMax(std::size_t payments);  // tests: the view keeps only about this many finished payments
     ~Feed() override;  // returns when the feed thread has ended; detach earlier to have it quick
 
     // Subscribes. What was shown before goes. The client must not be used by others for subscriptions of this sink.

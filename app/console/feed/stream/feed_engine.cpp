@@ -258,7 +258,7 @@ void FeedEngine::setMemory(std::size_t consoleBytes) {
 double FeedEngine::full() {
     judge();
     const std::size_t all = m_bytesMax, bytesMax = static_cast<std::size_t>(static_cast<double>(all) * m_part);
-    const std::size_t payments = bytesMax * 2 / 5 / view::History::payment_bytes;
+    const std::size_t payments = std::min(m_paymentsMax.load(), bytesMax * 2 / 5 / view::History::payment_bytes);
     const std::size_t size = m_history.size(), own = size - m_history.first_cut();  // what is told of open payments from before is not ours to bound
     const bool anew = all != m_measuredFor || size < m_measuredAt || size - m_measuredAt >= measure_events;
     if (anew || payments != m_payments) {

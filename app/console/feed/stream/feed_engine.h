@@ -62,6 +62,7 @@ class FeedEngine : public client::EventSink {
     // The latest wins. `generation`: of the rows that `events` counts; one that is over is dropped, for its asker hears of the new one.
     void seek(quint64 number, quint64 events, quint64 generation);
     void setMemory(std::size_t consoleBytes);                   // any thread
+    void setPaymentsMax(std::size_t payments) { m_paymentsMax = payments; }  // any thread
     bool take(Publication& publication);                        // GUI thread
     void letGo(Publication&& before);                           // GUI thread: what it showed until now is freed over here
 
@@ -101,6 +102,7 @@ class FeedEngine : public client::EventSink {
     std::atomic<std::size_t> m_bytesMax;                        // of the history, as it counts itself: its heir takes 0.8 times as much again
     const std::function<base::MemoryUse()> m_memory;
     base::MemoryAllowance m_allowance;
+    std::atomic<std::size_t> m_paymentsMax{static_cast<std::size_t>(-1)};
     double m_part = 1;                                          // of m_bytesMax: less where the process was seen to take more than was counted
     std::chrono::steady_clock::time_point m_judgedAt;           // when that was last seen
     std::size_t m_payments = 0;                                 // so many are kept when they are over

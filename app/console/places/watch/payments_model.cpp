@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/payments_model.h"
 
-#include <QElapsedTimer>
 #include <algorithm>
-#include <chrono>
+#include <array>
 #include <limits>
 #include <utility>
 
+#include "feed/filter/cause_filter.h"
+#include "feed/filter/filter_language.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -21,37 +22,116 @@ namespace indoubt::console::watch {
 using feed::qs;
 
 namespace {
-constexpr int older_most = 40'000;  // some 100 MB
 
-bool isParticipant(const view::View& view, const view::NodeRow& node) { return !node.coordinator && !view::is_other_program(view, node.node); }
-
-std::size_t participantsOf(const view::View& view) {
-    return static_cast<std::size_t>(std::count_if(view.nodes().begin(), view.nodes().end(), [&](const auto& node) { return isParticipant(view, node); }));
+std::vector<base::NodeId> participantsOf(const view::View& view) {
+    std::vector<base::NodeId> nodes;
+    for (const auto& row : view.nodes())
+        if (!row.coordinator && !view::is_other_program(view, row.node)) nodes.push_back(row.node);
+    return nodes;
 }
+
+// True if every match is stuck or waits for a current cause. The feed's view holds all such payments.
+bool matchesOnlyStuck(const view::Filter& filter) {
+    const auto current = [](const QString& cause) { return feed::asksForCause(QStringLiteral("cause:") + cause); };
+    return std::ranges::any_of(filter.conjuncts(), [&](const view::Filter& conjunct) {
+        const QString term = QString::fromStdString(conjunct.to_text());
+        if (term == QLatin1String("is:stuck")) return true;
+        return term.startsWith(QLatin1String("cause:")) && !term.contains(u' ') && std::ranges::all_of(term.section(u':', 1).split(u','), current);
+    });
+}
+
+// By due time, then by (1 + waiting) x age x amount.
+std::vector<base::Xid> byUrgency(const view::View& view, const std::vector<base::Xid>& payments, std::int64_t now) {
+    struct Key {
+        std::int64_t due;
+        double weight;
+        base::Xid xid;
+    };
+    std::vector<Key> keys;
+    for (const auto& xid : payments)
+        if (const auto t = view.find(xid))
+            keys.push_back({t->next_due_ns() != 0 ? t->next_due_ns() : std::numeric_limits<std::int64_t>::max(),
+                            (1.0 + static_cast<double>(view.waiting_count(xid))) * static_cast<double>(now - t->begun_hlc) *
+                                static_cast<double>(t->payment ? t->payment->amount.minor : 0),
+                            xid});
+    std::sort(keys.begin(), keys.end(), [](const Key& a, const Key& b) { return a.due != b.due ? a.due < b.due : a.weight != b.weight ? a.weight > b.weight : a.xid < b.xid; });
+    std::vector<base::Xid> sorted;
+    sorted.reserve(keys.size());
+    for (const Key& key : keys) sorted.push_back(key.xid);
+    return sorted;
+}
+
 }  // namespace
 
 PaymentsModel::PaymentsModel(const feed::Context& context, QObject* parent)
-    : ColumnsModel(parent), m_context(context), m_older(new feed::OlderPayments(context, this)), m_waits(new feed::LockWaits(context, this)) {
+    : ColumnsModel(parent), m_context(context), m_pages(new feed::PaymentPages(context, this)), m_waits(new feed::LockWaits(context, this)) {
     m_columns = describe();
+    m_scanLater.setSingleShot(true);
+    connect(&m_scanLater, &QTimer::timeout, this, &PaymentsModel::findStuck);
     connect(context.feed, &feed::Feed::advanced, this, &PaymentsModel::onAdvanced);
-    connect(context.feed, &feed::Feed::secondPassed, this, &PaymentsModel::onSecond);
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] { onAdvanced({}); });
     connect(m_waits, &feed::LockWaits::changed, this, &PaymentsModel::repaint);
     connect(context.session, &feed::Session::preferencesChanged, this, [this] {
         repaint();
         emit headerDataChanged(Qt::Horizontal, Started, Started);  // it names the zone
     });
-    connect(m_older, &feed::OlderPayments::growing, this,
-            [this](int first, int count) {
-                if (!m_sort) beginInsertRows({}, localRows() + first, localRows() + first + count - 1);
-            });
-    connect(m_older, &feed::OlderPayments::grown, this, &PaymentsModel::showOlder);
-    connect(m_older, &feed::OlderPayments::cleared, this, &PaymentsModel::dropOlder);
-    connect(m_older, &feed::OlderPayments::changed, this, &PaymentsModel::countsChanged);
-    rebuild(true);
+    connect(m_pages, &feed::PaymentPages::rowsChanged, this, &PaymentsModel::takePages);
+    connect(m_pages, &feed::PaymentPages::changed, this, [this] {
+        repaint();
+        emit countsChanged();
+    });
+    ask();
 }
 
-quint64 PaymentsModel::matching() const { return m_known.size() + static_cast<quint64>(m_olderRows) + m_older->gone(); }
-quint64 PaymentsModel::total() const { return m_context.feed->view().size() + m_context.feed->view().dropped(); }
+PaymentsModel::~PaymentsModel() { m_scan.request_stop(); }
+
+view::SortField PaymentsModel::sortField(int column) {
+    using F = view::SortField;
+    constexpr std::array before{F::begun, F::state, F::age, F::best_reference, F::xid,    F::parties,   F::amount,
+                                F::votes, F::held,  F::due, F::waiting,        F::behind, F::last_event};
+    constexpr std::array after{F::debtor_account, F::creditor_account, F::remark, F::protocol, F::claimed};
+    static_assert(before.size() == EndToEnd && after.size() == ColumnCount - DebtorAccount);
+    if (column < EndToEnd) return before.at(static_cast<std::size_t>(column));
+    if (column >= DebtorAccount) return after.at(static_cast<std::size_t>(column - DebtorAccount));
+    return static_cast<F>(static_cast<int>(F::end_to_end_id) + column - EndToEnd);
+}
+
+void PaymentsModel::setFilter(const QString& filter) {
+    m_filter = filter;
+    m_order = matchesOnlyStuck(feed::compilePaymentFilter(filter, m_context).filter) ? Order::ByCause : Order::NewestFirst;
+    ask();
+}
+
+void PaymentsModel::setSort(widgets::ChosenSort sort) {
+    if (sort == m_sort) return;
+    m_sort = sort;
+    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    ask();
+}
+
+void PaymentsModel::ask() {
+    m_scan.request_stop();
+    m_scanLater.stop();
+    m_groupsAnswered = m_scanning = false;
+    m_stuckPending = 0;
+    m_pastHlc = m_context.feed->pastHlc();
+    if (!grouped()) return m_pages->ask(m_filter, m_sort ? view::PaymentOrder{sortField(m_sort->column), m_sort->down} : view::PaymentOrder{});
+    m_pages->clear();
+    findStuck();
+}
+
+void PaymentsModel::setHeld(bool held) {
+    if (std::exchange(m_held, held) == held) return;
+    m_pages->setHeld(held);
+    if (!held && m_groupsAnswered) takeStuck();
+}
+
+int PaymentsModel::pending() const { return grouped() ? m_stuckPending : m_pages->pending(); }
+
+std::optional<std::uint64_t> PaymentsModel::total() const {
+    if (!grouped()) return m_pages->total();
+    return m_groupsAnswered ? std::optional<std::uint64_t>(m_stuck.size()) : std::nullopt;
+}
 
 QStringList PaymentsModel::participants() const {
     QStringList letters;
@@ -59,207 +139,105 @@ QStringList PaymentsModel::participants() const {
     return letters;
 }
 
-void PaymentsModel::setFilter(Predicate predicate, Order order, const QString& text) {
-    m_predicate = std::move(predicate);
-    m_order = order;
-    m_text = text;
-    m_shownTo = 0;
-    rebuild(true);
+void PaymentsModel::onAdvanced(const feed::FeedDelta& delta) {
+    constexpr qint64 scan_rest_min_ms = 100, scan_rest_factor = 4;
+    if (participantsOf(m_context.feed->view()) != m_participants) {
+        resetRows(m_rows);
+        emit rebuilt();
+    }
+    repaint();
+    if (!grouped()) return;
+    if (delta.restarted || m_pastHlc != m_context.feed->pastHlc()) ask();
+    else if (!m_scanLater.isActive()) m_scanLater.start(static_cast<int>(std::max(scan_rest_min_ms, scan_rest_factor * m_scanMs)));
 }
 
-void PaymentsModel::setSort(widgets::ChosenSort sort) {
-    if (sort == m_sort) return;
-    m_sort = sort;
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
-    rebuild(true);
+void PaymentsModel::resetRows(std::vector<Row> rows) {
+    beginResetModel();
+    m_rows = std::move(rows);
+    m_participants = participantsOf(m_context.feed->view());
+    endResetModel();
 }
 
-bool PaymentsModel::matches(const view::Transaction& transaction) const {
-    return !m_predicate || m_predicate(m_context.feed->view(), transaction, m_context.feed->nowHlc());
+void PaymentsModel::takePages(bool first) {
+    if (grouped()) return;
+    if (!first && editRows()) return;
+    std::vector<Row> rows;
+    rows.reserve(static_cast<std::size_t>(m_pages->size()));
+    for (int row = 0; row < m_pages->size(); ++row) rows.push_back({m_pages->xidAt(row)});
+    resetRows(std::move(rows));
+    if (first) emit rebuilt();
 }
 
-// The whole view, on a worker, over a copy. `anew`: another question, which gives up the one before; its first answers are shown while the
-// rest is looked through. Else the list keeps what it shows until all is there.
-void PaymentsModel::rebuild(bool anew) {
-    anew = anew || m_anew;
-    m_scan.request_stop();
-    if (anew) m_older->forget();
-    m_anew = anew;
-    m_building = true;
-    m_missed.clear();
-    m_participantsSeen = participantsOf(m_context.feed->view());
-    m_unsorted = false;
-    std::vector<view::TransactionPtr> older;
-    if (m_sort) older.assign(m_older->found().begin(), m_older->found().end());
-    const bool inParts = anew && !m_sort && m_order == Order::NewestFirst;
-    auto look = [view = m_context.feed->view(), predicate = m_predicate, now = m_context.feed->nowHlc(), inParts, sort = m_sort, older = std::move(older), most = m_older->most(),
-                 before = m_sort && m_older->asked() ? m_sorted : view::View()](const std::stop_token& stop, const auto& tell) {
-        using Clock = std::chrono::steady_clock;
-        constexpr std::size_t asked_between = 256, shown_at_first = 5000;
-        constexpr auto first_after = std::chrono::milliseconds(30), empty_after = std::chrono::milliseconds(80), then_after = std::chrono::milliseconds(200);
-        auto content = std::make_shared<Content>();
-        if (!predicate) content->known.reserve(view.size() + view.size() / 4);  // what comes next finds room: growing takes milliseconds
-        const auto begun = Clock::now();
-        auto next = begun + first_after;
-        std::size_t listed = 0;
-        bool first = true;
-        widgets::Sorting<base::Xid> keys;
-        for (std::size_t i = view.size(); i > 0; --i) {
-            if (i % asked_between == 0) {
-                if (stop.stop_requested()) return;
-                const auto time = Clock::now();
-                const bool news = content->rows.size() > listed || (first && time >= begun + empty_after);  // what does not match goes soon, too
-                if (inParts && news && listed < shown_at_first && time >= next) {
-                    tell(Built{std::make_shared<Content>(*content), std::exchange(first, false), false});
-                    listed = content->rows.size();
-                    next = time + then_after;
-                }
-            }
-            const auto& transaction = view.at(i - 1);
-            if (predicate && !predicate(view, transaction, now)) continue;
-            if (sort) keys.emplace_back(keyOf(view, transaction, sort->column, now), transaction.xid);
-            else content->rows.push_front({transaction.xid, -1});
-            content->known.insert(transaction.xid);
-        }
-        std::vector<view::TransactionPtr> left;
-        for (std::size_t i = 0, gone = 0; i < before.size() && before.dropped() + gone < view.dropped(); ++i) {
-            const auto& transaction = before.at(i);
-            if (view.index_of(transaction.xid) != view::View::npos) continue;
-            ++gone;
-            if (!predicate || predicate(before, transaction, now)) left.push_back(before.find(transaction.xid));
-        }
-        for (const std::vector<view::TransactionPtr>* some : {&std::as_const(left), &older})
-            for (const auto& transaction : *some)
-                if (view.index_of(transaction->xid) == view::View::npos && content->known.insert(transaction->xid).second)
-                    keys.emplace_back(keyOf(view, *transaction, sort->column, now), transaction->xid);
-        if (sort) widgets::putInOrder(keys, sort->down);
-        Xids surplus;
-        if (older.size() > most) {
-            Xids old;
-            for (const auto& transaction : older) old.insert(transaction->xid);
-            for (auto last = keys.rbegin(); last != keys.rend() && surplus.size() + most < older.size(); ++last)
-                if (old.contains(last->second)) surplus.insert(last->second);
-            for (const auto& xid : surplus) content->known.erase(xid);
-        }
-        for (const auto& [key, xid] : keys)
-            if (!surplus.contains(xid)) content->rows.push_front({xid, -1});
-        tell(Built{std::move(content), first, true, std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - begun).count(), std::move(left), std::move(surplus)});
+// Removes and inserts rows until they are those of the pages. False, and no change: the rows that stay have changed their order.
+bool PaymentsModel::editRows() {
+    int previous = -1;
+    for (const Row& row : m_rows)
+        if (const int place = m_pages->rowOf(row.xid); place >= 0 && std::exchange(previous, place) > place) return false;
+    emit aboutToRefresh();
+    for (int end = rowCount(); end > 0; --end) {
+        int begin = end;
+        while (begin > 0 && m_pages->rowOf(xidAt(begin - 1)) < 0) --begin;
+        if (begin == end) continue;
+        beginRemoveRows({}, begin, end - 1);
+        m_rows.erase(m_rows.begin() + begin, m_rows.begin() + end);
+        endRemoveRows();
+        end = begin + 1;
+    }
+    for (int begin = 0; begin < m_pages->size(); ++begin) {
+        const int end = begin < rowCount() ? m_pages->rowOf(xidAt(begin)) : m_pages->size();
+        if (end == begin) continue;
+        std::vector<Row> added;
+        for (int row = begin; row < end; ++row) added.push_back({m_pages->xidAt(row)});
+        beginInsertRows({}, begin, end - 1);
+        m_rows.insert(m_rows.begin() + begin, added.begin(), added.end());
+        endInsertRows();
+        begin = end;
+    }
+    emit refreshed();
+    return true;
+}
+
+void PaymentsModel::findStuck() {
+    if (std::exchange(m_scanning, true)) return m_scanLater.start();
+    using Xids = std::vector<base::Xid>;
+    auto look = [view = m_context.feed->view(), matches = feed::compilePaymentFilter(m_filter, m_context).matches,
+                 now = m_context.feed->nowHlc()](const std::stop_token& stop, const auto& tell) {
+        Xids found;
+        for (std::size_t i = 0; i < view.size() && !stop.stop_requested(); ++i)
+            if (matches(view, view.at(i), now)) found.push_back(view.at(i).xid);
+        tell(std::move(found));
     };
-    m_scan = m_context.executor->scan<Built>(this, std::move(look), [this, sorted = m_sort ? m_context.feed->view() : view::View()](const Built& built) {
-        if (m_sort && m_held && !m_anew) {  // a hand has come meanwhile
-            m_building = false;
-            m_unsorted = true;
-            return admit(std::exchange(m_missed, {}));
-        }
-        m_sorted = sorted;
-        for (const auto& transaction : built.left) m_older->add(transaction);
-        m_older->letGo(built.surplus);
-        take(built);
+    QElapsedTimer since;
+    since.start();
+    m_scan = m_context.executor->scan<Xids>(this, std::move(look), [this, since](Xids found) {
+        m_scanning = false;
+        m_stuck = std::move(found);
+        takeStuck();
+        m_scanMs = since.elapsed();
     });
 }
 
-void PaymentsModel::take(const Built& built) {
-    const auto before = m_rows.size(), now = built.content->rows.size();
-    const auto exchange = [&] {
-        m_rows.swap(built.content->rows);
-        m_known.swap(built.content->known);
-    };
-    const auto isSame = [](const Row& a, const Row& b) { return a.xid == b.xid; };
-    const bool sameNodes = m_participants.size() == participantsOf(m_context.feed->view());
-    if (m_sort && !m_anew && sameNodes && std::equal(m_rows.begin(), m_rows.end(), built.content->rows.begin(), built.content->rows.end(), isSame)) {
-        exchange();
-        m_pending.clear();
-    } else if (built.first) {
-        beginResetModel();
-        exchange();
-        m_shownOrder = rowsOrder();
-        m_pending.clear();
-        m_participants.clear();
-        for (const auto& node : m_context.feed->view().nodes())
-            if (isParticipant(m_context.feed->view(), node)) m_participants.push_back(node.node);
-        if (m_shownOrder == Order::ByCause) group();
-        endResetModel();
-        emit pendingChanged(0);
-    } else if (now > before) {
-        beginInsertRows({}, static_cast<int>(before), static_cast<int>(now) - 1);
-        exchange();
-        endInsertRows();
+void PaymentsModel::takeStuck() {
+    const bool first = !std::exchange(m_groupsAnswered, true);
+    m_stuckPending = 0;
+    if (first) m_groups.clear();
+    if (m_held && !first) {
+        std::unordered_set<base::Xid, base::IdHash> shown;
+        for (const Group& group : m_groups) shown.insert(group.payments.begin(), group.payments.end());
+        m_stuckPending = static_cast<int>(std::ranges::count_if(m_stuck, [&](const base::Xid& xid) { return !shown.contains(xid); }));
+    } else {
+        showGroups(groups(), first);
     }
-    m_context.executor->background(this, {}, [old = built.content] {
-        *old = {};
-        return true;
-    }, [](bool) {});
-    if (built.whole) {
-        m_building = m_anew = false;
-        m_sortedSince.start();
-        m_sortMs = built.sortMs;
-        // After a start the logs may have told of payments before the stream did.
-        const auto& older = m_older->found();
-        if (!m_sort && std::any_of(older.begin(), older.end(), [this](const auto& t) { return m_known.contains(t->xid); })) m_older->forget();
-        m_droppedSeen = m_context.feed->view().dropped();
-        admit(std::exchange(m_missed, {}));
-        trim();
-        askOlder();
-        emit rebuilt();
-    }
+    if (first) emit rebuilt();
     emit countsChanged();
 }
 
-bool PaymentsModel::settled() const {
-    if (m_building) return false;
-    return !goesOn() || !m_context.executor->hasClient() || m_older->whole();
-}
-
-void PaymentsModel::showTo(int row) {
-    m_shownTo = row;
-    askOlder();
-}
-
-// A list that ends before what somebody sees goes on with what only the logs know.
-void PaymentsModel::askOlder() {
-    constexpr int ahead = 20;  // the next turn of the wheel
-    const int wanted = m_shownTo + ahead - localRows();
-    if (m_building || (wanted <= 0 && !m_sort) || !goesOn()) return;
-    if (!m_older->asked()) {
-        // A payment that has left the view may still have its row, and must not be counted twice.
-        m_older->ask(m_text, [this](const view::Transaction& t) { return m_sort || !m_known.contains(t.xid); });
-        m_before = m_context.feed->view();
-    }
-    if (m_sort) m_older->wantAll();
-    else m_older->want(static_cast<std::size_t>(wanted));
-}
-
-void PaymentsModel::showOlder() {
-    if (m_sort) {
-        m_unsorted = true;
-        return;
-    }
-    m_olderRows = static_cast<int>(m_older->found().size());
-    endInsertRows();
-    emit countsChanged();
-}
-
-void PaymentsModel::dropOlder() {
-    if (m_olderRows > 0) {
-        beginRemoveRows({}, localRows(), localRows() + m_olderRows - 1);
-        m_olderRows = 0;
-        endRemoveRows();
-    }
-    emit countsChanged();
-}
-
-std::int64_t PaymentsModel::dueKey(const view::Transaction& transaction) const {
-    return transaction.next_due_ns() ? transaction.next_due_ns() : std::numeric_limits<std::int64_t>::max();
-}
-
-// Heads in the order of their causes; within one: due, then (1 + waiting) x age x amount.
-void PaymentsModel::group() {
+// In the order of their causes. A payment is listed under its first one.
+std::vector<PaymentsModel::Group> PaymentsModel::groups() const {
     const auto& view = m_context.feed->view();
     const std::int64_t now = m_context.feed->nowHlc();
-    m_groups.clear();
-    std::unordered_set<base::Xid, base::IdHash> left;
-    for (const auto& row : m_rows)
-        if (!row.xid.empty()) left.insert(row.xid);
+    std::vector<Group> all;
+    std::unordered_set<base::Xid, base::IdHash> left(m_stuck.begin(), m_stuck.end());
     for (const auto& cause : m_context.feed->causes()) {
         const feed::CauseWords words = feed::headOf(view, cause, now, *m_context.session);
         Group group{words.title, words.size, words.glyph, {}, words.key};
@@ -267,202 +245,56 @@ void PaymentsModel::group() {
             if (left.erase(xid)) group.payments.push_back(xid);
         // The filter leaves some out, or another cause above has them, too.
         if (group.payments.size() < cause.payments.size()) group.tail = tr("%1 of %2", "so many of them; payments and their sum").arg(feed::countText(group.payments.size()), words.size);
-        if (!group.payments.empty()) m_groups.push_back(std::move(group));
+        if (!group.payments.empty()) all.push_back(std::move(group));
     }
     if (!left.empty())
-        m_groups.push_back({tr("No common cause"), feed::counted(left.size(), tr("1 payment"), tr("%1 payments")), theme::Glyph::Undetermined, {left.begin(), left.end()}, QStringLiteral("rest")});
-    struct Key {
-        std::int64_t due;
-        double weight;
-        base::Xid xid;
-    };
-    m_rows.clear();
-    for (std::size_t g = 0; g < m_groups.size(); ++g) {
-        std::vector<Key> keys;
-        for (const auto& xid : m_groups[g].payments)
-            if (const auto t = view.find(xid))
-                keys.push_back({dueKey(*t), (1.0 + static_cast<double>(view.waiting_behind(xid).size())) * static_cast<double>(now - t->begun_hlc) * static_cast<double>(t->payment ? t->payment->amount.minor : 0), xid});
-        std::sort(keys.begin(), keys.end(), [](const Key& a, const Key& b) { return a.due != b.due ? a.due < b.due : a.weight != b.weight ? a.weight > b.weight : a.xid < b.xid; });
-        m_rows.push_back({{}, static_cast<int>(g)});
-        if (m_closed.contains(m_groups[g].key.toStdString())) continue;
-        for (const auto& key : keys) m_rows.push_back({key.xid, static_cast<int>(g)});
+        all.push_back({tr("No common cause"), feed::counted(left.size(), tr("1 payment"), tr("%1 payments")), theme::Glyph::Undetermined, {left.begin(), left.end()}, QStringLiteral("rest")});
+    // The weights grow with age at different rates, so a group keeps its order for as long as it has the same payments.
+    for (Group& group : all) {
+        const auto before = std::ranges::find(m_groups, group.key, &Group::key);
+        const std::unordered_set<base::Xid, base::IdHash> members(group.payments.begin(), group.payments.end());
+        const bool same = before != m_groups.end() && before->payments.size() == members.size() &&
+                          std::ranges::all_of(before->payments, [&](const base::Xid& xid) { return members.contains(xid); });
+        group.payments = same ? before->payments : byUrgency(view, group.payments, now);
     }
+    return all;
 }
 
-view::TransactionPtr PaymentsModel::found(const base::Xid& xid) const {
-    if (xid != m_foundXid) {
-        m_foundXid = xid;
-        m_found = m_context.feed->view().find(xid);
-        if (!m_found && m_sort) m_found = m_sorted.find(xid);
-        if (!m_found && m_sort) m_found = m_older->find(xid);
+void PaymentsModel::showGroups(std::vector<Group> shown, bool first) {
+    std::vector<Row> rows;
+    for (int index = 0; const Group& group : shown) {
+        rows.push_back({{}, index});
+        if (!m_closed.contains(group.key.toStdString()))
+            for (const auto& xid : group.payments) rows.push_back({xid, index});
+        ++index;
     }
-    return m_found;
-}
-
-void PaymentsModel::onAdvanced(const feed::FeedDelta& delta) {
-    m_foundXid = {};
-    m_found.reset();
-    if (m_sort && m_held && delta.renumbered) {  // events were folded away, and the list stands still
-        m_unsorted = true;
-        return;
-    }
-    if (delta.reset || participantsOf(m_context.feed->view()) != m_participantsSeen) {
-        // Events that were folded away leave the list as it is, but for what left with them.
-        rebuild(delta.reset && (!delta.renumbered || m_older->asked()));
-        return;
-    }
-    if (delta.changed.empty()) return;
-    m_unsorted = true;
-    if (m_building) {
-        m_missed.insert(m_missed.end(), delta.changed.begin(), delta.changed.end());
-    } else {
-        admit(delta.changed);
-        trim();
-    }
-    if (!m_older->asked()) m_before = {};  // it would keep all that has left since
-    else if (!m_building) m_before = m_context.feed->view();
-    repaint();
-    emit countsChanged();
-}
-
-void PaymentsModel::admit(const std::vector<base::Xid>& changed) {
-    const auto& view = m_context.feed->view();
-    std::vector<base::Xid> fresh;
-    for (const auto& xid : changed) {
-        if (m_known.contains(xid) || view.index_of(xid) == view::View::npos) continue;
-        if (const auto t = view.find(xid); t && matches(*t) && m_known.insert(xid).second) fresh.push_back(xid);
-    }
-    if (fresh.empty()) return;
-    // The logs told of it before its events came here.
-    const bool twice = m_olderRows > 0 && std::any_of(fresh.begin(), fresh.end(), [this](const auto& xid) { return m_older->find(xid) != nullptr; });
-    if (twice) m_older->forget();
-    std::sort(fresh.begin(), fresh.end(), [&view](const auto& a, const auto& b) { return view.index_of(a) < view.index_of(b); });
-    m_pending.insert(m_pending.end(), fresh.begin(), fresh.end());
-    if (m_held) emit pendingChanged(pending());
-    else if (!m_sort) apply();
-    if (twice) askOlder();
-}
-
-// Finished payments leave the view oldest first; so do their rows, unless somebody looks at older ones: those they join.
-void PaymentsModel::trim() {
-    const auto& view = m_context.feed->view();
-    if (m_order != Order::NewestFirst || m_sort || m_rows.empty()) return;
-    const auto left = [&](std::size_t place) { return place < m_rows.size() && view.index_of(m_rows[place].xid) == view::View::npos; };
-    if (m_older->asked() && (m_shownTo < localRows() / 2 || m_olderRows > older_most)) m_older->forget();  // nobody looks there any more
-    std::vector<view::TransactionPtr> joining;
-    std::size_t gone = 0;
-    for (; left(gone); ++gone)
-        if (m_older->asked()) joining.push_back(m_before.find(m_rows[gone].xid));
-    // An open payment at the very front keeps those behind it in the list as empty rows: after some thousand, start over.
-    if (!gone && left(1) && view.dropped() - m_droppedSeen > 5000 && !m_held && !m_older->asked()) return rebuild();
-    if (!gone) return;
-    const auto forget = [&] {
-        for (std::size_t i = 0; i < gone; ++i) {
-            m_known.erase(m_rows.front().xid);
-            m_rows.pop_front();
-        }
-    };
-    if (m_older->asked() && std::all_of(joining.begin(), joining.end(), [&](const auto& t) { return t && !m_older->find(t->xid); })) {
-        forget();  // every row keeps its place
-        for (auto& t : joining) m_older->add(std::move(t));
-        m_olderRows = static_cast<int>(m_older->found().size());
-        return;
-    }
-    m_older->forget();
-    const int last = localRows() - 1;
-    beginRemoveRows({}, last - static_cast<int>(gone) + 1, last);
-    forget();
-    endRemoveRows();
-    askOlder();
-}
-
-void PaymentsModel::setHeld(bool held) {
-    if (held == m_held) return;
-    m_held = held;
-    if (!held) apply();
-}
-
-void PaymentsModel::apply() {
-    if (m_sort && m_unsorted && !m_building) return rebuild();
-    if (m_pending.empty() || m_sort) return;
-    if (m_order == Order::ByCause) {
-        beginResetModel();
-        for (const auto& xid : m_pending) m_rows.push_back({xid, -1});
-        group();
-        endResetModel();
-    } else {
-        beginInsertRows({}, 0, static_cast<int>(m_pending.size()) - 1);
-        for (const auto& xid : m_pending) m_rows.push_back({xid, -1});
-        endInsertRows();
-    }
-    m_pending.clear();
-    emit pendingChanged(0);
-    emit countsChanged();
-}
-
-// Age and due move without events: what no longer fits leaves and what now fits comes, unless the list is held.
-void PaymentsModel::onSecond() {
-    if (m_building || m_held) return;
-    constexpr qint64 sorted_seldom = 20;  // at most a twentieth of a core
-    if (m_sort) {
-        const bool stale = m_unsorted || m_predicate || m_sort->column == Age;
-        return stale && m_sortedSince.elapsed() >= sorted_seldom * m_sortMs ? rebuild() : repaint();
-    }
-    const auto& view = m_context.feed->view();
-    bool changed = false;
-    if (m_predicate) {
-        changed = std::ranges::any_of(view.open_transactions(), [&](const base::Xid& xid) {
-            const auto t = m_known.contains(xid) ? nullptr : view.find(xid);
-            return t && matches(*t);
-        });
-        constexpr std::size_t look_most = 5000;  // a longer list is corrected by its next rebuild
-        constexpr qint64 most_ms = 2;
-        QElapsedTimer timer;
-        timer.start();
-        for (std::size_t i = 0; i < std::min(m_rows.size(), look_most) && !changed && timer.elapsed() < most_ms; ++i) {
-            const auto& row = m_rows[m_rows.size() - 1 - i];
-            if (row.xid.empty()) continue;
-            const auto t = view.find(row.xid);
-            changed = !t || !matches(*t);
-        }
-    }
-    if (changed) return rebuild();
-    repaint();
-}
-
-int PaymentsModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : localRows() + m_olderRows; }
-
-base::Xid PaymentsModel::xidAt(int row) const {
-    if (row < 0 || row >= rowCount()) return {};
-    if (row < localRows()) return m_rows[static_cast<std::size_t>(rowIndex(row))].xid;
-    const auto t = transactionAt(row);
-    return t ? t->xid : base::Xid{};
-}
-
-bool PaymentsModel::isGroup(int row) const { return row >= 0 && row < localRows() && xidAt(row).empty(); }
-
-view::TransactionPtr PaymentsModel::transactionAt(int row) const {
-    if (row < localRows()) return found(m_rows[static_cast<std::size_t>(rowIndex(row))].xid);
-    const auto place = static_cast<std::size_t>(row - localRows());
-    return place < m_older->found().size() ? m_older->found()[place] : nullptr;
-}
-
-int PaymentsModel::rowOf(const base::Xid& xid) const {
-    if (xid.empty() || (!m_known.contains(xid) && !m_older->find(xid))) return -1;
-    for (int row = 0; row < rowCount(); ++row)
-        if (xidAt(row) == xid) return row;
-    return -1;
+    m_groups = std::move(shown);
+    if (first || rows != m_rows) resetRows(std::move(rows));
+    else repaint();
 }
 
 void PaymentsModel::toggleGroup(int row) {
     if (!isGroup(row)) return;
-    const auto key = m_groups[static_cast<std::size_t>(m_rows[static_cast<std::size_t>(rowIndex(row))].group)].key.toStdString();
+    const auto key = m_groups[static_cast<std::size_t>(m_rows[static_cast<std::size_t>(row)].group)].key.toStdString();
     if (!m_closed.erase(key)) m_closed.insert(key);
-    beginResetModel();
-    m_rows.clear();
-    for (const auto& xid : m_known) m_rows.push_back({xid, -1});
-    group();
-    endResetModel();
+    showGroups(m_groups, false);
+}
+
+int PaymentsModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : static_cast<int>(m_rows.size()); }
+
+base::Xid PaymentsModel::xidAt(int row) const { return row < 0 || row >= rowCount() ? base::Xid{} : m_rows[static_cast<std::size_t>(row)].xid; }
+
+bool PaymentsModel::isGroup(int row) const { return row >= 0 && row < rowCount() && xidAt(row).empty(); }
+
+view::TransactionPtr PaymentsModel::transactionAt(int row) const {
+    const base::Xid xid = xidAt(row);
+    if (xid.empty()) return nullptr;
+    return m_pages->rowOf(xid) >= 0 ? m_pages->find(xid) : m_context.feed->view().find(xid);
+}
+
+int PaymentsModel::rowOf(const base::Xid& xid) const {
+    const auto row = xid.empty() ? m_rows.end() : std::ranges::find(m_rows, xid, &Row::xid);
+    return row == m_rows.end() ? -1 : static_cast<int>(row - m_rows.begin());
 }
 
 Qt::ItemFlags PaymentsModel::flags(const QModelIndex& index) const {
@@ -505,14 +337,14 @@ QVariant PaymentsModel::headerData(int section, Qt::Orientation orientation, int
 
 QVariant PaymentsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
-    if (isGroup(index.row())) return groupData(m_rows[static_cast<std::size_t>(rowIndex(index.row()))], index.column(), role);
+    if (isGroup(index.row())) return groupData(m_rows[static_cast<std::size_t>(index.row())], index.column(), role);
     const auto transaction = transactionAt(index.row());
     return transaction ? cell(*transaction, index.column(), role) : QVariant();
 }
 
 QVariant PaymentsModel::groupData(const Row& row, int column, int role) const {
+    if (column != 0 || row.group >= std::ssize(m_groups)) return {};
     const Group& group = m_groups[static_cast<std::size_t>(row.group)];
-    if (column != 0) return {};
     switch (role) {
         case Qt::DisplayRole:
         case widgets::GroupRole: return group.title;

@@ -1,33 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The live list of payments. A row is a position in an index vector over the view; text is made in data(). Newest first, or, for
-// what is stuck, under a head per cause and most urgent first. While `setHeld(true)` the order stands still: rows update in
-// place, new ones wait and are counted (`pendingChanged`), `apply()` lets them in. Everything is filtered on a worker, newest first, and shown
-// as it is found; afterwards only what changed is looked at. Below what the view holds the list goes on with what only the cluster's logs
-// know, as far as somebody looks (`showTo`). In the order of a column the first ones are the first of all, those of the logs, too: the whole history
-// is looked through, and the list put in order anew as more is found. GUI thread.
+// The live list of payments: the rows of a feed::PaymentPages, or, for stuck payments, those of the feed's view under one heading per cause
+// and most urgent first. While `setHeld(true)`, rows keep their places and new ones are counted in pending(). GUI thread.
 #pragma once
 #include <QElapsedTimer>
-#include <deque>
-#include <functional>
+#include <QTimer>
+#include <cstdint>
 #include <optional>
-#include <unordered_map>
-#include <unordered_set>
-
 #include <stop_token>
+#include <string>
+#include <unordered_set>
+#include <vector>
 
 #include "events/references.h"
 #include "feed/queries/lock_waits.h"
-#include "feed/queries/older_payments.h"
+#include "feed/queries/payment_pages.h"
 #include "ui/theme/glyphs.h"
-#include "places/watch/payments_sort.h"
 #include "ui/widgets/column.h"
+#include "ui/widgets/column_sort.h"
 
 namespace indoubt::console::watch {
 
 struct PaymentCell;
-
-// Does this payment belong into the list? Must be callable from any thread (plain values inside).
-using Predicate = std::function<bool(const view::View&, const view::Transaction&, std::int64_t nowHlc)>;
 
 class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCell>> {
     Q_OBJECT
@@ -40,31 +33,33 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
         DebtorAccount = EndToEnd + int(events::reference_kinds.size()) - 1, CreditorAccount, Remark, Protocol, Claimed, ColumnCount
     };
     static Columns describe();                     // in this order
+    static view::SortField sortField(int column);
     enum class Order { NewestFirst, ByCause };
 
     PaymentsModel(const feed::Context& context, QObject* parent = nullptr);
+    ~PaymentsModel() override;
 
-    // Empty predicate: all. The first of the answer comes within a moment, the whole by `rebuilt`. `text`: the same for the cluster's logs;
-    // where a predicate has none they are not asked.
-    void setFilter(Predicate predicate, Order order, const QString& text = {});
-    void showTo(int row);                          // somebody looks so far down
-    // All was looked through, the history too as far as the logs could be asked: what is not in the list is nowhere.
-    bool settled() const;
-    const feed::OlderPayments& older() const { return *m_older; }
-    void setOlderMost(std::size_t payments) { m_older->setMost(payments); }  // that stand in a column's order
+    // A filter that requires is:stuck or a current cause is grouped by cause. `rebuilt` follows with the first rows.
+    void setFilter(const QString& filter);
     Order order() const { return m_order; }
     void setSort(widgets::ChosenSort sort);  // nothing: the list's own order
     const widgets::ChosenSort& sort() const { return m_sort; }
+    void showTo(int last, int first = 0) { m_pages->show(first, last); }  // the visible rows
+    void setActive(bool active) { m_pages->setActive(active); }
     void setHeld(bool held);
     bool held() const { return m_held; }
-    void apply();                                  // takes in what waited
-    int pending() const { return m_sort && !m_held ? 0 : static_cast<int>(m_pending.size()); }  // a sorted list soon has them
-    quint64 matching() const;                      // payments in the list, heads not counted
-    quint64 total() const;
+    int pending() const;
+
+    bool answered() const { return grouped() ? m_groupsAnswered : m_pages->answered(); }  // the rows belong to this filter
+    bool settled() const { return grouped() ? m_groupsAnswered : m_pages->settled(); }
+    bool counting() const { return grouped() ? !m_groupsAnswered : m_pages->counting(); }
+    std::optional<std::uint64_t> total() const;    // all matches; absent until they are counted
+    quint64 matching() const { return total().value_or(static_cast<std::uint64_t>(m_pages->size())); }  // a lower bound without a total
+    QString notice() const { return m_pages->notice(); }  // why the answer is incomplete or out of date; empty: it is exact
     QStringList participants() const;              // letters of the votes column
     base::Xid xidAt(int row) const;                // empty: a head, or out of range
-    view::TransactionPtr transactionAt(int row) const;  // null: likewise, or it has just left the view
-    int rowOf(const base::Xid& xid) const;         // -1: not in the list
+    view::TransactionPtr transactionAt(int row) const;  // null: likewise, or far from the visible rows
+    int rowOf(const base::Xid& xid) const;         // -1: not among the rows read
     void toggleGroup(int row);
     bool isGroup(int row) const;
 
@@ -75,13 +70,15 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
 
   signals:
     void rebuilt();
+    void aboutToRefresh();  // rows of the same query are inserted and removed...
+    void refreshed();       // ...until this
     void countsChanged();
-    void pendingChanged(int payments);
 
   private:
     struct Row {
         base::Xid xid;     // empty: head of group `group`
         int group = -1;
+        friend bool operator==(const Row&, const Row&) = default;
     };
     struct Group {
         QString title, tail;
@@ -89,68 +86,40 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
         std::vector<base::Xid> payments;
         QString key;
     };
-    using Xids = std::unordered_set<base::Xid, base::IdHash>;
-    // All that a list of some hundred thousand needs, made and let go on a worker: the GUI thread only exchanges it.
-    struct Content {
-        std::deque<Row> rows;              // oldest first
-        Xids known;
-    };
-    struct Built {
-        std::shared_ptr<Content> content;
-        bool first = true, whole = false;
-        qint64 sortMs = 0;
-        std::vector<view::TransactionPtr> left = {};  // the view, since the list was last put in order
-        Xids surplus = {};                            // of the older ones: they come after all that can be listed
-    };
+    bool grouped() const { return m_order == Order::ByCause && !m_sort; }
+    void ask();
     void onAdvanced(const feed::FeedDelta& delta);
-    void onSecond();
-    void rebuild(bool anew = false);
-    void take(const Built& built);
-    void admit(const std::vector<base::Xid>& changed);
-    void askOlder();
-    void showOlder();
-    void dropOlder();
-    bool goesOn() const { return m_order == Order::NewestFirst && (!m_predicate || !m_text.isEmpty()); }
-    Order rowsOrder() const { return m_sort ? Order::NewestFirst : m_order; }
-    int localRows() const { return static_cast<int>(m_rows.size()); }
-    void group();
-    void prepend(const std::vector<base::Xid>& xids);
-    bool matches(const view::Transaction& transaction) const;
-    int rowIndex(int row) const { return m_shownOrder == Order::NewestFirst ? localRows() - 1 - row : row; }
+    void takePages(bool first);
+    bool editRows();
+    void resetRows(std::vector<Row> rows);
+    void findStuck();
+    void takeStuck();
+    std::vector<Group> groups() const;
+    void showGroups(std::vector<Group> shown, bool first);
     QVariant groupData(const Row& row, int column, int role) const;
     QVariant cell(const view::Transaction& transaction, int column, int role) const;
     int alignment(int column) const;
-    std::int64_t dueKey(const view::Transaction& transaction) const;
-    view::TransactionPtr found(const base::Xid& xid) const;
-    void trim();
 
     feed::Context m_context;
-    Predicate m_predicate;
-    Order m_order = Order::NewestFirst, m_shownOrder = Order::NewestFirst;  // shown: of m_rows, until the answer is there
-    std::size_t m_participantsSeen = 0;
-    std::deque<Row> m_rows;                        // NewestFirst: oldest at the front, shown from the back; ByCause: as shown
-    Xids m_known;                                  // all in m_rows or m_pending
-    std::vector<base::Xid> m_pending;
-    std::vector<Group> m_groups;
-    std::unordered_set<std::string> m_closed;      // heads folded by hand
-    widgets::ChosenSort m_sort;
-    view::View m_sorted;                           // as it was put in order: what leaves meanwhile is still told
-    QElapsedTimer m_sortedSince;
-    qint64 m_sortMs = 0;
-    bool m_unsorted = false;                       // something has changed since
-    quint64 m_droppedSeen = 0;
-    bool m_held = false, m_building = false, m_anew = false;  // anew: what is shown is of another question
-    std::stop_source m_scan;
-    std::vector<base::Xid> m_missed;               // changed while everything was looked through
-    feed::OlderPayments* m_older;
+    feed::PaymentPages* m_pages;
     feed::LockWaits* m_waits;
-    QString m_text;
-    int m_olderRows = 0, m_shownTo = 0;
-    view::View m_before;                           // while older ones are asked for: who leaves the view is taken from here and joins them
+    QString m_filter;
+    Order m_order = Order::NewestFirst;
+    widgets::ChosenSort m_sort;
+    std::vector<Row> m_rows;
     std::vector<base::NodeId> m_participants;
-    // Each cell of a row is asked for a dozen things: the payment asked for last, as of what the feed shows.
-    mutable base::Xid m_foundXid;
-    mutable view::TransactionPtr m_found;
+    bool m_held = false;
+
+    // The list that is grouped by cause.
+    std::vector<base::Xid> m_stuck;            // the latest matches
+    std::vector<Group> m_groups;               // as shown
+    std::unordered_set<std::string> m_closed;  // heads folded by hand
+    std::stop_source m_scan;
+    QTimer m_scanLater;
+    qint64 m_scanMs = 0;
+    std::int64_t m_pastHlc = 0;
+    int m_stuckPending = 0;
+    bool m_groupsAnswered = false, m_scanning = false;
 };
 
 }  // namespace indoubt::console::watch

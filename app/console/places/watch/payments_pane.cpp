@@ -56,14 +56,14 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     outer->addWidget(row);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     outer->addWidget(m_table, 1);
-    m_looked = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
-    m_looked->setObjectName(QStringLiteral("paymentsLookedBack"));
-    m_looked->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
-    m_looked->hide();
-    outer->addWidget(m_looked);
-    m_lookedLater.setSingleShot(true);
-    m_lookedLater.setInterval(600);
-    connect(&m_lookedLater, &QTimer::timeout, m_looked, &QWidget::show);
+    m_notice = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
+    m_notice->setObjectName(QStringLiteral("paymentsNotice"));
+    m_notice->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
+    m_notice->hide();
+    outer->addWidget(m_notice);
+    m_noticeLater.setSingleShot(true);
+    m_noticeLater.setInterval(600);
+    connect(&m_noticeLater, &QTimer::timeout, m_notice, &QWidget::show);
     m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
     connect(m_hint, &feed::FilterHint::changed, this, &PaymentsPane::showEmpty);
     connectTable();
@@ -161,17 +161,18 @@ void PaymentsPane::makeTable() {
 
 void PaymentsPane::connectTable() {
     connect(m_field, &widgets::FilterField::filterChanged, this, &PaymentsPane::applyFilter);
-    connect(m_context.session, &feed::Session::watchedChanged, this, [this] {
-        if (m_filter.contains(QLatin1String("watched"))) applyFilter(m_filter);
-    });
     connect(m_clear, &QPushButton::clicked, this, [this] { setFilter({}); });
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, &PaymentsPane::sortBy);
     connect(m_table, &widgets::DataTable::waitingWanted, m_table, &QAbstractItemView::scrollToTop);
     connect(m_table, &widgets::DataTable::holdChanged, m_model, &M::setHeld);
     connect(m_table, &widgets::DataTable::holdChanged, this, &PaymentsPane::showRemark);
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex&, int first, int last) {
-        if (first == 0) stayWhereRead(last + 1);
-    });
+    connect(m_model, &QAbstractItemModel::rowsInserted, this,
+            [this](const QModelIndex&, int first, int last) { stayWhereRead(first, last - first + 1); });
+    connect(m_model, &QAbstractItemModel::rowsRemoved, this,
+            [this](const QModelIndex&, int first, int last) { stayWhereRead(first, first - last - 1); });
+    // The table would scroll to the neighbour of a selected row that is removed.
+    connect(m_model, &M::aboutToRefresh, this, [this] { m_table->setAutoScroll(false); });
+    connect(m_model, &M::refreshed, this, [this] { followSelection(false); });
     connect(m_table->verticalScrollBar(), &QScrollBar::rangeChanged, this, &PaymentsPane::lookOn);
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this](int value) {
         lookOn();
@@ -194,11 +195,13 @@ void PaymentsPane::connectTable() {
         if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
     });
     connect(m_table, &widgets::DataTable::cellMenuRequested, this, &PaymentsPane::showMenu);
-    connect(m_model, &M::countsChanged, this, [this] { m_countsNow.ask(); });
-    connect(m_model, &M::pendingChanged, this, &PaymentsPane::showWaiting);
+    connect(m_model, &M::countsChanged, this, [this] {
+        showWaiting();
+        m_countsNow.ask();
+    });
     connect(m_model, &M::rebuilt, this, [this] {
         letters();
-        followSelection(false);
+        followSelection(m_table->verticalScrollBar()->value() > 0);
         showEmpty();
         lookOn();
     });
@@ -206,7 +209,7 @@ void PaymentsPane::connectTable() {
         m_above = 0;
         followSelection(false);
     });
-    connect(m_context.selection, &feed::Selection::paymentChanged, this, [this] { followSelection(true); });
+    connect(m_context.selection, &feed::Selection::paymentChanged, this, [this] { followSelection(m_table->verticalScrollBar()->value() > 0 || m_table->isVisible()); });
     for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
         connect(m_context.feed, signal, this, [this] {
             showRemark();
@@ -232,13 +235,12 @@ void PaymentsPane::applyFilter(const QString& text) {
     if (std::exchange(m_filter, text.trimmed()) != text.trimmed()) m_listed.clear();
     if (m_filter.isEmpty()) widgets::restFocus(m_clear);
     m_clear->setVisible(!m_filter.isEmpty());
-    auto predicate = feed::compilePaymentFilter(m_filter, m_context);
-    if (!predicate.ok) return;  // the field itself points at the character
-    const bool stuck = m_filter.contains(QLatin1String("is:stuck")) || feed::asksForCause(m_filter), otherwise = stuck != (m_model->order() == M::Order::ByCause);
-    m_model->setFilter(std::move(predicate.matches), stuck ? M::Order::ByCause : M::Order::NewestFirst, m_filter);
+    if (!feed::compilePaymentFilter(m_filter, m_context).ok) return;  // the field itself points at the character
+    const M::Order before = m_model->order();
+    m_model->setFilter(m_filter);
     for (auto* chip : m_chips) chip->setChecked(chip->property("filter").toString() == m_filter);
     showRemark();
-    if (otherwise) arrange();
+    if (m_model->order() != before) arrange();
     showCounts();
 }
 
@@ -304,19 +306,29 @@ void PaymentsPane::letters() {
     if (const int votes = votesWidth(); m_table->columnWidth(M::Votes) != votes) m_table->setColumnWidth(M::Votes, votes);
 }
 
-// Rows that come in above push nothing away under the eye of somebody who reads further down.
-void PaymentsPane::stayWhereRead(int rows) {
+void PaymentsPane::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    m_model->setActive(true);
+}
+
+void PaymentsPane::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_model->setActive(false);
+}
+
+// Rows that are inserted (`rows` > 0) or removed above the visible ones do not move those.
+void PaymentsPane::stayWhereRead(int first, int rows) {
     auto* bar = m_table->verticalScrollBar();
-    if (bar->value() == 0) return;
-    m_above += rows;
-    bar->setValue(bar->value() + rows);
+    if (bar->value() == 0 || first > bar->value()) return;
+    if (first == 0) m_above = std::max(0, m_above + rows);
+    bar->setValue(std::max(first, bar->value() + rows));
     showWaiting();
 }
 
-// The list goes on into the past as far as it is looked at.
 void PaymentsPane::lookOn() {
     const int rows = m_table->viewport()->height() / std::max(1, m_table->verticalHeader()->defaultSectionSize());
-    m_model->showTo(m_table->verticalScrollBar()->value() + rows);
+    const int first = m_table->verticalScrollBar()->value();
+    m_model->showTo(first + rows, first);
 }
 
 void PaymentsPane::showWaiting() {
@@ -325,36 +337,28 @@ void PaymentsPane::showWaiting() {
 }
 
 void PaymentsPane::showCounts() {
-    const bool partly = m_context.feed->partly();
-    const auto& view = m_context.feed->view();
-    const quint64 here = m_model->matching();
-    const auto begun = m_begun->count();
-    const bool delivered = !m_context.feed->connected() || m_context.feed->span().first_hlc != 0;  // how far the history goes back
-    const bool older = begun ? *begun > view.size() : !delivered || view.dropped() > 0 || m_context.feed->hasOlder();
-    const bool part = older && !m_model->older().whole() && m_model->order() == M::Order::NewestFirst;  // whatever is stuck is here
-    // A number that depends on how much was read says so.
-    if (here == 0 && (partly || (m_filter.isEmpty() && !begun))) m_count->setText(QStringLiteral("?"));
-    else if (m_filter.isEmpty() && begun) m_count->setText(feed::countText(std::max(*begun, here)));
-    else if (part && (m_filter.isEmpty() || !m_model->older().asked())) m_count->setText(tr("newest %1", "so many payments").arg(feed::countText(here)));
-    else m_count->setText(feed::countText(here) + (part || m_model->older().lacksLog() ? QStringLiteral("+") : QString()));
-    const bool ofAll = !partly && !part && !m_model->older().asked() && (begun || !older);
-    const quint64 all = std::max(begun.value_or(0), m_model->total()), listed = m_filter.isEmpty() && begun ? std::max(*begun, here) : here;
-    m_countWords->setText(m_filter.isEmpty() ? (listed == 1 ? tr("payment") : tr("payments")) : ofAll ? feed::counted(all, tr("of 1 payment"), tr("of %1 payments match")) : tr("match"));
-    // How far the list has looked, while somebody waits for it.
-    const QString looked = m_model->rowCount() > 0 ? m_model->older().words() : QString();
-    m_looked->setText(looked);
-    // A page that comes at once moves nothing.
-    if (looked.isEmpty()) m_lookedLater.stop(), m_looked->hide();
-    else if (m_looked->isHidden() && !m_lookedLater.isActive()) m_lookedLater.start();
+    const QString notice = m_model->notice();
+    // The view of a past time may hold only a part of the payments, but the number of all of them is known.
+    const auto begun = m_filter.isEmpty() && m_context.feed->isPast() && !notice.isEmpty() ? m_begun->count() : std::nullopt;
+    const quint64 count = std::max(begun.value_or(0), m_model->matching());
+    const bool exact = begun || (m_model->total() && notice.isEmpty() && !(m_model->order() == M::Order::ByCause && m_context.feed->partly()));
+    const bool counting = !exact && m_model->counting();
+    if (counting) m_count->setText(tr("counting…"));
+    else if (exact) m_count->setText(feed::countText(count));
+    else m_count->setText(count == 0 ? QStringLiteral("?") : feed::countText(count) + u'+');
+    m_countWords->setText(counting ? QString() : !m_filter.isEmpty() ? tr("match") : count == 1 ? tr("payment") : tr("payments"));
+    // An empty list shows the notice itself. One that is gone within a moment does not move the table.
+    m_notice->setText(notice);
+    if (notice.isEmpty() || m_model->rowCount() == 0) m_noticeLater.stop(), m_notice->hide();
+    else if (m_notice->isHidden() && !m_noticeLater.isActive()) m_noticeLater.start();
     showEmpty();
 }
 
-void PaymentsPane::followSelection(bool chosenNow) {
+void PaymentsPane::followSelection(bool scroll) {
     if (m_selecting) return;
     const int row = m_model->rowOf(m_context.selection->xid());
     m_selecting = true;
-    // A list at its top shows the newest: only who chooses a payment beside it is taken away from there.
-    m_table->setAutoScroll(m_table->verticalScrollBar()->value() > 0 || (chosenNow && m_table->isVisible()));
+    m_table->setAutoScroll(scroll);
     if (row < 0) m_table->selectionModel()->clear();
     else if (m_table->currentIndex().row() != row) m_table->selectionModel()->setCurrentIndex(m_model->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     m_table->setAutoScroll(true);
@@ -362,7 +366,7 @@ void PaymentsPane::followSelection(bool chosenNow) {
 }
 
 QString PaymentsPane::cellFilter(const QModelIndex& index) const {
-    const auto t = m_context.feed->view().find(m_model->xidAt(index.row()));
+    const auto t = m_model->transactionAt(index.row());
     if (!t) return {};
     switch (index.column()) {
         case M::State: return QStringLiteral("state:") + feed::qs(view::word(t->state));
@@ -413,29 +417,26 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     menu.exec(pos);
 }
 
-feed::CsvTable PaymentsPane::asTable() const {
-    // Whatever is stuck is in the list.
-    return paymentsTable(m_context, feed::compilePaymentFilter(m_filter, m_context).matches, m_filter, !m_filter.contains(QLatin1String("is:stuck")) && !feed::asksForCause(m_filter));
-}
+feed::CsvTable PaymentsPane::asTable() const { return paymentsTable(m_context, m_filter); }
 
 void PaymentsPane::exportAll() {
     feed::askToSaveCsv(m_context, this, tr("Export payments, newest first"), tr("payments", "a file's name"), [this] { return asTable(); });
 }
 
 void PaymentsPane::copyListed() {
-    constexpr int most = 10'000;
     const view::CsvLook look = feed::csvLook(m_context);
     std::string text = view::csv_row(view::payment_heads()) + '\n';
     int copied = 0;
-    for (int row = 0; row < m_model->rowCount() && copied < most; ++row)
+    for (int row = 0; row < m_model->rowCount(); ++row)
         if (const auto payment = m_model->transactionAt(row)) {
             text += view::csv_row(view::payment_cells(*payment, look)) + '\n';
             ++copied;
         }
     widgets::copyText(QString::fromStdString(text));
     const auto count = static_cast<std::uint64_t>(copied);
-    m_context.navigator->say(copied == most ? tr("Copied the first %1 payments; an export has all").arg(feed::countText(count))
-                                            : feed::counted(count, tr("Copied 1 payment"), tr("Copied %1 payments")));
+    const bool all = m_model->total() == count && m_model->notice().isEmpty();
+    m_context.navigator->say(all ? feed::counted(count, tr("Copied 1 payment"), tr("Copied %1 payments"))
+                                 : tr("Copied the %1 loaded payments. Export the list to get all of them.").arg(feed::countText(count)));
 }
 
 void PaymentsPane::addPinned(const QString& name, const QString& filter) {
@@ -467,13 +468,17 @@ void PaymentsPane::showEmpty() {
     m_listedNow->setVisible(listedNow);
     m_empty->setGeometry(QRect(0, 4, m_table->viewport()->width(), listedNow ? 128 : 96));
     if (listedNow) return;
-    const QString notKnown = m_context.feed->notKnownThen();
+    const QString notKnown = m_context.feed->notKnownThen(), notice = m_model->notice();
     const bool ofNow = m_filter.isEmpty() || m_filter == QLatin1String("is:stuck");
     const auto asked = feed::askedCause(m_context, m_filter);
     if (ofNow && !notKnown.isEmpty())
         m_empty->setText(notKnown, {}, theme::Glyph::Undetermined);
     else if (ofNow && m_context.session->databases() && !feed::silentNodes(*m_context.feed).empty())
         m_empty->setText(tr("Not known: a server cannot be checked."), {}, theme::Glyph::Undetermined);
+    else if (!m_model->answered())
+        m_empty->setText(notice.isEmpty() ? tr("Searching...") : tr("The payments could not be listed."), notice, theme::Glyph::Undetermined);
+    else if (!notice.isEmpty() && asked == feed::CauseAsked::None && m_model->order() != M::Order::ByCause)
+        m_empty->setText(tr("None found yet."), notice, theme::Glyph::Undetermined);
     else if (m_context.feed->isPast() && m_filter.isEmpty())
         m_empty->setText(tr("No payment had begun."));
     else if (m_filter.isEmpty())
@@ -497,13 +502,11 @@ void PaymentsPane::showEmpty() {
     else if (const QString elsewhere = asked == feed::CauseAsked::Lasts ? feed::listedElsewhere(m_context, m_filter) : QString();
              !elsewhere.isEmpty())
         m_empty->setText(tr("None waits for this cause alone."), elsewhere);
-    else if (asked == feed::CauseAsked::Lasts && m_model->settled())
+    else if (asked == feed::CauseAsked::Lasts)
         m_empty->setText(m_context.feed->isPast() ? tr("Nothing waited for this cause then.") : tr("Nothing waits for this cause now."), {},
                          theme::Glyph::Check);
-    else if (!m_model->settled())
-        m_empty->setText(tr("None found yet."), m_model->older().words());
     else
-        m_empty->setText(tr("0 match."), QStringList{m_hint->of(m_filter), m_model->older().words()}.join(u' ').trimmed());
+        m_empty->setText(tr("0 match."), m_hint->of(m_filter));
 }
 
 // The model may still hold rows of another filter, or keep some under a hand: only those count that wait for this cause.

@@ -37,6 +37,8 @@ class PaymentsPane : public QWidget {
 
   protected:
     void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
   private:
     void makeHead();
@@ -54,7 +56,7 @@ class PaymentsPane : public QWidget {
     void showColumns();
     void letters();
     int votesWidth() const;
-    void followSelection(bool chosenNow);
+    void followSelection(bool scroll);
     void showMenu(const QModelIndex& index, QPoint pos);
     void sortBy(int column);
     void exportAll();
@@ -63,7 +65,7 @@ class PaymentsPane : public QWidget {
     void loadPinned();
     void showWaiting();
     void lookOn();
-    void stayWhereRead(int rows);
+    void stayWhereRead(int first, int rows);
     QString cellFilter(const QModelIndex& index) const;
 
     feed::Context m_context;
@@ -72,9 +74,9 @@ class PaymentsPane : public QWidget {
     widgets::PaneHead* m_head;
     widgets::FilterField* m_field;
     widgets::DataTable* m_table;
-    widgets::TextLabel *m_count, *m_countWords, *m_looked;
+    widgets::TextLabel *m_count, *m_countWords, *m_notice;
     feed::FilterHint* m_hint;
-    QTimer m_lookedLater;
+    QTimer m_noticeLater;
     widgets::EmptyState* m_empty;
     QPushButton *m_pay, *m_columns, *m_clear, *m_listedNow;
     QHBoxLayout* m_pinned;

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The payments list over the whole history: it looks through everything on a worker, and goes on below what the console holds.
+// The payments list on a service with a long history: paging, refreshing, holding, cancelling, and answers that are late or incomplete.
 #include <QAbstractItemModelTester>
+#include <QScrollBar>
 #include <QSignalSpy>
-#include <atomic>
 
 #include "console/support/delivered_history.h"
-#include "feed/filter/filter_language.h"
 #include "places/watch/payments_model.h"
+#include "places/watch/payments_pane.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
 
 using namespace indoubt;
 using console::watch::PaymentsModel;
@@ -16,31 +18,38 @@ using tests::DeliveredHistory;
 
 class WatchHistoryTest : public QObject {
     Q_OBJECT
-    void filter(const QString& text) {
-        auto compiled = console::feed::compilePaymentFilter(text, m_parts->context);
-        QVERIFY(compiled.ok);
-        m_model->setFilter(compiled.matches, PaymentsModel::Order::NewestFirst, text);
-        m_model->showTo(20);
+    static constexpr int oldPayments = 1500;
+    void pay(const std::string& reference, std::int64_t minor = 5000) {
+        m_script.commit(m_script.xid(++m_count), m_script.payment(reference, minor));
     }
-    void pay(std::uint64_t from, std::uint64_t to) {
-        for (std::uint64_t i = from; i <= to; ++i) m_script.commit(m_script.xid(i), m_script.payment("NEW-" + std::to_string(i), 5000));
+    void payMany(int payments) {
+        for (int i = 0; i < payments; ++i) pay("NEW-" + std::to_string(m_count + 1));
+        publish();
+    }
+    void publish() {
+        m_cluster->fold(m_script.log);
         m_parts->feed.inject(std::exchange(m_script.log, {}));
     }
     QString reference(int row) const { return m_model->index(row, PaymentsModel::Reference).data().toString(); }
+    // The rows count down from payment `newest` without a gap or a repetition.
+    bool countsDownFrom(std::uint64_t newest) const {
+        for (int row = 0; row < m_model->rowCount(); ++row)
+            if (m_model->xidAt(row).counter != newest - static_cast<std::uint64_t>(row)) return false;
+        return m_model->rowCount() > 0;
+    }
 
   private slots:
-    // The console has seen payments 301 to 340; the logs know all since 1.
     void init() {
-        m_cluster = std::make_shared<DeliveredHistory>(300);
+        m_cluster = std::make_shared<DeliveredHistory>(oldPayments);
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(m_cluster);
         m_script = {};
         m_script.wait_ns(3'600'000'000'000);
-        pay(301, 340);
-        QTRY_COMPARE(m_parts->feed.view().size(), std::size_t{40});
+        m_count = oldPayments;
         m_model = std::make_unique<PaymentsModel>(m_parts->context);
         m_tester = std::make_unique<QAbstractItemModelTester>(m_model.get(), QAbstractItemModelTester::FailureReportingMode::Fatal);
-        QTRY_COMPARE(m_model->rowCount(), 40);
+        m_model->showTo(20);
+        QTRY_VERIFY_WITH_TIMEOUT(m_model->settled(), 30'000);
     }
     void cleanup() {
         m_tester.reset();
@@ -48,193 +57,130 @@ class WatchHistoryTest : public QObject {
         m_parts.reset();
     }
 
-    void below_its_last_row_the_list_goes_on_with_what_only_the_logs_know() {
-        m_model->showTo(10);
-        QTest::qWait(50);
-        QCOMPARE(m_cluster->asked, 0);  // nobody looks there
-        m_model->showTo(39);
-        QTRY_VERIFY(m_model->rowCount() > 40);
-        QCOMPARE(reference(0), QStringLiteral("NEW-340"));
-        QCOMPARE(reference(39), QStringLiteral("NEW-301"));
-        QCOMPARE(reference(40), QStringLiteral("OLD-300"));
-        QCOMPARE(m_model->rowOf(m_model->xidAt(45)), 45);
-        m_model->showTo(10'000);
-        QTRY_COMPARE(m_model->rowCount(), 340);
-        QCOMPARE(reference(339), QStringLiteral("OLD-1"));
-        QVERIFY(m_model->settled());
-    }
-
-    void what_is_indexed_late_comes_where_it_belongs() {
-        m_cluster->indexed_hlc = m_cluster->begun_hlc(200);
-        m_model->showTo(39);
-        QTRY_VERIFY(m_model->rowCount() > 40);
-        QCOMPARE(reference(40), QStringLiteral("OLD-200"));
-        m_cluster->indexed_hlc = 0;
-        QTRY_COMPARE_WITH_TIMEOUT(reference(40), QStringLiteral("OLD-300"), 15000);
-        for (int row = 40; row < m_model->rowCount(); ++row) QCOMPARE(reference(row), QStringLiteral("OLD-%1").arg(340 - row));
-    }
-
-    // Row by row, or a view would look for rows that are no longer there.
-    void what_leaves_the_console_while_somebody_looks_below_takes_no_row_away() {
-        m_parts->feed.setMemory(0);  // the least: some 1,800 payments
-        m_model->setOlderMost(50);
-        m_model->showTo(10'000);
-        QTRY_COMPARE(m_model->rowCount(), 90);
-        int reported = 90;
-        connect(m_model.get(), &PaymentsModel::rowsInserted, this,
-                [&](const QModelIndex&, int first, int last) { reported += last - first + 1; });
-        connect(m_model.get(), &PaymentsModel::rowsRemoved, this,
-                [&](const QModelIndex&, int first, int last) { reported -= last - first + 1; });
-        connect(m_model.get(), &PaymentsModel::modelReset, this, [&] { reported = m_model->rowCount(); });
-        bool joined = false;
-        for (std::uint64_t last = 440; last <= 4040 && !joined; last += 100) {
-            pay(last - 99, last);
-            QTRY_COMPARE(reference(0), QStringLiteral("NEW-%1").arg(last));
-            QTRY_VERIFY(m_model->older().found().size() >= 50);  // the logs are asked again where events were folded away
-            QCOMPARE(m_model->rowCount(), reported);
-            joined = m_model->older().found().size() > 50;
+    void scrolling_reaches_every_payment_and_only_nearby_rows_hold_theirs() {
+        QCOMPARE(m_model->rowCount(), 100);
+        QCOMPARE(m_model->matching(), quint64{oldPayments});
+        for (int first = 80; first < oldPayments; first += 70) {
+            m_model->showTo(first + 20, first);
+            QTRY_COMPARE(reference(first), QStringLiteral("OLD-%1").arg(oldPayments - first));
         }
-        QVERIFY(joined);
+        QTRY_COMPARE(m_model->rowCount(), oldPayments);
+        QVERIFY(countsDownFrom(oldPayments));
+        QVERIFY(!m_model->transactionAt(0));
+        m_model->showTo(20);
+        QTRY_COMPARE(reference(0), QStringLiteral("OLD-1500"));
+        QVERIFY(countsDownFrom(oldPayments));
     }
 
-    void in_the_order_of_a_column_are_all_also_those_that_only_the_logs_know() {
-        m_script.commit(m_script.xid(341), m_script.payment("ABC-1", 90000));
-        m_script.commit(m_script.xid(342), m_script.payment("XYZ-1", 100));
-        m_parts->feed.inject(std::exchange(m_script.log, {}));
-        QTRY_COMPARE(m_model->rowCount(), 42);
-        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, true});
-        QTRY_COMPARE_WITH_TIMEOUT(m_model->rowCount(), 342, 15'000);
-        QVERIFY(m_model->settled());
-        QCOMPARE(reference(0), QStringLiteral("ABC-1"));
-        QCOMPARE(reference(1), QStringLiteral("NEW-340"));  // within one amount the newest stays first
-        QCOMPARE(reference(41), QStringLiteral("OLD-300"));
-        QCOMPARE(reference(340), QStringLiteral("OLD-1"));
-        QCOMPARE(reference(341), QStringLiteral("XYZ-1"));
-        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Reference, false});
-        QTRY_COMPARE(reference(1), QStringLiteral("NEW-301"));
-        QTRY_COMPARE_WITH_TIMEOUT(m_model->rowCount(), 342, 15'000);
+    void new_payments_enter_at_the_top_and_the_list_does_not_grow_without_bound() {
+        const QSignalSpy resets(m_model.get(), &PaymentsModel::modelReset);
+        for (const int payments : {1, 60, 60, 60, 60, 250, 60}) {
+            payMany(payments);
+            QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count), 30'000);
+            QVERIFY2(m_model->rowCount() <= 200, QByteArray::number(m_model->rowCount()));
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(m_model->matching(), quint64{m_count}, 30'000);
+        QCOMPARE(resets.size(), 0);
+    }
 
-        // Under the hand rows keep their places; then the new one stands where it belongs.
+    void a_held_list_counts_more_new_payments_than_a_page_has_and_still_scrolls() {
         m_model->setHeld(true);
-        m_script.commit(m_script.xid(343), m_script.payment("AAA-1", 200));
-        m_parts->feed.inject(std::exchange(m_script.log, {}));
-        QTRY_COMPARE(m_model->pending(), 1);
-        QCOMPARE(reference(0), QStringLiteral("ABC-1"));
+        payMany(3);
+        QTRY_COMPARE_WITH_TIMEOUT(m_model->pending(), 3, 30'000);
+        payMany(247);
+        QTRY_COMPARE_WITH_TIMEOUT(m_model->pending(), 250, 30'000);
+        m_model->showTo(110, 90);
+        QTRY_VERIFY(m_model->rowCount() > 110);
+        QVERIFY(countsDownFrom(oldPayments));
+        m_model->showTo(20);
         m_model->setHeld(false);
-        QTRY_COMPARE(reference(0), QStringLiteral("AAA-1"));
-        QCOMPARE(m_model->rowCount(), 343);
+        QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count), 30'000);
+        QCOMPARE(m_model->pending(), 0);
+    }
 
+    void a_column_sorts_the_whole_history_and_a_new_payment_takes_its_place() {
+        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, false});
+        QTRY_COMPARE(reference(0), QStringLiteral("OLD-1"));
+        m_model->setHeld(true);
+        pay("SMALL", 1002);
+        publish();
+        QTRY_COMPARE_WITH_TIMEOUT(m_model->pending(), 1, 30'000);
+        QCOMPARE(reference(2), QStringLiteral("OLD-3"));
+        m_model->setHeld(false);
+        QCOMPARE(reference(2), QStringLiteral("SMALL"));
+        QCOMPARE(reference(3), QStringLiteral("OLD-3"));
         m_model->setSort({});
-        QTRY_COMPARE(reference(0), QStringLiteral("AAA-1"));
-        QTRY_COMPARE(reference(1), QStringLiteral("XYZ-1"));
-        m_model->showTo(60);
-        QTRY_VERIFY(m_model->rowCount() > 43);
+        QTRY_COMPARE(reference(0), QStringLiteral("SMALL"));
     }
 
-    // However long the history is: of the older ones only the first of the order are held.
-    void the_first_of_a_column_are_the_first_of_all_also_where_not_all_can_be_listed() {
-        m_model->setOlderMost(50);
-        m_cluster->looked_at_most = 30;
-        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, false});
-        QTRY_VERIFY_WITH_TIMEOUT(m_model->settled() && m_model->older().found().size() == 50 && m_model->rowCount() == 90, 60'000);
-        for (int row = 0; row < 50; ++row) QCOMPARE(reference(row), QStringLiteral("OLD-%1").arg(row + 1));
-        QCOMPARE(reference(50), QStringLiteral("NEW-340"));
-        QCOMPARE(m_model->matching(), quint64{340});
-        QVERIFY2(m_model->older().words().contains(QStringLiteral("the first 50 in this order")), qPrintable(m_model->older().words()));
-    }
-
-    void what_a_filter_finds_in_the_logs_is_put_in_order_too() {
-        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, false});
-        filter(QStringLiteral("ref:OLD-17 or ref:NEW-305"));
-        QTRY_COMPARE(m_model->rowCount(), 12);
-        QVERIFY(m_model->settled());
-        QCOMPARE(reference(0), QStringLiteral("OLD-17"));  // 10.17 EUR
-        QCOMPARE(reference(1), QStringLiteral("OLD-170"));
-        QCOMPARE(reference(11), QStringLiteral("NEW-305"));
-        m_model->setSort(console::widgets::ColumnSort{PaymentsModel::Amount, true});
-        QTRY_COMPARE(reference(0), QStringLiteral("NEW-305"));
-        QTRY_COMPARE(reference(11), QStringLiteral("OLD-17"));
-    }
-
-    // After a start the logs may answer before the stream has told what it knows.
-    void what_the_logs_told_first_is_listed_once() {
-        console::shell::Parts parts;
-        parts.executor.setClient(m_cluster);
-        PaymentsModel model(parts.context);
-        model.showTo(20);
-        QTRY_VERIFY(model.rowCount() >= 40);
-        tests::Script s;
-        for (std::uint64_t i = 1; i <= 300; ++i) s.commit(s.xid(i), s.payment("OLD-" + std::to_string(i), 5000));
-        parts.feed.inject(std::move(s.log));
-        QTRY_COMPARE(parts.feed.view().size(), std::size_t{300});
-        QTRY_COMPARE(model.rowCount(), 300);
-    }
-
-    void a_search_finds_what_is_old_and_claims_nothing_before_all_was_asked() {
+    void a_new_filter_cancels_the_calls_of_the_previous_one() {
         m_cluster->slow = true;
-        filter(QStringLiteral("ref:OLD-17"));
-        QTRY_COMPARE(m_cluster->asked, 1);
-        QCOMPARE(m_model->rowCount(), 0);
-        QVERIFY(!m_model->settled());
+        const int before = m_cluster->asked;
+        m_model->setFilter(QStringLiteral("ref:OLD-1"));
+        QTRY_VERIFY(m_cluster->asked > before);
+        QVERIFY(!m_model->answered() && !m_model->total());
+        m_model->setFilter(QStringLiteral("ref:OLD-17"));
+        QTRY_VERIFY(m_cluster->given_up >= 1);
         m_cluster->slow = false;
-        filter(QStringLiteral("ref:OLD-17"));
         QTRY_VERIFY(m_model->settled());
         QCOMPARE(m_model->rowCount(), 11);  // 17 and 170 to 179
-        QTRY_COMPARE(m_cluster->given_up, 1);
-        filter(QStringLiteral("ref:NEW-305"));
-        QTRY_VERIFY(m_model->settled());
-        QCOMPARE(m_model->rowCount(), 1);
-        filter(QStringLiteral("ref:NOWHERE"));
-        QTRY_VERIFY(m_model->settled());
-        QCOMPARE(m_model->rowCount(), 0);
+        QCOMPARE(m_model->matching(), quint64{11});
     }
 
-    // The worker waits for the event loop: on its thread the test would never end.
-    void while_everything_is_looked_through_the_window_lives_on() {
-        std::atomic<int> turns{0};
-        std::atomic<bool> waited{false}, alone{false};
-        const auto* gui = QThread::currentThread();
-        QTimer timer;
-        connect(&timer, &QTimer::timeout, this, [&] { ++turns; });
-        timer.start(0);
-        m_model->setFilter(
-            [&](const view::View&, const view::Transaction&, std::int64_t) {
-                alone = QThread::currentThread() != gui;
-                for (int i = 0; alone && !waited && turns < 100 && i < 5000; ++i) QThread::msleep(2);
-                waited = true;
-                return true;
-            },
-            PaymentsModel::Order::NewestFirst);
-        QTRY_VERIFY(waited);
-        QVERIFY(alone);
-        QVERIFY(turns >= 100);
-        QTRY_VERIFY(m_model->settled());
-        QCOMPARE(m_model->rowCount(), 40);
-        m_model->setFilter({}, PaymentsModel::Order::NewestFirst);
-        QTRY_VERIFY(m_model->settled() || m_model->rowCount() == 40);
+    void is_watched_follows_the_session() {
+        const base::Xid xid = m_model->xidAt(50);
+        m_model->setFilter(QStringLiteral("is:watched"));
+        QTRY_COMPARE(m_model->rowCount(), 0);
+        m_parts->session.watch(xid);
+        QTRY_COMPARE(m_model->xidAt(0), xid);
     }
 
-    void the_next_letter_ends_the_look_before_and_what_began_meanwhile_is_not_missed() {
-        std::atomic<int> looked{0};
-        std::atomic<bool> go{false};
-        m_model->setFilter(
-            [&](const view::View&, const view::Transaction&, std::int64_t) {
-                ++looked;
-                for (int i = 0; !go && i < 5000; ++i) QThread::msleep(2);
-                return true;
-            },
-            PaymentsModel::Order::NewestFirst);
-        QTRY_VERIFY(looked > 0);
-        pay(341, 341);
-        QTRY_COMPARE(m_parts->feed.view().size(), std::size_t{41});
-        go = true;
-        QTRY_VERIFY(m_model->settled());
-        QCOMPARE(m_model->rowCount(), 41);
-        QCOMPARE(reference(0), QStringLiteral("NEW-341"));
+    void the_rows_stay_while_the_service_is_unreachable() {
+        m_cluster->unreachable = true;
+        payMany(1);
+        QTRY_VERIFY2(m_model->notice().startsWith(QStringLiteral("The list is not up to date.")), qPrintable(m_model->notice()));
+        QVERIFY(countsDownFrom(oldPayments));
+        m_cluster->unreachable = false;
+        QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count) && m_model->notice().isEmpty(), 30'000);
+    }
+
+    void the_count_is_exact_or_says_why_not() {
+        m_cluster->slow_total = true;
+        console::watch::PaymentsPane pane(m_parts->context);
+        pane.resize(1368, 600);
+        pane.show();
+        const auto* count = pane.findChild<console::widgets::TextLabel*>(QStringLiteral("paymentsCount"));
+        const auto* notice = pane.findChild<console::widgets::TextLabel*>(QStringLiteral("paymentsNotice"));
+        QTRY_COMPARE(pane.model()->rowCount(), 100);
+        QCOMPARE(count->text(), QStringLiteral("counting…"));
+        m_cluster->rebuilt_percent = 40;
+        m_cluster->slow_total = false;
+        QTRY_COMPARE(count->text(), QStringLiteral("1,500+"));
+        QTRY_VERIFY2(notice->isVisible() && notice->text().contains(QStringLiteral("40% done")), qPrintable(notice->text()));
+        m_cluster->rebuilt_percent = 100;
+        QTRY_COMPARE_WITH_TIMEOUT(count->text(), QStringLiteral("1,500"), 30'000);
+        QVERIFY(notice->isHidden());
+    }
+
+    void the_selection_and_the_visible_rows_survive_a_refresh() {
+        console::watch::PaymentsPane pane(m_parts->context);
+        pane.resize(1368, 600);
+        pane.show();
+        auto* bar = pane.table()->verticalScrollBar();
+        QTRY_VERIFY(pane.model()->rowCount() == 100 && bar->maximum() > 10);
+        bar->setValue(10);
+        const base::Xid top = pane.model()->xidAt(10), chosen = pane.model()->xidAt(12);
+        m_parts->selection.selectPayment(chosen);
+        payMany(5);
+        QTRY_COMPARE_WITH_TIMEOUT(pane.model()->rowOf(top), 15, 30'000);
+        QCOMPARE(bar->value(), 15);
+        QCOMPARE(pane.table()->currentIndex().row(), 17);
+        QCOMPARE(m_parts->selection.xid(), chosen);
     }
 
   private:
     tests::Script m_script;
+    std::uint64_t m_count = 0;
     std::shared_ptr<DeliveredHistory> m_cluster;
     std::unique_ptr<console::shell::Parts> m_parts;
     std::unique_ptr<PaymentsModel> m_model;

@@ -54,16 +54,14 @@ class WatchPaymentsModelTest : public QObject {
 
     void filter_leaves_only_what_matches_and_lets_new_matches_in() {
         QSignalSpy rebuilt(m_model.get(), &PaymentsModel::rebuilt);
-        auto filter = console::feed::compilePaymentFilter(QStringLiteral("ref:X-*"), m_fed.context());
-        QVERIFY(filter.ok);
-        m_model->setFilter(filter.matches, PaymentsModel::Order::NewestFirst);
+        m_model->setFilter(QStringLiteral("ref:X-*"));
         QTRY_COMPARE(rebuilt.size(), 1);
         QCOMPARE(m_model->rowCount(), 0);
         const auto wanted = m_fed.pay("X-1");
         QVERIFY(m_fed.untilKnown(m_fed.pay("W-4")));
         QTRY_COMPARE(m_model->rowCount(), 1);
         QCOMPARE(m_model->xidAt(0), wanted);
-        m_model->setFilter({}, PaymentsModel::Order::NewestFirst);
+        m_model->setFilter({});
         QTRY_VERIFY(m_model->rowCount() >= 5);
     }
 
@@ -90,9 +88,7 @@ class WatchPaymentsModelTest : public QObject {
         QVERIFY(client.add_fault("crash before force COMMIT at T", "test").ok());
         (void)client.submit(tests::story_payment("S-1", 1000, 10), std::nullopt, client::Wait::none);
         QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().newest().counters(m_fed.feed().liveHlc()).stuck == 1, 8000);
-        auto filter = console::feed::compilePaymentFilter(QStringLiteral("is:stuck"), m_fed.context());
-        QVERIFY(filter.ok);
-        m_model->setFilter(filter.matches, PaymentsModel::Order::ByCause);
+        m_model->setFilter(QStringLiteral("is:stuck"));
         QTRY_COMPARE(m_model->rowCount(), 2);
         QVERIFY(m_model->isGroup(0));
         QVERIFY2(cell(0, 0).startsWith(QStringLiteral("T down since")), qPrintable(cell(0, 0)));

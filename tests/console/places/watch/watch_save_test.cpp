@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments saved as a table: all that match over the whole history, page by page, and whole or not at all.
+// Payments saved as a table: all that match over the whole history, streamed, and complete or not saved.
 #include <QHeaderView>
 #include <QProgressDialog>
 #include <QPushButton>
 #include <QSignalSpy>
 
 #include "console/support/delivered_history.h"
-#include "feed/filter/filter_language.h"
 #include "places/watch/payments_file.h"
 #include "places/watch/payments_pane.h"
 #include "shell/startup/parts.h"
@@ -21,9 +20,7 @@ class WatchSaveTest : public QObject {
     Q_OBJECT
     QString save(const QString& filter) {
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        const auto compiled = console::feed::compilePaymentFilter(filter, m_parts->context);
-        console::feed::saveCsv(m_parts->context, &m_window, m_path,
-                               console::watch::paymentsTable(m_parts->context, compiled.matches, filter, true));
+        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, filter));
         return said.wait(15000) ? said.front().front().toString() : QStringLiteral("nothing was said");
     }
     QStringList lines() const {
@@ -32,17 +29,17 @@ class WatchSaveTest : public QObject {
     }
 
   private slots:
-    // The console has seen payments 301 to 340; the logs know all since 1.
+    // The console has seen payments 301 to 340; the service has all of them.
     void init() {
         m_path = m_directory.filePath(QStringLiteral("payments.csv"));
         QFile::remove(m_path);
         m_cluster = std::make_shared<DeliveredHistory>(300);
-        m_cluster->looked_at_most = 70;
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(m_cluster);
         tests::Script script;
         script.wait_ns(3'600'000'000'000);
         for (std::uint64_t i = 301; i <= 340; ++i) script.commit(script.xid(i), script.payment("NEW-" + std::to_string(i), 5000));
+        m_cluster->fold(script.log);
         m_parts->feed.inject(std::move(script.log));
         QTRY_COMPARE(m_parts->feed.view().size(), std::size_t{40});
     }
@@ -92,33 +89,48 @@ class WatchSaveTest : public QObject {
         QCOMPARE(lines().size(), 12);  // 17 and 170 to 179
     }
 
-    void what_may_be_missing_is_said() {
-        m_cluster->indexed_hlc = m_cluster->begun_hlc(200);
+    void an_incomplete_export_is_reported_as_a_problem() {
+        m_cluster->rebuilt_percent = 40;
+        const QSignalSpy notices(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
         const QString said = save({});
-        QVERIFY2(said.contains(QStringLiteral("indexed")), qPrintable(said));
-        QCOMPARE(lines().size(), 241);
+        QVERIFY2(said.contains(QStringLiteral("incomplete")) && said.contains(QStringLiteral("40% done")), qPrintable(said));
+        QVERIFY(notices.front().at(1).toBool());
+    }
+
+    void an_export_that_breaks_off_leaves_no_file() {
+        m_cluster->breaks_exports = true;
+        const QString said = save({});
+        QVERIFY2(said.startsWith(QStringLiteral("Not saved.")), qPrintable(said));
+        QVERIFY(!QFile::exists(m_path));
     }
 
     void whoever_stops_it_finds_no_half_file() {
         m_cluster->slow = true;
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, {}, {}, true));
+        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, {}));
         QTRY_COMPARE(m_cluster->asked, 1);
         auto* window = m_window.findChild<QProgressDialog*>(QStringLiteral("savingCsv"));
         QVERIFY(window);
         QTRY_VERIFY(window->isVisible());
-        QVERIFY2(window->labelText().contains(QStringLiteral("40")), qPrintable(window->labelText()));
+        QTRY_VERIFY2(window->labelText().contains(QStringLiteral("40")), qPrintable(window->labelText()));
         window->findChild<QPushButton*>()->click();
         QTRY_COMPARE(said.size(), 1);
         QVERIFY(!QFile::exists(m_path));
         QTRY_VERIFY(!m_window.findChild<QProgressDialog*>());
     }
 
-    void without_a_cluster_it_says_that_older_ones_are_missing() {
+    void without_a_cluster_it_exports_the_view_and_says_if_payments_have_left_it() {
         m_parts->executor.setClient(nullptr);
+        QCOMPARE(save({}), QStringLiteral("Saved 40 rows: ") + m_path);
+        m_parts->feed.setPaymentsMax(10);
+        tests::Script script;
+        script.wait_ns(7'200'000'000'000);
+        for (std::uint64_t i = 341; i <= 700; ++i) script.commit(script.xid(i), script.payment("NEW-" + std::to_string(i), 5000));
+        for (auto& event : script.log) event.incarnation = 2;
+        m_parts->feed.inject(std::move(script.log));
+        QTRY_VERIFY(m_parts->feed.view().dropped() > 0);
         const QString said = save({});
-        QCOMPARE(lines().size(), 41);
-        QVERIFY2(said.contains(QStringLiteral("Older")), qPrintable(said));
+        QVERIFY2(said.contains(QStringLiteral("Only the payments in the console's memory")), qPrintable(said));
     }
 
   private:

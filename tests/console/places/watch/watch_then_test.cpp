@@ -100,7 +100,7 @@ class WatchThenTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(anew.parts.feed.span().first_hlc != 0 && !anew.parts.feed.reading(), 15'000);
         // Now it holds a part of them. It says so until it knows how many there are.
         QVERIFY(anew.parts.feed.view().size() < paidThen);
-        QVERIFY2(anew.count() == all || anew.count() == QStringLiteral("?") || anew.count().startsWith(QStringLiteral("newest ")),
+        QVERIFY2(anew.count() == all || anew.count() == QStringLiteral("counting…") || anew.count().endsWith(u'+'),
                  qPrintable(anew.count()));
         QTRY_COMPARE_WITH_TIMEOUT(anew.count(), all, 30'000);
         QTRY_VERIFY2(!anew.commits().contains(QStringLiteral("not read")), qPrintable(anew.commits()));  // nor are its charts empty

@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/queries/payment_pages.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <unordered_set>
+#include <utility>
+
+#include "feed/text/wording.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+constexpr int page_rows_min = 100, page_rows_max = 1000;
+constexpr int rows_read_ahead = 30;
+constexpr int rows_resident = 1000;  // on either side of the visible ones
+constexpr int refresh_rest_min_ms = 100, refresh_rest_factor = 4, failed_rest_ms = 2000;
+
+}  // namespace
+
+std::stop_token PaymentPages::Lane::begin() {
+    busy = true;
+    since.start();
+    stop = {};
+    return stop.get_token();
+}
+
+void PaymentPages::Lane::cancel() {
+    stop.request_stop();
+    rest.stop();
+    busy = due = failed = false;
+    bound = {};
+    notice.clear();
+}
+
+PaymentPages::PaymentPages(const Context& context, QObject* parent) : QObject(parent), m_context(context) {
+    for (Lane* lane : {&m_reading, &m_counting}) {
+        lane->rest.setSingleShot(true);
+        connect(&lane->rest, &QTimer::timeout, this, &PaymentPages::next);
+    }
+    connect(context.feed, &Feed::advanced, this, [this](const FeedDelta& delta) { onFeed(delta.restarted); });
+    connect(context.feed, &Feed::timeChanged, this, [this] { onFeed(false); });
+    connect(context.feed, &Feed::connectionChanged, this, &PaymentPages::refresh);
+    connect(context.feed, &Feed::secondPassed, this, &PaymentPages::onSecond);
+    for (const auto signal : {&Session::watchedChanged, &Session::personChanged, &Session::preferencesChanged})
+        connect(context.session, signal, this, &PaymentPages::refresh);
+}
+
+PaymentPages::~PaymentPages() {
+    m_reading.stop.request_stop();
+    m_counting.stop.request_stop();
+}
+
+void PaymentPages::ask(const QString& filter, view::PaymentOrder order) {
+    static const QRegularExpression relativeTime(QStringLiteral("\\b(age|due|since|look)"), QRegularExpression::CaseInsensitiveOption);
+    m_filter = filter;
+    m_order = order;
+    m_ages = filter.contains(relativeTime);
+    m_asked = true;
+    restart();
+}
+
+void PaymentPages::clear() {
+    m_asked = false;
+    restart();
+    if (!m_rows.empty()) setRows({}, true);
+    emit changed();
+}
+
+void PaymentPages::restart() {
+    m_reading.cancel();
+    m_counting.cancel();
+    m_waiting.reset();
+    m_total.reset();
+    m_totalShown.reset();
+    m_answered = m_counted = m_more = m_fromService = m_unsupported = false;
+    m_pending = 0;
+    m_last -= std::exchange(m_first, 0);
+    m_deepest = m_last;
+    m_pastHlc = m_context.feed->pastHlc();
+    if (!m_asked) return;
+    next();
+    emit changed();
+}
+
+void PaymentPages::show(int first, int last) {
+    first = std::max(first, 0);
+    last = std::clamp(last, first, std::numeric_limits<int>::max() / 2);
+    if (first == m_first && last == m_last) return;
+    m_first = first;
+    m_last = last;
+    m_deepest = std::max(m_deepest, last);
+    if (m_answered && (first < m_freshFrom || std::min(last, size() - 1) >= m_freshTo || m_waiting)) m_reading.due = true;
+    next();
+}
+
+void PaymentPages::setCounting(bool counting) {
+    m_counts = counting;
+    next();
+}
+
+void PaymentPages::setActive(bool active) {
+    m_active = active;
+    next();
+}
+
+void PaymentPages::setHeld(bool held) {
+    if (std::exchange(m_held, held) == held || held || (!m_waiting && m_pending == 0)) return;
+    m_pending = 0;
+    if (std::exchange(m_reading.busy, false)) {  // its row numbers are about to change
+        m_reading.stop.request_stop();
+        m_reading.due = true;
+    }
+    if (auto waiting = std::exchange(m_waiting, std::nullopt)) take(std::move(*waiting), true);
+    next();
+    emit changed();
+}
+
+base::Xid PaymentPages::xidAt(int row) const { return row < 0 || row >= size() ? base::Xid{} : m_rows[static_cast<std::size_t>(row)].xid; }
+
+view::TransactionPtr PaymentPages::at(int row) const {
+    if (row < 0 || row >= size()) return nullptr;
+    const Row& listed = m_rows[static_cast<std::size_t>(row)];
+    if (!listed.payment) return nullptr;
+    // A late event for a payment that has left the view creates a fragment there, which knows less than the row.
+    const auto seen = m_context.feed->view().find(listed.xid);
+    const bool fresher =
+        seen && seen->whole_payment && seen->last_hlc >= listed.payment->last_hlc && (listed.payment->open() || !seen->open());
+    return fresher ? seen : listed.payment;
+}
+
+int PaymentPages::rowOf(const base::Xid& xid) const {
+    const auto place = m_places.find(xid);
+    return place == m_places.end() ? -1 : place->second;
+}
+
+bool PaymentPages::settled() const { return m_answered && !counting() && firstUnread() < 0; }
+
+QString PaymentPages::notice() const {
+    const bool ofCount = !m_reading.failed && (m_counting.failed || m_reading.notice.isEmpty());
+    return ofCount ? m_counting.notice : m_reading.notice;
+}
+
+// Rows that came from the service stay when it is unreachable. For a new query, the view is the only source left.
+PaymentSource PaymentPages::source() const {
+    return {m_context, m_filter, m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService)};
+}
+
+void PaymentPages::onFeed(bool restarted) {
+    if (restarted || m_pastHlc != m_context.feed->pastHlc()) return restart();
+    m_lateRefreshes = 2;  // a change to an old payment reaches the feed before it reaches the read model
+    refresh();
+}
+
+void PaymentPages::onSecond() {
+    if (!m_asked || m_context.feed->isPast()) return;
+    const bool plain = m_filter.isEmpty() && m_order == view::PaymentOrder{};
+    const bool ages = m_ages || (!plain && !m_context.feed->view().open_transactions().empty());
+    if (ages || m_lateRefreshes > 0 || !notice().isEmpty()) refresh();
+    m_lateRefreshes = std::max(0, m_lateRefreshes - 1);
+}
+
+void PaymentPages::refresh() {
+    m_reading.due = true;
+    next();
+}
+
+void PaymentPages::next() {
+    if (!m_asked) return;
+    const bool resting = m_reading.rest.isActive();
+    if (!m_reading.busy && !(resting && m_reading.failed)) {
+        if (m_reading.due && m_active && !resting && m_answered)
+            read(std::min(m_first, size()), true);
+        else if (const int row = firstUnread(); row >= 0)
+            read(row, false);
+    }
+    if (m_counts && m_counting.due && !m_counting.busy && !m_counting.rest.isActive() && (m_active || !m_counted)) count();
+}
+
+// The first row that is visible, or soon will be, and has no payment. -1: there is none.
+int PaymentPages::firstUnread() const {
+    if (!m_answered) return 0;
+    const int end = m_last + rows_read_ahead + 1;
+    for (int row = m_first; row < std::min(end, size()); ++row)
+        if (!m_rows[static_cast<std::size_t>(row)].payment) return row;
+    return m_more && end > size() ? size() : -1;
+}
+
+base::Result<PaymentPages::Range> PaymentPages::readRange(const PaymentSource& source, client::OperatorClient* client, std::string from,
+                                                          int wanted, const std::stop_token& stop) {
+    const auto limit = static_cast<std::size_t>(wanted > page_rows_max ? page_rows_max : page_rows_min);
+    Range range;
+    std::unordered_set<base::Xid, base::IdHash> seen;  // a payment whose sort key changes can be on two pages
+    do {
+        const auto page = source.page(client, from, limit, stop);
+        if (!page) return page.error();
+        for (const auto& payment : page->transactions)
+            if (payment && seen.insert(payment->xid).second) range.rows.push_back({payment->xid, payment, {}});
+        range.bound = view::earlier_of(range.bound, page->complete_until);
+        from = page->next;
+        if (!range.rows.empty()) range.rows.back().next = from;
+    } while (!from.empty() && std::ssize(range.rows) < wanted && !stop.stop_requested());
+    return range;
+}
+
+// Reads from the last cursor at or before `row` to beyond the visible rows.
+void PaymentPages::read(int row, bool refreshing) {
+    int start = row;
+    while (start > 0 && m_rows[static_cast<std::size_t>(start - 1)].next.empty()) --start;
+    const std::string from = start > 0 ? m_rows[static_cast<std::size_t>(start - 1)].next : std::string();
+    const int wanted = m_last + rows_read_ahead + 1 - start;
+    if (refreshing || !m_answered) m_reading.due = false;
+    const auto stop = m_reading.begin();
+    const PaymentSource asked = source();
+    asked.run(
+        *m_context.executor, this, [=](client::OperatorClient* client) { return readRange(asked, client, from, wanted, stop); },
+        [this, asked, stop, start, refreshing](const base::Result<Range>& answer) {
+            if (stop.stop_requested()) return;
+            if (answer) {
+                m_fromService = !asked.local();
+                Range range = *answer;
+                range.start = start;
+                succeed(m_reading, asked, range.bound);
+                take(std::move(range), refreshing);
+            } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
+                m_unsupported = true;
+                m_reading.busy = false;
+            } else {
+                fail(m_reading, answer.error());
+                if (!m_answered) setRows({}, true);  // they belong to another query
+            }
+            next();
+            emit changed();
+        });
+}
+
+void PaymentPages::count() {
+    m_counting.due = false;
+    const auto stop = m_counting.begin();
+    const PaymentSource asked = source();
+    asked.run(
+        *m_context.executor, this, [=](client::OperatorClient* client) { return asked.page(client, {}, 0, stop); },
+        [this, asked, stop](const base::Result<client::TransactionList>& answer) {
+            if (stop.stop_requested()) return;
+            if (answer) {
+                m_total = answer->matched;
+                m_counted = true;
+                if (!m_totalShown || !m_waiting) m_totalShown = m_total;
+                succeed(m_counting, asked, answer->complete_until);
+            } else {
+                fail(m_counting, answer.error());
+            }
+            emit changed();
+        });
+}
+
+void PaymentPages::succeed(Lane& lane, const PaymentSource& asked, const view::CompleteUntil& bound) {
+    lane.busy = lane.failed = false;
+    lane.bound = bound;
+    lane.notice = asked.incompleteText(bound);
+    lane.rest.start(std::max(refresh_rest_min_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
+}
+
+void PaymentPages::fail(Lane& lane, const base::Error& error) {
+    lane.busy = false;
+    lane.failed = lane.due = true;
+    lane.notice = m_answered ? tr("The list is not up to date. %1").arg(errorText(error)) : errorText(error);
+    lane.rest.start(std::max(failed_rest_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
+}
+
+void PaymentPages::take(Range range, bool refreshing) {
+    const bool toEnd = range.rows.empty() || range.rows.back().next.empty();
+    const int count = static_cast<int>(range.rows.size());
+    if (range.start == 0 && toEnd) {
+        m_counting.cancel();
+        m_total = range.rows.size();
+        m_counted = true;
+    } else if (refreshing || !m_answered) {
+        m_counting.due = true;
+    }
+    if (refreshing || !m_answered || range.start != m_freshTo) m_freshFrom = range.start;
+    m_freshTo = toEnd ? std::numeric_limits<int>::max() : range.start + count;
+
+    const int unknown = static_cast<int>(std::ranges::count_if(range.rows, [this](const Row& row) { return !m_places.contains(row.xid); }));
+    // So many payments are new that the answer ends above the rows that the operator has scrolled to.
+    const bool overrun = unknown == count && !toEnd;
+    if (!refreshing || !(m_held || (overrun && m_first > 0))) return replace(std::move(range));
+
+    // Rows that follow the last known one were not new: they had not been read.
+    auto end = range.rows.end();
+    if (m_more && unknown < count)
+        while (!m_places.contains(std::prev(end)->xid)) --end;
+    m_pending = unknown - static_cast<int>(range.rows.end() - end);
+    if (overrun && m_total && m_totalShown && *m_total > *m_totalShown)
+        m_pending = std::max(m_pending, static_cast<int>(*m_total - *m_totalShown));
+    for (const Row& row : range.rows)
+        if (const int place = rowOf(row.xid); place >= 0) m_rows[static_cast<std::size_t>(place)].payment = row.payment;
+    m_waiting = std::move(range);
+}
+
+// The rows above the range stay. So do those below it, if the range ends in a row that was listed before; they are read again when they
+// become visible.
+void PaymentPages::replace(Range range) {
+    if (m_waiting && m_held) m_reading.due = true;
+    if (!m_held || range.start < size()) m_pending = 0;
+    m_waiting.reset();
+    m_totalShown = m_total;
+    const bool first = !std::exchange(m_answered, true);
+    const bool toEnd = range.rows.empty() || range.rows.back().next.empty();
+    const int joint = first || toEnd ? -1 : rowOf(range.rows.back().xid);
+    std::unordered_set<base::Xid, base::IdHash> fresh;
+    for (const Row& row : range.rows) fresh.insert(row.xid);
+
+    std::vector<Row> rows;
+    const auto keep = [&](int row) {
+        if (Row& old = m_rows[static_cast<std::size_t>(row)]; !fresh.contains(old.xid)) rows.push_back(std::move(old));
+    };
+    for (int row = 0; row < std::min(range.start, size()); ++row) keep(row);
+    std::ranges::move(range.rows, std::back_inserter(rows));
+    const bool hadMore = std::exchange(m_more, !toEnd);
+    if (joint >= range.start) {
+        // New payments push rows down for ever, so the list ends at the first cursor below the deepest row that was visible.
+        const auto enough = m_deepest + rows_read_ahead + std::max<std::ptrdiff_t>(0, std::ssize(rows) - joint - 1);
+        int row = joint + 1;
+        for (; row < size() && (std::ssize(rows) <= enough || rows.back().next.empty()); ++row) keep(row);
+        if (row == size() && row > joint + 1) m_more = hadMore;
+    }
+    setRows(std::move(rows), first);
+}
+
+void PaymentPages::setRows(std::vector<Row> rows, bool first) {
+    m_rows = std::move(rows);
+    m_places.clear();
+    for (int row = 0; row < size(); ++row) {
+        Row& listed = m_rows[static_cast<std::size_t>(row)];
+        m_places.emplace(listed.xid, row);
+        if (row < m_first - rows_resident || row > m_last + rows_resident) listed.payment.reset();
+    }
+    emit rowsChanged(first);
+}
+
+}  // namespace indoubt::console::feed

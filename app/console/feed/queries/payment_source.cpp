@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/queries/payment_source.h"
+
+#include <QDateTime>
+#include <algorithm>
+
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+#include "view/filter/filter.h"
+
+namespace indoubt::console::feed {
+
+PaymentSource::PaymentSource(const Context& context, const QString& filter, view::PaymentOrder order, bool fromView)
+    : m_filter(filter.toStdString()),
+      m_actor(context.session->actor()),
+      m_order(order),
+      m_watched(context.session->watched()),
+      m_zone(clockOf(context.session->zone())),
+      m_nowHlc(context.feed->nowHlc()) {
+    const Feed& feed = *context.feed;
+    if (!fromView && !feed.isPast() && context.executor->hasClient()) return;
+    m_view = feed.view();
+    m_partOfHistory = feed.view().dropped() > 0 || feed.hasOlder() || feed.partly() || (feed.outOfTouch() && !feed.isPast());
+}
+
+PaymentSource PaymentSource::withFilter(std::string filter) const {
+    PaymentSource other = *this;
+    other.m_filter = std::move(filter);
+    return other;
+}
+
+client::PageRequest PaymentSource::request() const {
+    constexpr std::int64_t ns_per_ms = 1'000'000;
+    client::PageRequest asked;
+    // An older service ignores `actor`, so claimed:me is also spelled out.
+    asked.filter = view::filter_naming(view::filter_in_utc(m_filter, m_zone, QDateTime::currentMSecsSinceEpoch() * ns_per_ms), m_actor);
+    asked.order = m_order;
+    asked.actor = m_actor;
+    asked.watched.assign(m_watched->begin(), m_watched->end());
+    return asked;
+}
+
+view::FilterContext PaymentSource::filterContext() const {
+    return {m_view ? &*m_view : nullptr, m_nowHlc, m_zone, m_actor, m_watched.get()};
+}
+
+base::Result<std::vector<view::TransactionPtr>> PaymentSource::selectLocally(const std::string& from) const {
+    const auto filter = view::Filter::parse(m_filter);
+    if (!filter) return filter.error();
+    if (!m_view) return base::unavailable(msg("no cluster is connected"));
+    std::vector<view::TransactionPtr> payments;
+    payments.reserve(m_view->size());
+    for (std::size_t i = 0; i < m_view->size(); ++i) payments.push_back(m_view->find(m_view->at(i).xid));
+    return view::select(payments, {*filter, filterContext(), m_order, view::key_of_token(from)});
+}
+
+base::Result<client::TransactionList> PaymentSource::page(client::OperatorClient* client, const std::string& from, std::size_t limit,
+                                                          const std::stop_token& stop) const {
+    if (!local() && client != nullptr) {
+        client::PageRequest asked = request();
+        asked.from = from;
+        asked.limit = std::max<std::size_t>(limit, 1);
+        asked.wanted = limit == 0 ? client::PageRequest::Wanted::total : client::PageRequest::Wanted::rows;
+        return client->page(asked, stop);
+    }
+    if (stop.stop_requested()) return client::TransactionList{};
+    const auto found = selectLocally(from);
+    if (!found) return found.error();
+    client::TransactionList list;
+    if (limit == 0) list.matched = found->size();
+    list.transactions.assign(found->begin(), found->begin() + static_cast<std::ptrdiff_t>(std::min(limit, found->size())));
+    if (limit > 0 && found->size() > limit)
+        list.next = view::page_token(view::key_of(*list.transactions.back(), m_order.field, filterContext()));
+    return list;
+}
+
+base::Result<client::TransactionList> PaymentSource::all(client::OperatorClient* client, const client::TakePayments& take,
+                                                         const std::stop_token& stop) const {
+    if (!local() && client != nullptr) return client->export_payments(request(), take, stop);
+    const auto found = selectLocally({});
+    if (!found) return found.error();
+    take(*found);
+    client::TransactionList list;
+    list.matched = found->size();
+    return list;
+}
+
+QString PaymentSource::incompleteText(const view::CompleteUntil& bound) const {
+    if (m_partOfHistory) return tr("Only the payments in the console's memory are included; others may match.");
+    return localized(view::incomplete_text(bound, m_zone));
+}
+
+}  // namespace indoubt::console::feed
