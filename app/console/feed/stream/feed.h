@@ -43,10 +43,11 @@ struct FeedDelta {
 
 // A mark on the time bar: something happened to a node, or a fault.
 struct TimeBarMark {
-    enum class Kind { Crash, Restart, Fault, Cut, Suspend } kind = Kind::Crash;
+    enum class Kind { Crash, Restart, Fault, Cut, Suspend, Outage } kind = Kind::Crash;
     std::int64_t hlc = 0;
     base::NodeId node;
     QString text;
+    std::int64_t until_hlc = 0;  // the end of an outage of the daemon
 };
 
 // Events per second of hlc time, for the time bar; oldest first, at most a day, seconds without events left out.

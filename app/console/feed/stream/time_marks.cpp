@@ -2,6 +2,7 @@
 #include "feed/stream/time_marks.h"
 
 #include "feed/text/wording.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/obstacles.h"
 
 namespace indoubt::console::feed {
@@ -10,6 +11,10 @@ std::optional<TimeBarMark> markOf(const events::Event& event, std::vector<base::
     using Kind = TimeBarMark::Kind;
     const auto mark = [&](Kind kind, const QString& text) { return TimeBarMark{kind, event.hlc, event.node, text}; };
     const QString id = qs(event.node.name());
+    if (const auto outage = view::daemon_outage(event)) {
+        const QString text = outage->clean ? Feed::tr("Daemon stopped") : Feed::tr("Daemon failed");
+        return TimeBarMark{Kind::Outage, outage->from_hlc, {}, text, outage->until_hlc};
+    }
     switch (event.kind) {
         case events::EventKind::crash:
             down.push_back(event.node);

@@ -21,6 +21,7 @@ constexpr int ranges[] = {default_minutes, 60, 8 * 60, 24 * 60, 0};  // minutes;
 
 theme::Glyph glyphOf(feed::TimeBarMark::Kind kind) {
     switch (kind) {
+        case feed::TimeBarMark::Kind::Outage:
         case feed::TimeBarMark::Kind::Crash: return theme::Glyph::Crash;
         case feed::TimeBarMark::Kind::Restart: return theme::Glyph::Restart;
         case feed::TimeBarMark::Kind::Fault: return theme::Glyph::FaultTag;
@@ -209,7 +210,7 @@ void TimeBarLink::drawMarks() {
     const double room = 4.0 / std::max(m_bar->activityBars(), 1);  // signs that would cover each other: the first one is drawn
     QList<widgets::TimeMark> marks;
     const auto add = [&](const feed::TimeBarMark& mark) {
-        if (mark.hlc < m_from || mark.hlc > m_to) return;
+        if (mark.until_hlc != 0 || mark.hlc < m_from || mark.hlc > m_to) return;
         const double at = fraction(mark.hlc);
         if (m_minutes != default_minutes && !marks.isEmpty() && at - marks.back().at < room) return;
         marks.push_back({at, glyphOf(mark.kind), QStringLiteral("%1 %2").arg(mark.text, feed::momentText(mark.hlc, m_to, zone))});
@@ -217,6 +218,12 @@ void TimeBarLink::drawMarks() {
     for (const auto& mark : feed.oldMarks())
         if (mark.hlc < feed.windowHlc() && (feed.marks().empty() || mark.hlc < feed.marks().front().hlc)) add(mark);
     for (const auto& mark : feed.marks()) add(mark);
+    // Outages of the daemon are never in the live stream, and may have begun before the visible range.
+    for (const auto& mark : feed.oldMarks()) {
+        if (mark.until_hlc <= m_from || mark.hlc > m_to) continue;
+        const QString name = tr("%1: down from %2 to %3").arg(mark.text, feed::momentText(mark.hlc, m_to, zone), feed::momentText(mark.until_hlc, m_to, zone));
+        marks.push_back({fraction(std::max(mark.hlc, m_from)), glyphOf(mark.kind), name, fraction(std::min(mark.until_hlc, m_to))});
+    }
     m_bar->setMarks(marks);
 }
 

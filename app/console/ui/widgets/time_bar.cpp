@@ -76,6 +76,7 @@ class TimeStrip : public QWidget {
         }
         for (const TimeMark& mark : marks) {
             const double at = std::round(xOf(mark.at));
+            if (mark.until > mark.at) p.fillRect(QRectF(at, 9, xOf(mark.until) - at, base - 9), QBrush(t.muted, Qt::BDiagPattern));
             const bool past = mark.glyph == theme::Glyph::Crash;
             p.fillRect(QRectF(at, 9, 1, base - 9), past ? t.muted : t.text);
             theme::paintGlyph(p, mark.glyph, QRectF(at - 4.5, 2, 10, 10), t);
@@ -125,7 +126,7 @@ class TimeStrip : public QWidget {
         if (event->type() == QEvent::ToolTip) {
             auto* help = static_cast<QHelpEvent*>(event);
             for (const TimeMark& mark : marks)
-                if (std::abs(xOf(mark.at) - help->pos().x()) < 6) {
+                if (help->pos().x() > xOf(mark.at) - 6 && help->pos().x() < xOf(std::max(mark.at, mark.until)) + 6) {
                     QToolTip::showText(help->globalPos(), mark.name, this);
                     return true;
                 }

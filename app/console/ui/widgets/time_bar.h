@@ -18,6 +18,7 @@ struct TimeMark {
     double at = 0;                           // fraction
     theme::Glyph glyph = theme::Glyph::Crash;  // Crash, Restart, FaultTag, Partition
     QString name;                            // accessible and tool tip: "T crashed 12:04:31"
+    double until = 0;                        // fraction; if it is after `at`, the range between them is hatched
 };
 struct TimeTick {
     double at = 0;
