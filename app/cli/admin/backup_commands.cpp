@@ -18,11 +18,13 @@ Json manifest_json(const backup::Manifest& manifest) {
     Json nodes = Json::array();
     for (const auto& log : manifest.logs)
         nodes.push_back({{"node", log.node.name()}, {"last_lsn", log.last_lsn}, {"bytes", log.bytes}, {"damage", log.damage}});
-    return {{"cluster", manifest.name},
+    Json json = {{"cluster", manifest.name},
             {"identity", fmt::format("{:016x}", manifest.identity)},
             {"cut", manifest.hlc},
             {"nodes", nodes},
             {"damaged", names_of(manifest.damaged())}};
+    if (!manifest.journal_damage.empty()) json["journal_damage"] = manifest.journal_damage;
+    return json;
 }
 
 // "47 records of 3 nodes"
@@ -42,6 +44,8 @@ void print_damaged(const backup::Manifest& manifest) {
             log.saved() ? "IS NOT WHOLE: only " + counted(log.last_lsn, "record") + " could be read, from the first on" : "IS MISSING";
         say("{} {}; its log was damaged when the backup was made\n", log.node.name(), how);
     }
+    if (!manifest.journal_damage.empty())
+        say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
 }
 
 void make_backup(Context& context, const std::string& directory) {

@@ -12,6 +12,7 @@
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "storage/disk/directory_files.h"
+#include "storage/history/journal_file.h"
 #include "storage/log/log_copy.h"
 
 namespace indoubt::backup {
@@ -59,6 +60,29 @@ base::Result<> copy_rules(const std::filesystem::path& from, const std::filesyst
     return security::write_private_file(to / rules::book_file, rules::with_channels_off(*content));
 }
 
+// A damaged journal does not prevent the logs from being saved. The manifest names the damage.
+base::Result<> save_journal(const Source& source, const std::filesystem::path& directory, Manifest& manifest) {
+    const auto from = source.data_directory / storage::journal_file, to = directory / storage::journal_file;
+    std::error_code code;
+    if (!std::filesystem::exists(from, code)) return base::Ok{};
+    if (auto copied = storage::JournalFile::copy(from.string(), to.string(), source.hlc); !copied) {
+        if (copied.error().code == base::ErrorCode::resource_exhausted) return copied;
+        manifest.journal_damage = copied.error().message.english();
+        std::filesystem::remove(to, code);
+        return base::Ok{};
+    }
+    const auto sum = sum_of(to);
+    if (!sum) return sum.error();
+    manifest.journal = *sum;
+    return base::Ok{};
+}
+
+// Backups of released versions have no journal.
+base::Result<> put_journal(const Manifest& manifest, const std::filesystem::path& from, const std::filesystem::path& data) {
+    if (!manifest.journal) return base::Ok{};
+    return storage::JournalFile::copy((from / storage::journal_file).string(), (data / storage::journal_file).string(), manifest.hlc);
+}
+
 base::Result<Manifest> copy_all(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
     Manifest manifest{source.hlc, source.identity, source.name, storage::first_line(source.data_directory / storage::protocol_file), {}};
     std::uint64_t before = 0;
@@ -98,6 +122,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
         if (!copied) return copied.error();
         *sum = *copied;
     }
+    if (auto saved = save_journal(source, directory, manifest); !saved) return saved.error();
     if (auto written = security::write_private_file(directory / storage::manifest_file, text(manifest)); !written) return written.error();
     return manifest;
 }
@@ -165,7 +190,7 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
-          std::pair(std::string_view(storage::types_file), manifest->types)}) {
+          std::pair(std::string_view(storage::types_file), manifest->types), std::pair(std::string_view(storage::journal_file), manifest->journal)}) {
         if (!written) continue;
         const auto file = directory / name;
         const auto sum = sum_of(file);
@@ -188,6 +213,7 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
             return begun;
         for (const SavedLog& log : manifest->logs)
             if (auto put = put_log(directory, log, data, *random); !put) return put;
+        if (auto put = put_journal(*manifest, directory, data); !put) return put;
         if (manifest->people)
             if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
         if (manifest->types)
