@@ -32,7 +32,7 @@ indoubt_library(xa/databases COMPILE_SOON ARROWS security base
                 PRIVATE_LIBRARIES OpenSSL::Crypto CURL::libcurl PkgConfig::LIBPQ PkgConfig::MARIADB nlohmann_json::nlohmann_json)
 indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 
-indoubt_library(storage        LAYERS disk tables search log history ARROWS ports wire events base
+indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
 indoubt_library(storage/read_model ARROWS storage view wire)
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)

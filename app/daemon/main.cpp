@@ -76,9 +76,7 @@ int main(int argc, char** argv) {
         ->type_name("MB")
         ->capture_default_str();
     app.add_option("--memory-payments", options.memory_payments)->check(CLI::Range(1, 1'000'000))->group("");  // for tests
-    app.add_option("--search-days", options.search_days, "After so many days a payment's texts leave the search index; whoever searches then has older ones looked at one by one (0: never)")
-        ->type_name("DAYS")
-        ->capture_default_str();
+    app.add_option("--search-days")->check(CLI::Range(0, 36'500))->group("");  // released; it has no effect
     app.add_option("--bench-accounts", options.bench_accounts, "Further accounts at each new participant, for load");
     app.add_flag("--no-demo-accounts", no_story, "Do not open the demo accounts in a new cluster");
     app.add_flag("--no-story-accounts", no_story)->group("");  // the name in earlier releases, hidden from the help

@@ -7,7 +7,7 @@
 
 namespace indoubt::base {
 
-// Of the rule below. The search index on disk remembers it, and is made anew when it is another one (storage/search/search_file.h).
+// Of the rule below. The read model records it, and is rebuilt when it changes.
 inline constexpr int spelling_version = 1;
 
 // Small letters without accents, however these are written: "Müller" of a Mac, with the dots as a character of their own, is "muller". What

@@ -3,6 +3,7 @@
 
 #include <malloc.h>
 
+#include <algorithm>
 #include <future>
 
 #include "base/text.h"
@@ -69,13 +70,16 @@ Cluster::Impl::~Impl() { stop(); }
 base::Result<> Cluster::Impl::start() {
     if (auto done = prepare(); !done) return done;
     if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
+    operators::Journal::Start start{.hlc = m_clock.host_ns()};
     if (auto done = m_node_control.open(); !done) return done;
     m_facts.shape = m_members.shape();  // now with its identity
     m_history_replay.tell_history();
     m_hub.start();
-    m_node_control.run();
-    m_journal.open();
+    for (const auto& node : m_members)
+        if (const auto life = node->life()) start.last_record_hlc = std::max(start.last_record_hlc, life->recovered_hlc());
+    m_journal.open(start);
     m_journal.start();
+    m_node_control.run();
     for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
     if (m_options.databases.empty())
         if (auto done = open_first_accounts(); !done) return done;
@@ -86,6 +90,8 @@ base::Result<> Cluster::Impl::start() {
     m_repairer = std::make_unique<LogRepairer>(m_members, m_lost_records, m_log);
     if (m_history_replay.lacks_claims()) m_given_orders.once_all_known([this](const SaidPlaces& said) { return m_history_replay.tell_late_claims(said); });
     m_given_orders.start();
+    m_journal.flush();
+    m_directory.remove_obsolete_files(m_facts.shape);
     m_directory.remember(m_started);  // what was refused is no preference
     m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
     return base::Ok{};
@@ -127,7 +133,6 @@ void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const s
     settings.core.lock_timeout_ms = m_options.lock_timeout_ms;
     settings.core.inquiry_first_ms = m_options.inquiry_first_ms;
     settings.core.retry_first_ms = m_options.retry_first_ms;
-    settings.searched_for_ns = m_options.search_days * 86'400'000'000'000LL;
     if (m_options.disk) settings.disk = m_options.disk(id);
     settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
     settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };

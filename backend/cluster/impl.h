@@ -67,14 +67,14 @@ class Cluster::Impl : public operators::Host {
     }
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
                                                std::optional<base::Incarnation> seen) override {
-        return m_node_control.control(node, action, note, !m_facts.faults_allowed, seen);
+        return journalled(m_node_control.control(node, action, note, !m_facts.faults_allowed, seen));
     }
     base::Result<operators::FaultFacts> add_fault(const std::string& rule, const events::OperatorNote& note) override {
-        return m_fault_control.add(rule, note);
+        return journalled(m_fault_control.add(rule, note));
     }
     std::vector<operators::FaultFacts> faults() const override { return m_fault_control.list(); }
     base::Result<std::size_t> clear_faults(std::optional<std::uint64_t> id, const events::OperatorNote& note) override {
-        return m_fault_control.clear(id, note);
+        return journalled(m_fault_control.clear(id, note));
     }
 
     // ---- what only the logs know ----
@@ -98,9 +98,15 @@ class Cluster::Impl : public operators::Host {
     base::Result<Records> records(base::NodeId node, std::uint64_t from_lsn, std::size_t most) override {
         return m_queries.records(node, from_lsn, most);
     }
-    base::Result<std::int64_t> cut_logs() override { return m_queries.cut(); }
+    base::Result<std::int64_t> cut_logs() override { return journalled(m_queries.cut()); }
 
   private:
+    // Returns the result once the journal has what the call did.
+    template <class Value>
+    base::Result<Value> journalled(base::Result<Value> result) {
+        m_journal.sync();
+        return result;
+    }
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
     base::Result<> begin(Submission submission);
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet
@@ -128,7 +134,7 @@ class Cluster::Impl : public operators::Host {
     LostRecords m_lost_records{m_members, m_hub, m_log};
     HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options), m_directory.orders_file(), m_options.index_wait_ms};
     const LogQueries m_queries{m_members, m_clock, m_options.index_wait_ms};
-    FaultControl m_fault_control{m_members, m_faults, m_audit};
+    FaultControl m_fault_control{m_members, m_faults, m_audit, *this};
     NodeControl m_node_control{m_members, m_links, m_lost_records, m_history_replay, m_audit, m_options, m_log};
     GivenOrders m_given_orders{m_members, m_directory.orders_file()};
     std::unique_ptr<LogRepairer> m_repairer;    // of nodes that have lost records

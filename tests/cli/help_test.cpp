@@ -64,17 +64,16 @@ class HelpTest : public QObject {
                                  "node restart", "node pause", "node resume", "fault add", "fault list", "fault clear", "alerts", "alert-rule list", "alert-rule add", "alert-rule remove", "alert-rule try", "channel list", "channel set", "channel test", "user add", "audit", "report payment", "report incident", "report shift", "events", "account list", "account locks", "account show", "account history", "log verify", "backup", "restore", "simulate", "bench commit", "bench log", "cost", "ready", "explore"})
             QVERIFY2(seen.contains(name), name);
     }
-    // People plan a machine's memory and what they will find by these two.
-    void the_daemon_takes_600_MB_and_searches_without_an_end_unless_told_otherwise() {
+    // People plan a machine's memory by this.
+    void the_daemon_takes_600_MB_unless_told_otherwise() {
         const cluster::ClusterOptions defaults;
         QCOMPARE(defaults.memory_mb, 600);
-        QCOMPARE(defaults.search_days, 0);
         QProcess daemon;
         daemon.start(program("indoubtd"), {"--help"});
         QVERIFY(daemon.waitForFinished());
         const QByteArray help = daemon.readAllStandardOutput();
         QVERIFY2(help.contains("--memory MB=600 "), help);
-        QVERIFY2(help.contains("--search-days DAYS=0 ") && help.contains("(0: never)"), help);
+        QVERIFY2(!help.contains("--search-days"), help);
     }
 };
 

@@ -240,10 +240,7 @@ class RestartBenchTest : public QObject {
             if (page.ok() && page->indexed_hlc == 0 && page->missing.empty()) break;
             QTest::qWait(500);
         }
-        std::uintmax_t bytes = 0;
-        for (const char* file : {"T.search", "T.search-wal"}) bytes += std::filesystem::file_size(std::filesystem::path(live.path()) / file);
-        qInfo("indexed after %.0f s; the search index takes %.0f bytes a payment", static_cast<double>(timer.elapsed()) / 1000,
-              static_cast<double>(bytes) / static_cast<double>(transactions));
+        qInfo("indexed after %.0f s", static_cast<double>(timer.elapsed()) / 1000);
         const std::uint64_t number = transactions / 5 * 2 + 7;
         const std::string old = std::to_string(number), account = std::to_string(100000 + number * 7919 % accounts_each);
         const std::string amount = base::text({minor_of(number), base::Currency::of("EUR")}), name = payer_of(number);

@@ -153,15 +153,6 @@ class StorageBenchTest : public QObject {
         const double indexing = seconds_since(asked);
         qInfo("indexed %.1f M records in %.1f s: %.1f us each, of a core's time, behind the commits", static_cast<double>(behind) / 1e6, indexing,
               indexing / static_cast<double>(behind) * 1e6);
-        opened->log->index_payments();
-        QVERIFY(opened->log->catch_up_search(300'000));
-        events::SearchTerms reference;
-        reference.op = events::SearchTerms::Op::text;
-        reference.text = events::search_key("inv-2026-1000001");
-        reference.to_end = true;
-        const auto searched = std::chrono::steady_clock::now();
-        QCOMPARE(opened->log->search(reference, {}, 10)->xids.size(), std::size_t{1});
-        qInfo("a reference among them found in %.1f ms", seconds_since(searched) * 1e3);
     }
 };
 

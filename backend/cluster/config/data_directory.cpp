@@ -139,6 +139,13 @@ void DataDirectory::remember(const Started& started) const {
     if (file) std::filesystem::rename(fresh, m_path / storage::protocol_file, code);
 }
 
+// Released versions kept a search index beside the log of each manager.
+void DataDirectory::remove_obsolete_files(const events::ClusterShape& shape) const {
+    std::error_code ignored;
+    for (const auto& member : shape.members)
+        for (const char* ending : {".search", ".search-wal", ".search-shm"}) std::filesystem::remove(m_path / (member.node.name() + ending), ignored);
+}
+
 base::Result<std::filesystem::path> DataDirectory::socket_directory() const {
     auto directory = m_path / "run";
     if (!takes_sockets(directory)) {

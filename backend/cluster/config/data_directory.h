@@ -8,6 +8,7 @@
 #include "base/ids.h"
 #include "base/result.h"
 #include "events/message.h"
+#include "events/record.h"
 
 namespace indoubt::cluster {
 
@@ -42,6 +43,7 @@ class DataDirectory {
     std::optional<Made> made_as() const;
     Started started() const;
     void remember(const Started& started) const;
+    void remove_obsolete_files(const events::ClusterShape& shape) const;
     // A directory for sockets, elsewhere if need be: a unix socket's path has at most 107 bytes, and to gRPC no comma.
     base::Result<std::filesystem::path> socket_directory() const;
 

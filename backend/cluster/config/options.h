@@ -51,7 +51,6 @@ struct ClusterOptions {
     std::size_t retold_events_max = 50000;      // of logs with no more records, all is told again at a start; of larger ones, what is open
     int memory_mb = 600;                        // about what the process takes at most; older events and payments are then on disk alone
     std::optional<std::size_t> memory_payments; // tests: the hub keeps and replays only about this many finished payments
-    int search_days = 0;                        // texts of payments older than so many days leave the search index; 0: none does
     std::int64_t index_wait_ms = 3000;          // after a long load indexes are behind: a look-up waits so long, then says what it could not ask
     bool announce = true;                       // enter the registry, so that indoubtctl finds it
     std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...

@@ -63,7 +63,6 @@ base::Result<> validate(const ClusterOptions& options) {
     if (!options.accept_loss.empty() && options.accept_note.reason.empty())
         return base::invalid_argument(msg("reason: records that are gone cannot be had back afterwards; say why %1 goes on without them", options.accept_loss.front().name()));
     if (options.memory_mb < memory_mb_min) return base::invalid_argument(msg("memory: at least %1 MB", memory_mb_min));
-    if (options.search_days < 0 || options.search_days > 36'500) return base::invalid_argument(msg("search days: from 1 to 36,500, or 0 for all"));
     if (options.prepare_timeout_ms < 1) return base::invalid_argument(msg("prepare timeout: at least 1 ms"));
     if (options.bench_accounts > 10'000'000) return base::invalid_argument(msg("bench accounts: at most 10,000,000 per participant"));
     return base::Ok{};

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "service/history/journal.h"
+#include "view/fold/history_gaps.h"
 
 namespace indoubt::cluster {
 
@@ -17,19 +19,25 @@ operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::Fa
 }
 }  // namespace
 
-// One node makes the event: the first of these that is up, else any other.
-void FaultControl::tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const {
+// One node makes the event: the first of these that is up, else any other. Null: no node is up.
+std::shared_ptr<Life> FaultControl::tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const {
     for (const auto& node : m_members) candidates.push_back(node->id());
     for (const auto& candidate : candidates) {
         Node* node = m_members.find(candidate);
         auto life = node ? node->life() : nullptr;
-        if (life && !life->paused() && life->post(input)) return;
+        if (life && !life->paused() && life->post(input)) return life;
     }
+    return nullptr;
 }
 
 void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const {
     const auto order = std::make_shared<const events::OperatorNote>(note);
-    tell_one({rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order});
+    if (const auto life = tell_one({rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order})) {
+        life->wait_until_published();
+        return;
+    }
+    const auto kind = on ? events::EventKind::fault_on : events::EventKind::fault_off;
+    m_host.journal().add({view::synthetic_event(kind, m_members.all().front()->id(), m_host.now_ns(), base::fault_rule(rule.text), {}, rule.id)});
 }
 
 base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, const events::OperatorNote& note) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fault rules as people set and clear them. The rules themselves strike in each node's driver (engine/runtime/faults.h).
 #pragma once
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,8 +13,8 @@ namespace indoubt::cluster {
 
 class FaultControl {
   public:
-    FaultControl(const Members& members, runtime::FaultBox& faults, const Audit& audit)
-        : m_members(members), m_faults(faults), m_audit(audit) {}
+    FaultControl(const Members& members, runtime::FaultBox& faults, const Audit& audit, operators::Host& host)
+        : m_members(members), m_faults(faults), m_audit(audit), m_host(host) {}
 
     base::Result<operators::FaultFacts> add(const std::string& rule, const events::OperatorNote& note);
     std::vector<operators::FaultFacts> list() const;
@@ -21,12 +22,13 @@ class FaultControl {
     base::Result<std::size_t> clear(std::optional<std::uint64_t> id, const events::OperatorNote& note);
 
   private:
-    void tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const;
+    std::shared_ptr<Life> tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const;
     void tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const;
 
     const Members& m_members;
     runtime::FaultBox& m_faults;
     const Audit& m_audit;
+    operators::Host& m_host;
 };
 
 }  // namespace indoubt::cluster

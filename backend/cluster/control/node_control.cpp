@@ -155,6 +155,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
             m_audit.write(msg("resume node %1", name), note, id);
             if (!life->resume(with_reason(msg("resumed by %1", note.actor))))
                 return base::unavailable(msg("node %1 went down when it was to be resumed", name));
+            life->wait_until_published();
             break;
     }
     return node.facts();

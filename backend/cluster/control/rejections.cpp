@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/control/rejections.h"
 
-#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -10,9 +9,7 @@
 
 namespace indoubt::cluster {
 namespace {
-using namespace std::chrono_literals;
-constexpr auto report_every = 1s, report_interval_max = 10s;
-constexpr int reports_in_all = 60;  // about so many events in the time that it has lasted, if not more often than that
+constexpr std::chrono::seconds report_every{1};
 }  // namespace
 
 Rejections::Rejections(operators::Hub& hub, const HostClock& clock) : m_hub(hub), m_source(hub.add_source()), m_clock(clock) {}
@@ -27,12 +24,9 @@ void Rejections::add(base::NodeId node, const Text& why, events::PaymentPtr paym
     std::int64_t hlc = 0;
     {
         const std::lock_guard lock(m_mutex);
-        if (now - m_latest > RecentKeys::known_for) m_since = now;
-        m_latest = now;
         if (!m_keys.add(payment->idempotency_key, now)) return;
         hlc = m_latest_hlc = m_clock.host_ns();
-        if (m_counts.empty())
-            m_task.wake(std::clamp<base::Clock::Duration>((now - m_since) / reports_in_all, report_every, report_interval_max));
+        if (m_counts.empty()) m_task.wake(report_every);
         ++m_counts[{node, why}];
     }
     m_hub.turn_away(view::rejected_payment(std::move(payment), protocol, node, why, hlc));

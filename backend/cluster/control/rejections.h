@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Counts the payments that were turned away because the coordinator was down or suspended, or because several managers had no leader.
-// Thousands may come in a second, so it tells the hub once a second how many there were, and more rarely the longer it lasts. What somebody
-// tries again within a minute counts once. The payments themselves it hands on at once, for rules that count only some of them.
+// Thousands may come in a second, so it tells the hub once a second how many there were. A payment that is
+// retried within a minute counts once. The payments themselves it hands on at once, for rules that count only some of them.
 #pragma once
 #include <chrono>
 #include <cstdint>
@@ -35,7 +35,6 @@ class Rejections {
     std::mutex m_mutex;                                               // what follows
     std::map<std::pair<base::NodeId, Text>, std::uint64_t> m_counts;  // not reported yet, by node and reason
     RecentKeys m_keys;                                                // of payments that were counted
-    Time m_since, m_latest;                                           // the first one turned away, and the last
     std::int64_t m_latest_hlc = 0;
     std::uint64_t m_reported = 0;
     base::PeriodicTask m_task{base::real_clock(), "rejections", base::PeriodicTask::on_request, [this] { report(); }};

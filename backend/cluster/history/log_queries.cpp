@@ -107,42 +107,6 @@ std::vector<operators::Host::Past> LogQueries::payments(std::span<const base::Xi
     return all;
 }
 
-// A BEGIN holds the whole payment, and is in the log of the manager that began it alone; where that was lost, the branches tell of it. Each
-// tells its newest first, so the newest of all are among what they tell.
-operators::Host::PastPayments LogQueries::search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most,
-                                                 const std::function<bool()>& stop) const {
-    constexpr std::int64_t asked_again_ms = 10;
-    PastPayments past;
-    const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_index_wait_ms);
-    const auto add = [&past](const base::Result<storage::FoundPayments>& found) {
-        past.complete = past.complete && found && found->complete;
-        past.unread = past.unread || !found || found->unread;
-        if (!found) return;
-        past.xids.insert(past.xids.end(), found->xids.begin(), found->xids.end());
-        past.more_below = std::max(past.more_below, found->more_below);
-        if (found->indexed_hlc != 0)
-            past.indexed_hlc = past.indexed_hlc == 0 ? found->indexed_hlc : std::min(past.indexed_hlc, found->indexed_hlc);
-    };
-    for (const Node* node : m_members.beginners()) {
-        auto life = node->reach();
-        if (!life) {
-            past.complete = false;
-            past.unread = true;
-            continue;
-        }
-        const auto& log = (*life)->log();
-        while (!log.catch_up_search(asked_again_ms) && std::chrono::steady_clock::now() < until && !stop()) {
-        }
-        add(log.search(terms, before, most, stop));
-    }
-    add(m_branch_search.search(terms, before, most, until, stop));
-    // Below where one of them ended, it may have some that are newer than what the others returned.
-    std::sort(past.xids.begin(), past.xids.end(), std::greater<>());
-    past.xids.erase(std::unique(past.xids.begin(), past.xids.end()), past.xids.end());
-    if (!past.more_below.empty()) std::erase_if(past.xids, [&](const base::Xid& xid) { return xid < past.more_below; });
-    return past;
-}
-
 operators::Host::Past LogQueries::account(base::NodeId id, const std::string& account, std::size_t most, std::uint64_t below) const {
     Past past;
     const auto life = m_members.reach(id);

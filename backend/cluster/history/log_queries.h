@@ -2,12 +2,10 @@
 // The cluster's memory beyond its view: answered from the nodes' logs, through their indexes. These calls may wait for a disk;
 // service/host/host.h says on which threads they run.
 #pragma once
-#include <functional>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "cluster/history/branch_search.h"
 #include "cluster/node/members.h"
 #include "service/host/host.h"
 
@@ -16,16 +14,13 @@ namespace indoubt::cluster {
 class LogQueries {
   public:
     using Past = operators::Host::Past;
-    using PastPayments = operators::Host::PastPayments;
     using Records = operators::Host::Records;
     // `index_wait_ms`: so long a question waits for indexes that are behind, then it says what it could not ask.
     LogQueries(const Members& members, const HostClock& clock, std::int64_t index_wait_ms)
-        : m_members(members), m_clock(clock), m_index_wait_ms(index_wait_ms), m_branch_search(members) {}
+        : m_members(members), m_clock(clock), m_index_wait_ms(index_wait_ms) {}
 
     Past payment(const base::Xid& xid, bool wait) const;
     std::vector<Past> payments(std::span<const base::Xid> xids) const;
-    PastPayments search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most,
-                        const std::function<bool()>& stop) const;
     Past account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) const;
     base::Result<std::vector<std::string>> banks_named(base::NodeId node, const std::string& account) const;
     base::Result<std::vector<events::EarlierPayment>> paid_like(base::NodeId payer, std::span<const events::Likeness> rows) const;
@@ -37,7 +32,6 @@ class LogQueries {
     const Members& m_members;
     const HostClock& m_clock;
     const std::int64_t m_index_wait_ms;
-    mutable BranchSearch m_branch_search;
 };
 
 }  // namespace indoubt::cluster

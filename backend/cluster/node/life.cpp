@@ -30,7 +30,6 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     options.node = life->m_name;
     options.vfs = life->m_settings.disk;
     options.accept_loss = life->m_settings.accept_loss;
-    options.searched_for_ns = life->m_settings.searched_for_ns;
     options.paid_reader = [core = life->m_settings.core] { return runtime::read_paid(core); };
     options.begins_are_here = life->m_settings.core.is_coordinator() && life->m_settings.core.shape->managers().size() == 1;
     storage::LogCallbacks callbacks;
@@ -66,7 +65,6 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return of_another_cluster(m_settings.database);
     if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
     m_settings.core.shape = std::move(shape);
-    if (m_settings.core.shape->manages(m_settings.core.self)) m_log->index_payments();  // others begin none
     m_settings.clock.start_after(m_opened.recovered.last_hlc);
     m_sampler.hub().busy();  // until its events are published, which is once its incarnation is durable
     runtime::Ports ports{*m_log, *this, m_settings.clock, m_sampler, m_settings.faults,
@@ -117,6 +115,12 @@ void Life::go() {
         pthread_setname_np(pthread_self(), ("node " + m_name).substr(0, 15).c_str());
         run();
     });
+}
+
+void Life::wait_until_published() {
+    auto promise = std::make_shared<std::promise<void>>();
+    const auto published = promise->get_future();
+    if (after([done = std::move(promise)] { done->set_value(); })) published.wait_for(std::chrono::seconds(2));
 }
 
 // ---- the loop ----

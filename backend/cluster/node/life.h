@@ -41,7 +41,6 @@ struct LifeSettings {
     std::function<void(base::NodeId peer)> linked;          // its link to a peer is up; must only enqueue
     std::function<void(const std::string&)> log_line;       // for the program's log; any thread
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
-    std::int64_t searched_for_ns = 0;                       // storage::LogOptions
 };
 
 struct LifeFigures {
@@ -82,6 +81,8 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     bool post(runtime::DriverInput input);                     // false: it has ended
     // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
     bool after(std::function<void()> done);
+    void wait_until_published();  // blocks until then, for at most two seconds
+    std::int64_t recovered_hlc() const { return m_opened.recovered.last_hlc; }  // of the last record at the start; valid until go()
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                           std::optional<ports::Paid> paid = {});  // `paid`: what another node knows was paid under its key
     // Posts a core input and fills in its `request` number. Unless this fails, there is exactly one answer, also if the node goes down.

@@ -24,12 +24,17 @@ class Journal {
         std::function<void()> publish = {};           // pushes to the hub what the host has only counted so far
         std::function<void(const Text&)> warn = {};  // the file was damaged, or cannot be written
     };
-    explicit Journal(Host& host) : Journal(host, {{}, {}}) {}
+    explicit Journal(Host& host) : Journal(host, Hooks{{}, {}}) {}
     Journal(Host& host, Hooks hooks);
     ~Journal();
 
-    // Once, when the hub and the nodes run. Opens the file and records the outage that this start ends.
-    void open();
+    struct Start {
+        std::int64_t hlc = end_of_time;    // before any node of this run started
+        std::int64_t last_record_hlc = 0;  // the newest record that earlier runs left in a log
+    };
+    // Once, before any other call. Opens the file and records the outage that this start ends.
+    void open(const Start& start);
+    void open() { open({end_of_time, 0}); }
     void start();  // the periodic task; without it, only flush() and sync() write
     void close();  // after the nodes and the hub have stopped: records a clean stop
 
@@ -37,7 +42,8 @@ class Journal {
     void flush();
     // Waits for the hub first, so that the journal has everything that happened before the call. Call it before answering a query.
     void sync();
-    // INCARNATION records, which stand in for restart events that the journal lacks. Duplicates are ignored.
+    // Node events that do not pass through the hub, such as INCARNATION records, which stand in for lost restart events. Duplicates are
+    // ignored.
     void add(const std::vector<events::Event>& marks);
 
     // Both bounds are inclusive, and events come in the order of events::position().
@@ -55,15 +61,18 @@ class Journal {
     Text missing(std::int64_t from_hlc) const;
 
   private:
-    void write(storage::JournalFile::Beat beat);
-    std::vector<events::Event> end_of_last_run(std::int64_t start_hlc) const;
+    enum class When : std::uint8_t { changed, always, last };
+    void write(When when);
+    void warn(const Text& what) const;
 
     Host& m_host;
     const Hooks m_hooks;
     std::unique_ptr<storage::JournalFile> m_file;  // set by open(); null if not even a temporary file could be created
-    mutable std::mutex m_mutex;                    // serialises writing, and guards the next two members
+    mutable std::mutex m_mutex;                    // serialises writing, and guards the next four members
     storage::JournalFile::Entries m_unwritten;     // kept after a failed write
     Text m_write_error;
+    std::int64_t m_lost_until_hlc = 0;
+    bool m_closed = false;
     Text m_open_error;  // set by open()
     base::PeriodicTask m_task;
 };

@@ -3,9 +3,10 @@
 
 #include <algorithm>
 #include <iterator>
-#include <limits>
 #include <set>
 
+#include "service/history/journal.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::operators {
@@ -75,9 +76,11 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
     moment.until_hlc = moment.events.empty() ? at_hlc : std::max(at_hlc, moment.events.back().hlc);
 
     auto keyframe = keyframes.before(moment.from_hlc, begin);
-    auto marks =
-        keyframes.marks(keyframe ? keyframe->hlc + 1 : 0, moment.last ? std::numeric_limits<std::int64_t>::max() : moment.until_hlc);
-    std::erase_if(marks, [](const auto& mark) { return !only_delivered_once(mark); });  // the others are records
+    host.journal().flush();
+    auto recorded = host.journal().node_events(keyframe ? keyframe->hlc + 1 : 0, moment.last ? Journal::end_of_time : moment.until_hlc);
+    if (!recorded) return recorded.error();
+    auto marks = std::move(recorded).value();
+    std::erase_if(marks, [](const auto& mark) { return !only_delivered_once(mark); });  // the others are records and outages
     if (!moment.last) std::erase_if(marks, [&](const auto& mark) { return sooner(moment.events.back(), mark); });
     const auto inside =
         std::ranges::find_if(marks, [&](const auto& mark) { return !moment.events.empty() && !sooner(mark, moment.events.front()); });
@@ -117,15 +120,38 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
     return moment;
 }
 
+// Rejections are merged while they are read, so that a long outage does not fill the memory.
+static std::vector<events::Event> merged_rejections(const Journal& journal) {
+    std::vector<events::Event> merged, recent;
+    std::size_t together = 1;  // recorded events in each merged one
+    const auto merge_recent = [&] {
+        view::join_rejected(recent, std::max<std::size_t>(recent.size() / together, 1));
+        std::ranges::move(recent, std::back_inserter(merged));
+        recent.clear();
+    };
+    (void)journal.rejections(0, Journal::end_of_time, [&](events::Event&& event) {
+        recent.push_back(std::move(event));
+        if (recent.size() < rejected_max) return;
+        merge_recent();
+        if (merged.size() <= rejected_max) return;
+        view::join_rejected(merged, (merged.size() + 1) / 2);
+        together *= 2;
+    });
+    merge_recent();
+    view::join_rejected(merged, rejected_max);
+    return merged;
+}
+
 // If the restart event of an incarnation was not kept, its record stands in for it.
-static std::vector<events::Event> marks_of(const Keyframes& keyframes) {
+static std::vector<events::Event> marks_of(Journal& journal) {
     std::set<std::pair<NodeId, base::Incarnation>> begun;
-    std::vector<events::Event> marks;
-    auto all = keyframes.marks(0, std::numeric_limits<std::int64_t>::max());
+    std::vector<events::Event> marks, all;
+    journal.sync();
+    if (auto recorded = journal.node_events()) all = std::move(recorded).value();
     for (const auto& mark : all)
         if (mark.kind == events::EventKind::restart) begun.emplace(mark.node, mark.incarnation);
     for (auto& mark : all) {
-        if (mark.kind == events::EventKind::elect || mark.kind == events::EventKind::note) continue;
+        if (mark.kind == events::EventKind::elect || (mark.kind == events::EventKind::note && !view::daemon_outage(mark))) continue;
         if (mark.topic() == events::NoteTopic::shutdown) continue;
         if (mark.kind == events::EventKind::append) {
             if (begun.contains({mark.node, mark.incarnation})) continue;
@@ -134,7 +160,8 @@ static std::vector<events::Event> marks_of(const Keyframes& keyframes) {
         }
         marks.push_back(std::move(mark));
     }
-    view::join_rejected(marks, rejected_max);
+    std::ranges::move(merged_rejections(journal), std::back_inserter(marks));
+    std::ranges::stable_sort(marks, sooner);
     if (std::ssize(marks) > marks_max) marks.erase(marks.begin(), marks.end() - marks_max);
     return marks;
 }
@@ -144,7 +171,7 @@ PastSpan span_of_history(Host& host, const Keyframes& keyframes) {
     auto known = keyframes.known();
     span.indexed_hlc = known.hlc;
     span.activity.assign(known.minutes.begin(), known.minutes.end());
-    span.marks = marks_of(keyframes);
+    span.marks = marks_of(host.journal());
     LogCursor cursor(host);
     if (const auto* first = cursor.peek()) span.first_hlc = first->hlc;
     LogPlaces ends;

@@ -215,6 +215,8 @@ bool Hub::cycle() {
 
 // With m_view_mutex.
 void Hub::fold(const events::Event& event) {
+    if (event.fault != 0 && !event.xid.empty() && m_node_events.size() < node_events_max)
+        if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
     m_view.fold(event);
     const bool away = view::turned_away(event) != 0;
     if ((away || only_delivered_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);

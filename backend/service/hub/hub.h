@@ -75,7 +75,7 @@ class Hub {
     // All that late subscribers are told from, as of now. It shares the batches.
     History history() const;
 
-    // What happened to nodes since the last call, in the order of the stream: no log tells it again.
+    // For the journal, since the last call: node events, rejections, and the first event of each payment that a fault touched.
     std::vector<events::Event> take_node_events();
 
     // Those that tell of payments which were turned away, since the last call. One reader.

@@ -11,7 +11,6 @@
 
 #include "base/text.h"
 #include "wire/checksum.h"
-#include "wire/codec.h"
 
 namespace indoubt::storage {
 namespace {
@@ -27,6 +26,7 @@ constexpr const char* history_tables =
     " checksum INTEGER NOT NULL, state BLOB NOT NULL);"
     "CREATE TABLE activity(keyframe INTEGER NOT NULL, minute INTEGER NOT NULL, records INTEGER NOT NULL, PRIMARY KEY(keyframe, minute)) "
     "WITHOUT ROWID;"
+    // Unused since the journal exists, but released versions expect it in a file of this version.
     "CREATE TABLE mark(hlc INTEGER NOT NULL, node TEXT NOT NULL, incarnation INTEGER NOT NULL, seq INTEGER NOT NULL, kind INTEGER NOT NULL,"
     " event BLOB NOT NULL, PRIMARY KEY(hlc, node, incarnation, seq, kind)) WITHOUT ROWID;";
 
@@ -182,39 +182,6 @@ HistoryFile::Minutes HistoryFile::minutes() const {
     while (read->step() == Statement::Step::row)
         minutes.emplace_hint(minutes.end(), read->number(0), static_cast<std::uint64_t>(read->number(1)));
     return minutes;
-}
-
-base::Result<> HistoryFile::add_marks(const std::vector<events::Event>& marks) {
-    if (marks.empty()) return base::Ok{};
-    std::lock_guard lock(m_mutex);
-    auto insert = Statement::prepare(m_connection, "INSERT OR IGNORE INTO mark VALUES(?1, ?2, ?3, ?4, ?5, ?6)");
-    if (!insert) return insert.error();
-    for (const auto& mark : marks) {
-        std::string event;
-        wire::add_event_to_batch(event, mark);
-        const std::string node = mark.node.name();
-        insert->bind(1, mark.hlc);
-        insert->bind(2, node);
-        insert->bind(3, static_cast<std::int64_t>(mark.incarnation));
-        insert->bind(4, stored(mark.seq));
-        insert->bind(5, static_cast<std::int64_t>(mark.kind));
-        insert->bind(6, event);
-        if (!insert->run()) return m_connection.error(Operation::write);
-    }
-    return base::Ok{};
-}
-
-std::vector<events::Event> HistoryFile::marks(std::int64_t from_hlc, std::int64_t until_hlc) const {
-    std::lock_guard lock(m_mutex);
-    std::vector<events::Event> marks;
-    auto read = Statement::prepare(m_connection, "SELECT event FROM mark WHERE hlc BETWEEN ?1 AND ?2 ORDER BY hlc, node, incarnation, seq");
-    if (!read) return marks;
-    read->bind(1, from_hlc);
-    read->bind(2, until_hlc);
-    while (read->step() == Statement::Step::row)
-        if (auto event = wire::decode_events(read->bytes(0), wire::Origin::own); event && !event->empty())
-            marks.push_back(std::move(event->front()));
-    return marks;
 }
 
 std::uint64_t HistoryFile::bytes() const {

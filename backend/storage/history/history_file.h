@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What makes the whole history of a cluster quick to reach: every so many records the state as it was then (a keyframe), how much was
-// written in each minute, and what happened to nodes. One file beside the logs, of which all but the last can be made again from them: a
-// file that is missing, damaged, of another version or of another cluster is made anew. Any thread.
+// What makes the whole history of a cluster quick to reach: every so many records the state as it was then (a keyframe), and how much was
+// written in each minute. The file is derived from the logs: one that is missing, damaged, of another version or of another cluster is
+// rebuilt. Any thread.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -44,10 +44,6 @@ class HistoryFile {
     std::optional<Keyframe> latest(const std::function<bool(const Keyframe&)>& fits) const;
     base::Result<> drop_behind(std::int64_t hlc);  // keyframes that are later
     Minutes minutes() const;
-
-    // Crashes, faults and the like, which no log tells again. One that is here already stays as it is.
-    base::Result<> add_marks(const std::vector<events::Event>& marks);
-    std::vector<events::Event> marks(std::int64_t from_hlc, std::int64_t until_hlc) const;  // both belong to it; in the one order
 
     std::uint64_t bytes() const;  // of all keyframes
     std::size_t keyframes() const;

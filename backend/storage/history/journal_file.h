@@ -21,21 +21,22 @@ class JournalFile {
     // Creates the file if it is missing, with the marks that a released version left in the history file beside it. A file that is damaged
     // or belongs to another cluster is renamed, and `set_aside()` says so. An empty path gives a temporary file.
     static base::Result<std::unique_ptr<JournalFile>> open(const std::string& path, std::uint64_t cluster, std::int64_t now_hlc);
-    // Writes a consistent copy as one synced file. A daemon may be writing to `from`.
-    static base::Result<> copy(const std::string& from, const std::string& to);
+    // Writes a consistent copy of the events up to `until_hlc` as one synced file. A daemon may be writing to `from`.
+    static base::Result<> copy(const std::string& from, const std::string& to, std::int64_t until_hlc);
 
     enum class Beat : std::uint8_t { none, running, stopped };
     struct State {
         Beat beat = Beat::none;  // none: no daemon has run with this file
         std::int64_t beat_hlc = 0;
-        std::int64_t lost_until_hlc = 0;  // not 0: the journal up to this time was damaged
+        std::int64_t lost_until_hlc = 0;  // not 0: the journal up to this time is incomplete
     };
     const State& state_at_open() const { return m_state; }
     const Text& set_aside() const { return m_set_aside; }
 
     struct Entries {
-        std::vector<events::Event> node_events, rejections;
-        std::vector<base::Xid> faulted;
+        std::vector<events::Event> node_events = {}, rejections = {};
+        std::vector<base::Xid> faulted = {};
+        std::int64_t lost_until_hlc = 0;  // not 0: entries up to this time were dropped
         bool empty() const { return node_events.empty() && rejections.empty() && faulted.empty(); }
     };
     // One synced transaction. Entries that the file already has are ignored.

@@ -287,7 +287,6 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
         ++m_stats.commits;
     }
     if (m_callbacks.synced) m_callbacks.synced(done);
-    m_search.written(group);
     return true;
 }
 
@@ -336,7 +335,6 @@ void SqliteLog::Writer::stop(Stop how) {
     m_checkpointer.stop();
     m_reader.close();
     m_paid.stop();
-    m_search.stop(how == Stop::close);
     m_insert.finalize();
     m_snapshots = SnapshotWriter{};
     m_indexer = ArchiveIndexer{};

@@ -16,7 +16,6 @@
 #include "storage/log/snapshot_writer.h"
 #include "storage/log/sqlite_log.h"
 #include "storage/log/write_connection.h"
-#include "storage/search/search_index.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/paid_index.h"
 
@@ -31,8 +30,6 @@ class SqliteLog::Writer {
     void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records);
     void keep(ports::PaidList list);
     PaidIndex& paid() { return m_paid; }
-    SearchIndex& search() { return m_search; }
-    void index_payments() { m_search.start({m_path, m_vfs->name(), m_options.node + "-search", m_options.payments_of_search_part, m_options.searched_for_ns}, stats().synced_lsn); }
     base::Result<> begin_incarnation(std::uint64_t number) { return m_lock.begin_incarnation(number); }
     enum class Stop : std::uint8_t { none, close, abandon };
     void stop(Stop how);
@@ -110,7 +107,6 @@ class SqliteLog::Writer {
     RecordPacker m_packer;
 
     std::thread m_thread;
-    SearchIndex m_search;
     PaidIndex m_paid;                        // last: it calls the others
 };
 

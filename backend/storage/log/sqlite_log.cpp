@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "storage/log/log_writer.h"
-#include "storage/search/lost_begins.h"
 #include "storage/tables/recovery.h"
 #include "storage/log/salvage.h"
 #include "storage/tables/schema.h"
@@ -56,17 +55,6 @@ base::Result<std::vector<events::Event>> SqliteLog::read(std::uint64_t from_lsn,
     return m_writer->reader().ask<std::vector<events::Event>>([&](Connection& reader) { return read_records(reader, std::max<std::uint64_t>(from_lsn, 1), most); });
 }
 bool SqliteLog::catch_up(std::int64_t most_ms) const { return m_writer->catch_up(most_ms); }
-void SqliteLog::index_payments() { m_writer->index_payments(); }
-base::Result<FoundPayments> SqliteLog::search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop) const {
-    return m_writer->search().search(terms, before, most, stop);
-}
-bool SqliteLog::catch_up_search(std::int64_t most_ms) const { return m_writer->search().catch_up(m_writer->stats().synced_lsn, most_ms); }
-std::optional<std::vector<base::Xid>> SqliteLog::last_begun() const { return m_writer->search().last_begun(); }
-base::Result<std::vector<base::Xid>> SqliteLog::named_behind(base::NodeId manager, base::Incarnation life,
-                                                             std::span<const base::Xid> last_begun, std::size_t most) const {
-    return m_writer->reader().ask<std::vector<base::Xid>>(
-        [&](Connection& reader) { return storage::named_behind(reader, manager, life, last_begun, most); });
-}
 base::Result<FoundRecords> SqliteLog::payment(const base::Xid& xid) const {
     return m_writer->reader().ask<FoundRecords>([&](Connection& reader) { return records_of_payment(reader, xid); });
 }

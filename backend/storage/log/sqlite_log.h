@@ -17,7 +17,6 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-#include "events/search_terms.h"
 #include "engine/ports/ports.h"
 #include "storage/tables/account_banks.h"
 #include "storage/tables/archive.h"
@@ -44,9 +43,6 @@ struct LogOptions {
     std::uint64_t unpacked_records = 2000;
     std::size_t block_records = 512;
     std::uint64_t packing_lag_records = 200'000;
-    std::size_t payments_of_search_part = 32768;        // at most that: fewer make more and smaller lists (search_part.h)
-    // Texts of older payments are not indexed any more: who searches for them has the payments looked at one by one. 0: all are indexed.
-    std::int64_t searched_for_ns = 0;
     // Somebody has decided that the node goes on although records are gone: with what there is, or without any.
     bool accept_loss = false;
     // Reads what was paid from the records of a file that is older than the index of it; each call gives a reader for one pass. Without
@@ -141,18 +137,6 @@ class SqliteLog final : public ports::Log {
     base::Result<NamedBanks> banks_named(std::string_view account, std::uint64_t after_lsn, std::size_t most, std::string_view own) const;
     // Payments from accounts here that one of the rows of a file could repeat: paid, or prepared and not decided.
     base::Result<std::vector<events::EarlierPayment>> paid_like(std::span<const events::Likeness> rows, events::Day today) const;
-
-    // Payments that were begun here and may fit, the newest first, below `before` if it names one. `stop` is asked now and then, and ends it.
-    // They have an index of their own, which follows the commits closely from index_payments() on, before the first record is appended;
-    // catch_up_search() waits for it likewise.
-    void index_payments();
-    base::Result<FoundPayments> search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop = {}) const;
-    bool catch_up_search(std::int64_t most_ms) const;
-    // What the search cannot find, for its BEGIN was lost with a life of its manager (lost_begins.h). In the manager's log: the last payment
-    // that it began in each life, the newest first; nothing: the search does not know its former lives yet. In any other log: those behind.
-    std::optional<std::vector<base::Xid>> last_begun() const;
-    base::Result<std::vector<base::Xid>> named_behind(base::NodeId manager, base::Incarnation life, std::span<const base::Xid> last_begun,
-                                                      std::size_t most) const;
 
     LogStats stats() const;
     const std::string& path() const;

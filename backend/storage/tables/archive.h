@@ -51,14 +51,6 @@ class ArchiveWriter {
     bool m_accept_loss = false;
 };
 
-struct FoundPayments {
-    std::vector<base::Xid> xids;   // newest first
-    base::Xid more_below;          // not empty: the search ended here, and goes on below this one
-    bool complete = true;          // false: not everything that is durable can be found
-    bool unread = false;           // and indexed_hlc does not say what: something could not be read
-    std::int64_t indexed_hlc = 0;  // payments that began later cannot be found yet; 0: all can
-};
-
 struct FoundRecords {
     std::vector<events::Event> events;  // in the order of the log
     bool complete = true;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Up to schema version 4 the log's own file had an index of references, names and accounts. The search index has taken its place
-// (search_index.h), so it is emptied behind the commits, some rows at a time, and its room goes to new records. It goes on after a crash.
+// Up to schema version 4 the log's own file had an index of references, names and accounts. The read model has taken its
+// place, so it is emptied behind the commits, some rows at a time, and its room goes to new records. It goes on after a crash.
 // Internal to storage/; the writer's thread.
 #pragma once
 #include <cstddef>

@@ -17,6 +17,7 @@ events::Event outage_event(base::NodeId node, const DaemonOutage& outage) {
     note->topic = outage.clean ? events::NoteTopic::daemon_stopped : events::NoteTopic::daemon_failed;
     note->duration_ns = outage.until_hlc - outage.from_hlc;
     events::Event event = synthetic_event(events::EventKind::note, node, outage.from_hlc, {});
+    event.seq = 1;  // gives it another position than a gap that begins at the same node and time
     event.payload = std::shared_ptr<const events::Note>(std::move(note));
     return event;
 }

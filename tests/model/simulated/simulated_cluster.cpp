@@ -68,7 +68,6 @@ struct SimulatedCluster::Node final : ports::Observer {
         };
         callbacks.failed = [](const base::Error&) { INDOUBT_CHECK(false, "the copy of a simulated log cannot be written"); };
         copy = storage::SqliteLog::open(directory / (options.node + ".db"), options, callbacks).value().log;
-        if (options.begins_are_here) copy->index_payments();
     }
 
     void publish(events::Event&& event) override {
@@ -186,7 +185,7 @@ base::Result<const storage::SqliteLog*> SimulatedCluster::log(NodeId id) const {
     const std::uint64_t durable_lsn = node.disk.all().empty() ? 0 : node.disk.all().back()->lsn;
     lock.unlock();
     for (std::uint64_t lsn = node.copied_lsn; lsn < durable_lsn; lsn = node.copied_lsn) node.copied_lsn.wait(lsn);
-    const bool indexed = node.copy->catch_up(index_most_ms) && (id != m_shape->coordinator || node.copy->catch_up_search(index_most_ms));
+    const bool indexed = node.copy->catch_up(index_most_ms);
     INDOUBT_CHECK(indexed, "the copy of a simulated log was not indexed");
     return node.copy.get();
 }
