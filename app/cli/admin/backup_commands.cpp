@@ -19,10 +19,10 @@ Json manifest_json(const backup::Manifest& manifest) {
     for (const auto& log : manifest.logs)
         nodes.push_back({{"node", log.node.name()}, {"last_lsn", log.last_lsn}, {"bytes", log.bytes}, {"damage", log.damage}});
     Json json = {{"cluster", manifest.name},
-            {"identity", fmt::format("{:016x}", manifest.identity)},
-            {"cut", manifest.hlc},
-            {"nodes", nodes},
-            {"damaged", names_of(manifest.damaged())}};
+                 {"identity", fmt::format("{:016x}", manifest.identity)},
+                 {"cut", manifest.hlc},
+                 {"nodes", nodes},
+                 {"damaged", names_of(manifest.damaged())}};
     if (!manifest.journal_damage.empty()) json["journal_damage"] = manifest.journal_damage;
     return json;
 }
@@ -44,8 +44,7 @@ void print_damaged(const backup::Manifest& manifest) {
             log.saved() ? "IS NOT WHOLE: only " + counted(log.last_lsn, "record") + " could be read, from the first on" : "IS MISSING";
         say("{} {}; its log was damaged when the backup was made\n", log.node.name(), how);
     }
-    if (!manifest.journal_damage.empty())
-        say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
+    if (!manifest.journal_damage.empty()) say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
 }
 
 void make_backup(Context& context, const std::string& directory) {

@@ -37,7 +37,8 @@ void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::O
         return;
     }
     const auto kind = on ? events::EventKind::fault_on : events::EventKind::fault_off;
-    m_host.journal().add({view::synthetic_event(kind, m_members.all().front()->id(), m_host.now_ns(), base::fault_rule(rule.text), {}, rule.id)});
+    m_host.journal().add(
+        {view::synthetic_event(kind, m_members.all().front()->id(), m_host.now_ns(), base::fault_rule(rule.text), {}, rule.id)});
 }
 
 base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, const events::OperatorNote& note) {

@@ -24,7 +24,7 @@ class Rejections {
     // Any thread, quick. `protocol`: what the payment would have been made by.
     void add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
     void report();  // pushes the counts to the hub now
-    void stop();  // tells what it has; before the hub stops
+    void stop();    // tells what it has; before the hub stops
 
   private:
     using Time = std::chrono::steady_clock::time_point;

@@ -2,10 +2,7 @@
 #include "cluster/history/log_queries.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
-#include <functional>
-#include <thread>
 #include <utility>
 
 #include "base/account_number.h"
@@ -15,31 +12,12 @@
 namespace indoubt::cluster {
 namespace {
 
-constexpr std::int64_t index_wait_ms = 60'000;      // for the indexes: after an upgrade they begin with the first record
-constexpr std::size_t paid_rows_at_a_time = 2'000;  // then others may ask that log
-constexpr std::int64_t settled_ns = 2'000'000'000;
+constexpr std::int64_t index_wait_ms = 60'000;       // for the indexes: after an upgrade they begin with the first record
+constexpr std::size_t paid_rows_at_a_time = 2'000;   // then others may ask that log
 constexpr std::uint64_t ended_within_records = 512;  // what became of a payment stands so soon behind its booking, as a rule
 
 void into_one_order(std::vector<events::Event>& events) {
     std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
-}
-
-using OfPayments = base::Result<std::vector<storage::FoundRecords>>;
-
-// Each log is a file of its own, and most of the time goes into unpacking its records: a second thread halves it.
-std::vector<OfPayments> of_each(const std::vector<std::shared_ptr<Life>>& lives, std::span<const base::Xid> xids) {
-    constexpr std::size_t worth_a_thread = 8;  // payments: about a millisecond
-    std::vector<OfPayments> found(lives.size(), base::unavailable({}));
-    std::atomic<std::size_t> next = 0;
-    const auto read = [&] {
-        for (std::size_t i = next++; i < lives.size(); i = next++)
-            if (lives[i]) found[i] = lives[i]->log().payments(xids);
-    };
-    std::jthread second;
-    if (xids.size() >= worth_a_thread && lives.size() > 1) second = std::jthread(read);
-    read();
-    if (second.joinable()) second.join();
-    return found;
 }
 
 template <class Answer>
@@ -75,36 +53,6 @@ operators::Host::Past LogQueries::payment(const base::Xid& xid, bool wait) const
     }
     into_one_order(past.events);
     return past;
-}
-
-// Payments that are over: their last records are indexed where those are that were written a while after them.
-std::vector<operators::Host::Past> LogQueries::payments(std::span<const base::Xid> xids) const {
-    std::vector<Past> all(xids.size());
-    std::int64_t indexed_hlc = INT64_MAX;
-    std::vector<std::shared_ptr<Life>> lives;
-    const std::vector<Node*> nodes = m_members.all();
-    for (const auto& node : m_members) {
-        const auto life = node->reach();
-        lives.push_back(life ? *life : nullptr);
-        if (!life) continue;
-        const auto stats = (*life)->log().stats();  // before the question: what is indexed meanwhile may not be in its answer
-        if (stats.indexed_lsn < stats.synced_lsn) indexed_hlc = std::min(indexed_hlc, stats.indexed_hlc);
-    }
-    auto answers = of_each(lives, xids);
-    for (std::size_t at = 0; at < lives.size(); ++at) {
-        auto& found = answers[at];
-        for (std::size_t i = 0; i < xids.size(); ++i) {
-            if (found) add(all[i], base::Result<storage::FoundRecords>(std::move((*found)[i])), true);
-            if (found) continue;
-            all[i].complete = false;
-            all[i].missing.push_back(nodes[at]->id());
-        }
-    }
-    for (Past& past : all) {
-        into_one_order(past.events);
-        if (indexed_hlc != INT64_MAX && (past.events.empty() || past.events.back().hlc + settled_ns > indexed_hlc)) past.complete = false;
-    }
-    return all;
 }
 
 operators::Host::Past LogQueries::account(base::NodeId id, const std::string& account, std::size_t most, std::uint64_t below) const {

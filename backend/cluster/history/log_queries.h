@@ -20,7 +20,6 @@ class LogQueries {
         : m_members(members), m_clock(clock), m_index_wait_ms(index_wait_ms) {}
 
     Past payment(const base::Xid& xid, bool wait) const;
-    std::vector<Past> payments(std::span<const base::Xid> xids) const;
     Past account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) const;
     base::Result<std::vector<std::string>> banks_named(base::NodeId node, const std::string& account) const;
     base::Result<std::vector<events::EarlierPayment>> paid_like(base::NodeId payer, std::span<const events::Likeness> rows) const;

@@ -19,7 +19,7 @@ namespace {
 using storage::JournalFile;
 
 constexpr std::chrono::seconds heartbeat_interval{1};
-constexpr int hub_waits_max = 4;                      // of half a second each
+constexpr int hub_waits_max = 4;                        // of half a second each
 constexpr std::size_t unwritten_entries_max = 100'000;  // while the file cannot be written
 
 // The state of nodes and faults after a sequence of node events.
@@ -57,7 +57,8 @@ events::Event end_of_fault(const events::Event& fault, std::int64_t hlc) {
 // The events that close the previous run of the daemon: its outage, and the end of its nodes and faults.
 std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journal::Start& start, std::int64_t now_hlc) {
     LastRun run;
-    (void)file.read(JournalFile::Table::node_events, 0, Journal::end_of_time, [&run](events::Event&& event) { run.take(std::move(event)); });
+    (void)file.read(JournalFile::Table::node_events, 0, Journal::end_of_time,
+                    [&run](events::Event&& event) { run.take(std::move(event)); });
     if (!run.last) return {};
     const auto& state = file.state_at_open();
     const bool released = state.beat == JournalFile::Beat::none;
@@ -67,7 +68,7 @@ std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journa
     std::vector<events::Event> closing;
     if (released)
         for (const auto& outage : run.inferred) closing.push_back(view::outage_event(run.last->node, outage));
-    if (end >= start.hlc) return closing;  // The clock was set back, so the length of the outage is unknown.
+    if (end >= std::min(start.hlc, now_hlc)) return closing;  // The clock was set back, so the length of the outage is unknown.
     closing.push_back(view::outage_event(run.last->node, {end, now_hlc, clean}));
     const Text why = closing.back().note()->text;
     // Without a heartbeat, the nodes may have run for long after their last record.
@@ -93,8 +94,9 @@ void Journal::open(const Start& start) {
     const std::uint64_t cluster = m_host.facts().shape.identity;
     auto file = JournalFile::open(m_host.data_file(storage::journal_file), cluster, m_host.now_ns());
     if (!file) {
-        m_open_error = msg("the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1",
-                           file.error().message);
+        m_open_error =
+            msg("the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1",
+                file.error().message);
         warn(m_open_error);
         file = JournalFile::open({}, cluster, 0);
         if (!file) return;
@@ -147,7 +149,8 @@ void Journal::write(When when) {
         return;
     }
     if (m_write_error.empty()) {
-        m_write_error = msg("the journal cannot be written, so recent outages, faults and rejections are missing: %1", written.error().message);
+        m_write_error =
+            msg("the journal cannot be written, so recent outages, faults and rejections are missing: %1", written.error().message);
         warn(m_write_error);
     }
     if (m_unwritten.node_events.size() + m_unwritten.rejections.size() + m_unwritten.faulted.size() > unwritten_entries_max) {

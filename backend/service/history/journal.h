@@ -21,7 +21,7 @@ class Journal {
     static constexpr std::int64_t end_of_time = std::numeric_limits<std::int64_t>::max();
 
     struct Hooks {
-        std::function<void()> publish = {};           // pushes to the hub what the host has only counted so far
+        std::function<void()> publish = {};          // pushes to the hub what the host has only counted so far
         std::function<void(const Text&)> warn = {};  // the file was damaged, or cannot be written
     };
     explicit Journal(Host& host) : Journal(host, Hooks{{}, {}}) {}

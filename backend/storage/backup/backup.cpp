@@ -190,7 +190,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
-          std::pair(std::string_view(storage::types_file), manifest->types), std::pair(std::string_view(storage::journal_file), manifest->journal)}) {
+          std::pair(std::string_view(storage::types_file), manifest->types),
+          std::pair(std::string_view(storage::journal_file), manifest->journal)}) {
         if (!written) continue;
         const auto file = directory / name;
         const auto sum = sum_of(file);

@@ -56,8 +56,8 @@ std::string text(const Manifest& manifest) {
             << "\n";
         if (!log.damage.empty()) out << "damaged " << log.written_lsn << " " << on_one_line(log.damage) << "\n";
     }
-    for (const auto& [name, sum] :
-         {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types), std::pair("journal ", manifest.journal)})
+    for (const auto& [name, sum] : {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules),
+                                    std::pair("types ", manifest.types), std::pair("journal ", manifest.journal)})
         if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
     if (!manifest.journal_damage.empty()) out << "journal-damaged " << on_one_line(manifest.journal_damage) << "\n";
     const std::string lines = out.str();

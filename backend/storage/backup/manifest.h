@@ -39,9 +39,9 @@ struct Manifest {
     std::string name;            // of the cluster
     std::string protocol;        // the line in the data directory's protocol file
     std::vector<SavedLog> logs;
-    std::optional<FileSum> people = {};  // users; absent if only the owner has access
-    std::optional<FileSum> rules = {};   // alert rules; absent if there are none, or in older backups
-    std::optional<FileSum> types = {};   // payment types; absent if only the built-in ones exist
+    std::optional<FileSum> people = {};   // users; absent if only the owner has access
+    std::optional<FileSum> rules = {};    // alert rules; absent if there are none, or in older backups
+    std::optional<FileSum> types = {};    // payment types; absent if only the built-in ones exist
     std::optional<FileSum> journal = {};  // absent in older backups, or if it was damaged
     std::string journal_damage = {};      // why the journal could not be saved
     std::vector<base::NodeId> damaged() const;

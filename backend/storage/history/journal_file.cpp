@@ -155,9 +155,10 @@ base::Result<> JournalFile::append(const Entries& entries, Beat beat, std::int64
     const std::lock_guard lock(m_write_mutex);
     const auto write = [&]() -> base::Result<> {
         Statement event, faulted, state;
-        if (auto prepared = prepare_all(m_writer, {{&event, insert_journal_event},
-                                                   {&faulted, "INSERT OR IGNORE INTO faulted(xid) VALUES(?1)"},
-                                                   {&state, "UPDATE state SET beat=?1, beat_hlc=?2, lost_until_hlc=max(lost_until_hlc, ?3)"}});
+        if (auto prepared =
+                prepare_all(m_writer, {{&event, insert_journal_event},
+                                       {&faulted, "INSERT OR IGNORE INTO faulted(xid) VALUES(?1)"},
+                                       {&state, "UPDATE state SET beat=?1, beat_hlc=?2, lost_until_hlc=max(lost_until_hlc, ?3)"}});
             !prepared)
             return prepared;
         if (auto begun = m_writer.execute("BEGIN IMMEDIATE"); !begun) return begun;

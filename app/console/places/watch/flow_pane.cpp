@@ -20,6 +20,7 @@ QString rate(double perSecond) { return perSecond >= 100 ? feed::countText(stati
 
 plots::MarkerKind markerOf(feed::TimeBarMark::Kind kind) {
     switch (kind) {
+        case feed::TimeBarMark::Kind::Outage:
         case feed::TimeBarMark::Kind::Crash: return plots::MarkerKind::Crash;
         case feed::TimeBarMark::Kind::Restart: return plots::MarkerKind::Restart;
         default: return plots::MarkerKind::Fault;
