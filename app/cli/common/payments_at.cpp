@@ -19,7 +19,7 @@ bool may_have_been_over(const view::Transaction& payment, const client::Coverage
            std::none_of(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.in_doubt(); });
 }
 
-view::CompleteUntil completeness_of(const client::Moment& moment, std::size_t unreported) {
+view::CompleteUntil completeness_of(const client::PointInTime& moment, std::size_t unreported) {
     using Reason = view::CompleteUntil::Reason;
     std::string gaps = moment.missing.english();
     if (gaps.ends_with('.')) gaps.pop_back();
