@@ -129,6 +129,7 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         {"to-approve", translatable("somebody asks a second person to approve a forced outcome")},
         {"to-tell", translatable("over, and its customer waits to hear how it ended")},
         {"look-again", translatable("to be looked at again: its time has come, or it ended before a colleague took it")},
+        {"reminder", translatable("has a reminder, due or not")},
         {"refused", translatable("nothing was paid; in the Audit: an order that was refused")},
         {"faulted", translatable("an injected fault touched it")}, {"drill", translatable("belongs to a drill")}, {"watched", translatable("watched by you")}, {"mine", translatable("you ordered something")}};
     static const std::vector<FilterChoice> none;

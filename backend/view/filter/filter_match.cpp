@@ -100,6 +100,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::to_approve: return tx.to_approve();
         case FilterIs::to_tell: return tx.to_tell();
         case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;
+        case FilterIs::reminder: return tx.look_again_ns != 0;
         case FilterIs::refused: return tx.state == PaymentState::aborted && !tx.duplicates_another();
         case FilterIs::faulted: return tx.faulted;
         case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
