@@ -69,8 +69,8 @@ CREATE INDEX payment_ended ON payment(ended);
 CREATE INDEX payment_flags ON payment(flags) WHERE flags != 0;
 CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
 CREATE TABLE route(id INTEGER PRIMARY KEY, data BLOB NOT NULL UNIQUE, type BLOB NOT NULL);
-CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize='trigram case_sensitive 1');
-CREATE TABLE position(node INTEGER PRIMARY KEY, lsn INTEGER NOT NULL, hlc INTEGER NOT NULL);
+CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize=ascii);
+CREATE TABLE position(node INTEGER NOT NULL, lsn INTEGER NOT NULL, hlc INTEGER NOT NULL);
 CREATE TABLE progress(cluster INTEGER NOT NULL, watermark INTEGER NOT NULL, follower BLOB NOT NULL);
 )";
 
@@ -141,6 +141,33 @@ Result<view::TransactionPtr> decode_payment(std::string_view data) {
     wire::Failure failure;
     if (!wire::Decoder(fields, failure, true).body(*payment)) return damaged_file(msg("%1: %2", failure.path, failure.what));
     return view::TransactionPtr(std::move(payment));
+}
+
+Result<storage::Statement> prepare_sql(storage::Connection& connection, const std::string& sql) {
+    auto statement = storage::Statement::prepare(connection, sql.c_str());
+    if (!statement) return file_error(connection);
+    return statement;
+}
+
+Result<Progress> read_progress(storage::Connection& connection) {
+    auto rows =
+        prepare_sql(connection, "SELECT watermark, follower, node, lsn, hlc FROM progress LEFT JOIN position ORDER BY position.rowid");
+    if (!rows) return rows.error();
+    Progress progress;
+    const auto read = for_each_row(connection, *rows, [&]() -> Result<bool> {
+        progress.watermark_hlc = rows->number(0);
+        progress.follower_state = rows->bytes(1);
+        if (const NodeId node = NodeId::from_packed(static_cast<std::uint64_t>(rows->number(2))); !node.empty())
+            progress.logs.push_back({node, static_cast<std::uint64_t>(rows->number(3)), rows->number(4)});
+        return true;
+    });
+    if (!read) return read.error();
+    return progress;
+}
+
+std::mutex& replacement_mutex() {
+    static std::mutex mutex;
+    return mutex;
 }
 
 base::Error damaged_file(const Text& detail) { return base::data_loss(msg("the payment history file is damaged (%1)", detail)); }

@@ -2,12 +2,14 @@
 // The payment tables of the read model, and how a payment becomes their rows. Internal to this library.
 //
 //   payment   one narrow row per XID: id, then the members of PaymentColumns, then route. Indexes: xid, begun, ended and flags.
-//   body      data: the whole payment (encode_payment), under the same id.
+//   body      data: the whole payment (encode_payment), and sources (PaymentRow), under the same id.
 //   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
 //   grams     the full-text index (grams.h), under the same id.
+//   position, progress: the members of Progress.
 //   excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
 #pragma once
 #include <cstdint>
+#include <mutex>
 #include <string>
 #include <string_view>
 
@@ -25,20 +27,21 @@ extern const char* const payment_schema;
 inline constexpr const char* not_excluded = "payment.id NOT IN temp.excluded";
 
 // The bits of payment.flags. An ordinary committed payment has none. Only a query that says "flags != 0" can use their index.
+// Rare flags have high bits, so that "flags >= bit" skips most of that index.
 namespace flag {
-inline constexpr std::int64_t open = 1 << 0;
+inline constexpr std::int64_t due = 1 << 0;
 inline constexpr std::int64_t refusal = 1 << 1;  // it is aborted, or it or a branch has a reason or a refusal
-inline constexpr std::int64_t slow = 1 << 2;     // it is finished, and its age is above base::limits::stuck_after_ms
-inline constexpr std::int64_t faulted = 1 << 3;
-inline constexpr std::int64_t forced = 1 << 4;    // it has a heuristic outcome, damage, or a request for a forced outcome
-inline constexpr std::int64_t locks = 1 << 5;     // it is in doubt, or a branch holds money or waits for a lock
-inline constexpr std::int64_t acted_on = 1 << 6;  // an operator action concerned it
+inline constexpr std::int64_t faulted = 1 << 2;
+inline constexpr std::int64_t slow = 1 << 3;        // it is finished, and its age is above base::limits::stuck_after_ms
+inline constexpr std::int64_t no_legs = 1 << 4;     // an XA transaction, or its content is unknown
+inline constexpr std::int64_t no_content = 1 << 5;  // Transaction::payment is null
+inline constexpr std::int64_t acted_on = 1 << 6;    // an operator action concerned it
 inline constexpr std::int64_t claimed = 1 << 7;
-inline constexpr std::int64_t to_tell = 1 << 8;
+inline constexpr std::int64_t forced = 1 << 8;  // it has a heuristic outcome, damage, or a request for a forced outcome
 inline constexpr std::int64_t reminder = 1 << 9;
-inline constexpr std::int64_t due = 1 << 10;
-inline constexpr std::int64_t no_legs = 1 << 11;     // an XA transaction, or its content is unknown
-inline constexpr std::int64_t no_content = 1 << 12;  // Transaction::payment is null
+inline constexpr std::int64_t to_tell = 1 << 10;
+inline constexpr std::int64_t locks = 1 << 11;  // it is in doubt, or a branch holds money or waits for a lock
+inline constexpr std::int64_t open = 1 << 12;
 }  // namespace flag
 
 struct PaymentColumns {
@@ -63,9 +66,32 @@ Xid xid_of_key(std::string_view key);
 std::string encode_payment(const view::Transaction& payment);
 Result<view::TransactionPtr> decode_payment(std::string_view data);
 
+Result<Progress> read_progress(storage::Connection& connection);
+
+// The writer locks this while it replaces the file, and a snapshot while it opens the file. Otherwise a snapshot could combine the old
+// database with the new write-ahead log.
+std::mutex& replacement_mutex();
+
 // The last error of the connection: DATA_LOSS if the file is damaged, and ABORTED if the query was cancelled. Use it instead of
 // Connection::error(), whose advice is about logs.
 base::Error file_error(const storage::Connection& connection);
 base::Error damaged_file(const Text& detail);
+
+// Steps through the rows of a bound statement and resets it. `visit` returns Result<bool>, and false stops.
+template <class Visit>
+Result<> for_each_row(storage::Connection& connection, storage::Statement& statement, const Visit& visit) {
+    Result<bool> more = true;
+    while (more.ok() && *more) {
+        const storage::Statement::Step step = statement.step();
+        if (step == storage::Statement::Step::error)
+            more = file_error(connection);
+        else
+            more = step == storage::Statement::Step::row ? visit() : Result<bool>(false);
+    }
+    statement.reset();
+    return more.ok() ? Result<>(base::Ok{}) : more.error();
+}
+
+Result<storage::Statement> prepare_sql(storage::Connection& connection, const std::string& sql);
 
 }  // namespace indoubt::read_model

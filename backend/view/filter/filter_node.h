@@ -175,7 +175,7 @@ bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency 
 bool term_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context);
 // An instant or time of day against `at_ns`.
 bool time_matches(const FilterNode& term, std::int64_t at_ns, const FilterContext& context);
-// When something happened that such a term of any kind matches: a payment began, or ended.
+// When something happened that such a term of any kind matches: a payment began, or ended. The ranges may overlap.
 std::vector<Stretch> times_of(const FilterNode& term, const FilterContext& context);
 // At most so long ago, or not before a time of the clock.
 bool since_matches(const FilterNode& term, std::int64_t at_ns, const FilterContext& context);

@@ -29,6 +29,15 @@ Stretch meant(const FilterValue& value, Zone zone, std::int64_t now_ns) {
 
 Zone zone_of(const FilterValue& value, Zone reader) { return value.utc ? nullptr : reader; }
 
+// utc_of() allows for one change of the clocks. A long range can contain many, but only those near its ends matter.
+std::vector<Stretch> instants_of(Stretch shown, Zone zone) {
+    if (!zone || shown.from >= shown.to - 4 * day_ns) return utc_of(shown, zone);
+    std::vector<Stretch> parts = utc_of({shown.from, shown.from + 2 * day_ns}, zone);
+    parts.push_back({shown.from + day_ns, shown.to - day_ns});
+    for (const Stretch& part : utc_of({shown.to - 2 * day_ns, shown.to}, zone)) parts.push_back(part);
+    return parts;
+}
+
 // The value as a reader of any zone understands it.
 std::string in_utc(const FilterValue& value, Zone zone, std::int64_t now_ns) {
     const Stretch shown = meant(value, zone, now_ns);
@@ -65,11 +74,11 @@ std::vector<Stretch> times_of(const FilterNode& term, const FilterContext& conte
     for (const FilterValue& value : term.values) {
         const Zone zone = zone_of(value, context.zone);
         if (term.field != FilterField::since) {
-            const auto parts = utc_of(meant(value, zone, context.now_hlc), zone);
+            const auto parts = instants_of(meant(value, zone, context.now_hlc), zone);
             times.insert(times.end(), parts.begin(), parts.end());
         } else if (value.clock) {
             times.push_back({first_shown(meant(value, zone, context.now_hlc).from, zone), last_ns});
-        } else {  // what is later than now began just now
+        } else if (value.high.value_or(0) >= 0) {  // what is later than now began just now
             times.push_back(
                 {value.high ? context.now_hlc - *value.high : 0, value.low && *value.low > 0 ? context.now_hlc - *value.low : last_ns});
         }

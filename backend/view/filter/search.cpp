@@ -89,7 +89,7 @@ bool SearchWord::fits(const Transaction& tx) const {
             if (fits_account(leg.account) || (!leg.bank.empty() && fits_account(leg.name()))) return true;
     }
     if (fits_amount(payment.amount)) return true;
-    if (!m_alone && m_decimals.empty() && !m_currency.empty() && m_currency == payment.amount.currency) return true;
+    if (fits_currency(payment.amount.currency)) return true;
     return std::any_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) { return fits_amount(leg.amount); });
 }
 

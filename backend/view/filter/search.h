@@ -24,6 +24,10 @@ class SearchWord {
     const std::vector<std::string>& decimals() const { return m_decimals; }  // of the amount that it may be; none: it is no amount
     Currency currency() const { return m_currency; }                         // that it names, by its code, sign or word
     bool may_be_xid() const { return m_as_xid; }                             // whole, short, or its beginning
+    // For an index: the other ways in which the word can fit, besides as a part of a text.
+    std::string_view account() const { return m_as_account ? std::string_view(m_account) : std::string_view(); }  // empty: it is none
+    const std::array<std::optional<std::int64_t>, 5>& minor_amounts() const { return m_minor; }
+    bool fits_currency(Currency code) const { return !m_alone && m_decimals.empty() && !m_currency.empty() && m_currency == code; }
 
   private:
     bool fits_amount(const events::Amount& amount) const;

@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/read_model/writer.h"
+
+#include <sqlite3.h>
+
+#include <filesystem>
+#include <map>
+#include <mutex>
+#include <system_error>
+#include <utility>
+
+#include "storage/read_model/actions.h"
+#include "storage/read_model/grams.h"
+#include "storage/read_model/schema.h"
+
+namespace indoubt::read_model {
+
+using storage::Connection;
+using storage::Statement;
+
+namespace {
+
+// A power failure may lose the last commits, which the follower then repeats. The write-ahead log shrinks again after a long reader.
+constexpr const char* writer_settings =
+    "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL; PRAGMA cache_size=-16384; PRAGMA wal_autocheckpoint=4096;"
+    "PRAGMA journal_size_limit=33554432; PRAGMA trusted_schema=OFF";
+
+// The members are destroyed in reverse order, so the statements are finalised before the connection closes.
+struct WriterFile {
+    Connection connection;
+    Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_position, put_progress;
+};
+
+}  // namespace
+
+struct Writer::Parts {
+    struct Stored {
+        std::int64_t id = 0;  // 0: there is no such row
+        PaymentRow row;
+    };
+    struct GramChange {
+        view::TransactionPtr before, after;
+    };
+
+    std::string path;
+    std::uint64_t cluster = 0;
+    Progress progress;
+    std::unique_ptr<WriterFile> file;  // null after a failed reset
+
+    Result<> execute(const std::string& sql) const {
+        if (!file->connection.execute(sql.c_str())) return file_error(file->connection);
+        return base::Ok{};
+    }
+
+    template <class... Values>
+    Result<> run(Statement& statement, const Values&... values) const {
+        int index = 0;
+        (statement.bind(++index, values), ...);
+        return for_each_row(file->connection, statement, [] { return Result<bool>(true); });
+    }
+
+    Result<> connect(Connection::Mode mode) {
+        auto connection = Connection::open(path, mode, nullptr);
+        if (!connection) return connection.error();
+        file = std::make_unique<WriterFile>();
+        file->connection = std::move(*connection);
+        return execute(writer_settings);
+    }
+
+    Result<> load() {
+        const auto prepared = storage::prepare_all(
+            file->connection, {{&file->find, "SELECT payment.id, data, sources FROM payment LEFT JOIN body USING(id) WHERE xid = ?"},
+                               {&file->find_route, "SELECT id FROM route WHERE data = ?"},
+                               {&file->put_route, "INSERT INTO route(data, type) VALUES(?, ?)"},
+                               {&file->put_payment,
+                                "REPLACE INTO payment(id, xid, begun, ended, age, due, amount, currency, state, flags, route) "
+                                "VALUES(nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"},
+                               {&file->put_body, "REPLACE INTO body(id, data, sources) VALUES(?, ?, ?)"},
+                               {&file->put_grams, "INSERT INTO grams(rowid, text) VALUES(?, ?)"},
+                               {&file->remove_grams, "INSERT INTO grams(grams, rowid, text) VALUES('delete', ?, ?)"},
+                               {&file->put_position, "INSERT INTO position(node, lsn, hlc) VALUES(?, ?, ?)"},
+                               {&file->put_progress, "UPDATE progress SET watermark = ?, follower = ?"}});
+        if (!prepared) return file_error(file->connection);
+        auto stored = read_progress(file->connection);
+        if (!stored) return stored.error();
+        progress = std::move(*stored);
+        return base::Ok{};
+    }
+
+    // DATA_LOSS: the file has to be replaced. Other errors, such as a full disk, say nothing about its content.
+    Result<> resume() {
+        std::error_code ignored;
+        if (!std::filesystem::exists(path, ignored)) return damaged_file(msg("it has been deleted"));
+        if (auto connected = connect(Connection::Mode::existing); !connected) return connected;
+        const std::string sql = "SELECT count(*) FROM progress, pragma_user_version WHERE user_version = " + std::to_string(file_version) +
+                                " AND cluster = " + std::to_string(static_cast<std::int64_t>(cluster));
+        const auto ours = file->connection.number(sql.c_str());
+        if (!ours) return ours.error().code == base::ErrorCode::internal ? damaged_file(ours.error().message) : ours.error();
+        if (*ours != 1) return damaged_file(msg("it belongs to another version or cluster"));
+        auto loaded = load();
+        if (!loaded && file->connection.result_code() == SQLITE_ERROR) return damaged_file(loaded.error().message);
+        return loaded;
+    }
+
+    Result<> create() {
+        for (const char* suffix : {"-wal", "-shm", "-journal", ""}) {
+            std::error_code error;
+            std::filesystem::remove(path + suffix, error);
+            if (error) return base::unavailable(msg("cannot use %1: %2", path + suffix, base::verbatim(error.message())));
+        }
+        if (auto connected = connect(Connection::Mode::create); !connected) return connected;
+        const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + "INSERT INTO progress VALUES(" +
+                                     std::to_string(static_cast<std::int64_t>(cluster)) +
+                                     ", 0, x''); PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT");
+        return created ? load() : created;
+    }
+
+    Result<> replace() {
+        const std::lock_guard lock(replacement_mutex());
+        if (file) sqlite3_db_config(file->connection.get(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+        file.reset();
+        progress = {};
+        auto created = create();
+        if (!created) file.reset();
+        return created;
+    }
+
+    // A connection keeps working on a deleted file, but no snapshot could read what it writes.
+    Result<> check_present() const {
+        int moved = file ? 0 : 1;
+        if (file) sqlite3_file_control(file->connection.get(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
+        if (moved != 0) return damaged_file(msg("it has been deleted"));
+        return base::Ok{};
+    }
+
+    // Reads rows of id, data and sources.
+    Result<std::vector<Stored>> read(Statement& rows) const {
+        std::vector<Stored> found;
+        const auto done = for_each_row(file->connection, rows, [&]() -> Result<bool> {
+            auto payment = decode_payment(rows.bytes(1));
+            if (!payment) return payment.error();
+            found.push_back({rows.number(0), {std::move(*payment), std::string(rows.bytes(2))}});
+            return true;
+        });
+        if (!done) return done.error();
+        return found;
+    }
+
+    Result<Stored> find(const std::string& key) const {
+        file->find.bind(1, key);
+        auto found = read(file->find);
+        if (!found) return found.error();
+        return found->empty() ? Stored{} : std::move(found->front());
+    }
+
+    std::int64_t inserted_id() const { return sqlite3_last_insert_rowid(file->connection.get()); }
+
+    Result<std::int64_t> route_id(const view::Transaction& payment) const {
+        const std::string data = encode_payment(route_of(payment));
+        std::int64_t id = 0;
+        file->find_route.bind(1, data);
+        auto done = for_each_row(file->connection, file->find_route, [&] {
+            id = file->find_route.number(0);
+            return Result<bool>(false);
+        });
+        if (done && id == 0) done = run(file->put_route, data, payment.payment ? payment.payment->type : std::string());
+        if (!done) return done.error();
+        return id != 0 ? id : inserted_id();
+    }
+
+    Result<> store(const PaymentRow& row, std::map<std::int64_t, GramChange>& changes) const {
+        const view::Transaction& payment = *row.payment;
+        const std::string key = xid_key(payment.xid);
+        const auto old = find(key);
+        if (!old) return old.error();
+        const auto route = route_id(payment);
+        if (!route) return route.error();
+        const PaymentColumns columns = columns_of(payment);
+        if (auto stored = run(file->put_payment, old->id, key, columns.begun, columns.ended, columns.age, columns.due, columns.amount,
+                              columns.currency, columns.state, columns.flags, *route);
+            !stored)
+            return stored;
+        const std::int64_t id = inserted_id();
+        changes.try_emplace(id, GramChange{old->row.payment, nullptr}).first->second.after = row.payment;
+        return run(file->put_body, id, encode_payment(payment), row.sources);
+    }
+
+    // FTS5 writes a new segment whenever the id decreases, so the documents are written last and in order.
+    Result<> index(const std::map<std::int64_t, GramChange>& changes) const {
+        for (const auto& [id, change] : changes) {
+            const std::string after = grams_of(*change.after);
+            if (change.before) {
+                const std::string before = grams_of(*change.before);
+                if (before == after) continue;
+                if (auto removed = run(file->remove_grams, id, before); !removed) return removed;
+            }
+            if (auto added = run(file->put_grams, id, after); !added) return added;
+        }
+        return base::Ok{};
+    }
+
+    Result<> write(const Batch& batch) const {
+        if (auto begun = execute("BEGIN IMMEDIATE; DELETE FROM position"); !begun) return begun;
+        std::map<std::int64_t, GramChange> changes;
+        for (const PaymentRow& row : batch.payments)
+            if (auto stored = store(row, changes); !stored) return stored;
+        if (auto written = write_actions(file->connection, batch.records); !written) return written;
+        for (const LogPosition& log : batch.progress.logs)
+            if (auto stored =
+                    run(file->put_position, static_cast<std::int64_t>(log.node.packed()), static_cast<std::int64_t>(log.lsn), log.hlc);
+                !stored)
+                return stored;
+        if (auto stored = run(file->put_progress, batch.progress.watermark_hlc, batch.progress.follower_state); !stored) return stored;
+        if (auto indexed = index(changes); !indexed) return indexed;
+        return execute("COMMIT");
+    }
+};
+
+Writer::Writer(std::unique_ptr<Parts> parts) : m_parts(std::move(parts)) {}
+Writer::Writer(Writer&&) noexcept = default;
+Writer& Writer::operator=(Writer&&) noexcept = default;
+Writer::~Writer() = default;
+
+Result<Writer> Writer::open(const std::string& path, std::uint64_t cluster) {
+    auto parts = std::make_unique<Parts>();
+    parts->path = path;
+    parts->cluster = cluster;
+    auto opened = parts->resume();
+    if (!opened && opened.error().code == base::ErrorCode::data_loss) opened = parts->replace();
+    if (!opened) return opened.error();
+    return Writer(std::move(parts));
+}
+
+const Progress& Writer::progress() const { return m_parts->progress; }
+
+Result<std::optional<PaymentRow>> Writer::find(const Xid& xid) {
+    if (!m_parts->file) return m_parts->check_present().error();
+    auto stored = m_parts->find(xid_key(xid));
+    if (!stored) return stored.error();
+    return stored->id != 0 ? std::optional(std::move(stored->row)) : std::nullopt;
+}
+
+Result<std::vector<PaymentRow>> Writer::open_payments() {
+    if (auto present = m_parts->check_present(); !present) return present.error();
+    auto rows = prepare_sql(m_parts->file->connection,
+                            "SELECT payment.id, data, sources FROM payment INDEXED BY payment_flags LEFT JOIN body USING(id) "
+                            "WHERE flags != 0 AND flags >= " +
+                                std::to_string(flag::open) + " AND flags & " + std::to_string(flag::open) + " ORDER BY payment.id");
+    if (!rows) return rows.error();
+    auto stored = m_parts->read(*rows);
+    if (!stored) return stored.error();
+    std::vector<PaymentRow> payments;
+    payments.reserve(stored->size());
+    for (Parts::Stored& one : *stored) payments.push_back(std::move(one.row));
+    return payments;
+}
+
+Result<> Writer::commit(const Batch& batch) {
+    if (auto present = m_parts->check_present(); !present) return present;
+    auto written = m_parts->write(batch);
+    if (written)
+        m_parts->progress = batch.progress;
+    else
+        (void)m_parts->execute("ROLLBACK");  // fails if SQLite has already rolled back
+    return written;
+}
+
+Result<> Writer::reset() { return m_parts->replace(); }
+
+}  // namespace indoubt::read_model
