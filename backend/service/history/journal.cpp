@@ -140,6 +140,7 @@ void Journal::write(When when) {
         else
             (view::turned_away(event) != 0 ? m_unwritten.rejections : m_unwritten.node_events).push_back(std::move(event));
     }
+    for (auto& record : m_host.hub().take_lost_records()) m_unwritten.lost_records.push_back(std::move(record));
     if (when == When::changed && m_unwritten.empty()) return;
     m_closed = when == When::last;
     const auto written = m_file->append(m_unwritten, m_closed ? JournalFile::Beat::stopped : JournalFile::Beat::running, m_host.now_ns());
@@ -176,6 +177,10 @@ bool Journal::is_faulted(const base::Xid& xid) const { return m_file && m_file->
 
 std::vector<JournalFile::Faulted> Journal::faulted_after(std::int64_t sequence, std::size_t limit) const {
     return m_file ? m_file->faulted_after(sequence, limit) : std::vector<JournalFile::Faulted>();
+}
+
+std::vector<JournalFile::Lost> Journal::lost_after(std::int64_t sequence, std::size_t limit) const {
+    return m_file ? m_file->lost_after(sequence, limit) : std::vector<JournalFile::Lost>();
 }
 
 Text Journal::missing(std::int64_t from_hlc) const {

@@ -16,7 +16,6 @@ constexpr std::ptrdiff_t marks_max = 10'000;             // the newest
 constexpr std::size_t rejected_max = 5'000;              // events that tell of payments which were turned away
 constexpr std::size_t kept_accounts_max = 20'000;        // a fold with more takes too much memory to lie about
 constexpr std::uint64_t folded_records_max = 2'000'000;  // more are not worth waiting for: their keyframes come soon
-constexpr std::int64_t marks_most_ms = 5'000;            // a start has yet to open their file
 
 // The last record of each node's log before it starts again among these events: what a disk had then says the start itself.
 FoldedLogs::Lsns first_incarnations(const std::vector<events::Event>& list) {
@@ -43,7 +42,6 @@ void add_gap_markers(std::vector<events::Event>& list, DeliveredIncarnations liv
 
 Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t at_hlc, std::size_t most, const std::atomic<bool>& gone,
                             LastFold* last) {
-    (void)keyframes.wait_for_marks(marks_most_ms);
     LogCursor cursor(host);
     cursor.go_behind(at_hlc);
     const LogPlaces middle = cursor.places();

@@ -24,6 +24,7 @@ constexpr const char* journal_tables =
     "CREATE TABLE event(rejection INTEGER NOT NULL, hlc INTEGER NOT NULL, node BLOB NOT NULL, incarnation INTEGER NOT NULL,"
     " seq INTEGER NOT NULL, kind INTEGER NOT NULL, bytes BLOB NOT NULL, checksum INTEGER NOT NULL,"
     " PRIMARY KEY(rejection, hlc, node, incarnation, seq, kind)) WITHOUT ROWID;"
+    "CREATE TABLE lost(sequence INTEGER PRIMARY KEY, hlc INTEGER NOT NULL, bytes BLOB NOT NULL, checksum INTEGER NOT NULL);"
     "CREATE TABLE faulted(sequence INTEGER PRIMARY KEY, xid BLOB NOT NULL UNIQUE);";
 constexpr const char* insert_journal_event = "INSERT OR IGNORE INTO event VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
 
@@ -79,7 +80,7 @@ base::Result<> create_journal(Connection& journal, std::uint64_t cluster, std::i
 
 bool is_intact_journal(Connection& journal) {
     auto check = Statement::prepare(journal, "PRAGMA quick_check(1)");
-    auto rows = Statement::prepare(journal, "SELECT bytes, checksum FROM event");
+    auto rows = Statement::prepare(journal, "SELECT bytes, checksum FROM event UNION ALL SELECT bytes, checksum FROM lost");
     if (!check || !rows || check->step() != Statement::Step::row || check->bytes(0) != "ok") return false;
     auto step = rows->step();
     while (step == Statement::Step::row && static_cast<std::int64_t>(wire::crc32c(rows->bytes(0))) == rows->number(1)) step = rows->step();
@@ -146,7 +147,8 @@ base::Result<> JournalFile::copy(const std::string& from, const std::string& to,
     auto target = Connection::open(to, Connection::Mode::existing, nullptr);
     if (!target) return target.error();
     const std::string until = std::to_string(until_hlc);
-    const std::string trim = "DELETE FROM event WHERE hlc>" + until + ";UPDATE state SET beat_hlc=min(beat_hlc, " + until + ")";
+    const std::string trim = "DELETE FROM event WHERE hlc>" + until + ";DELETE FROM lost WHERE hlc>" + until +
+                             ";UPDATE state SET beat_hlc=min(beat_hlc, " + until + ")";
     if (auto trimmed = target->execute(trim.c_str()); !trimmed) return trimmed;
     return target->sync_file(Operation::syncing);
 }
@@ -154,10 +156,11 @@ base::Result<> JournalFile::copy(const std::string& from, const std::string& to,
 base::Result<> JournalFile::append(const Entries& entries, Beat beat, std::int64_t now_hlc) {
     const std::lock_guard lock(m_write_mutex);
     const auto write = [&]() -> base::Result<> {
-        Statement event, faulted, state;
+        Statement event, faulted, lost, state;
         if (auto prepared =
                 prepare_all(m_writer, {{&event, insert_journal_event},
                                        {&faulted, "INSERT OR IGNORE INTO faulted(xid) VALUES(?1)"},
+                                       {&lost, "INSERT INTO lost(hlc, bytes, checksum) VALUES(?1, ?2, ?3)"},
                                        {&state, "UPDATE state SET beat=?1, beat_hlc=?2, lost_until_hlc=max(lost_until_hlc, ?3)"}});
             !prepared)
             return prepared;
@@ -170,7 +173,16 @@ base::Result<> JournalFile::append(const Entries& entries, Beat beat, std::int64
             faulted.bind(1, key);
             return faulted.run();
         };
-        const bool written = state.run() && std::ranges::all_of(entries.faulted, insert_faulted) &&
+        const auto insert_lost = [&lost](const events::Event& record) {
+            std::string bytes;
+            wire::add_event_to_batch(bytes, record);
+            lost.bind(1, record.hlc);
+            lost.bind(2, bytes);
+            lost.bind(3, static_cast<std::int64_t>(wire::crc32c(bytes)));
+            return lost.run();
+        };
+        const bool written = state.run() && std::ranges::all_of(entries.lost_records, insert_lost) &&
+                             std::ranges::all_of(entries.faulted, insert_faulted) &&
                              std::ranges::all_of(entries.node_events, [&](const auto& one) { return insert_event(event, false, one); }) &&
                              std::ranges::all_of(entries.rejections, [&](const auto& one) { return insert_event(event, true, one); });
         if (!written) return m_writer.error(Operation::write);
@@ -207,6 +219,18 @@ std::vector<JournalFile::Faulted> JournalFile::faulted_after(std::int64_t sequen
     rows->bind(1, sequence);
     while (found.size() < limit && rows->step() == Statement::Step::row)
         if (const auto xid = base::Xid::parse(rows->bytes(1))) found.push_back({rows->number(0), *xid});
+    return found;
+}
+
+std::vector<JournalFile::Lost> JournalFile::lost_after(std::int64_t sequence, std::size_t limit) const {
+    const std::lock_guard lock(read_mutex());
+    std::vector<Lost> found;
+    auto rows = Statement::prepare(reader(), "SELECT sequence, bytes FROM lost WHERE sequence>?1 ORDER BY sequence");
+    if (!rows) return found;
+    rows->bind(1, sequence);
+    while (found.size() < limit && rows->step() == Statement::Step::row)
+        if (auto record = wire::decode_events(rows->bytes(1), wire::Origin::own); record && !record->empty())
+            found.push_back({rows->number(0), std::move(record->front())});
     return found;
 }
 

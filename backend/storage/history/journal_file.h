@@ -34,10 +34,10 @@ class JournalFile {
     const Text& set_aside() const { return m_set_aside; }
 
     struct Entries {
-        std::vector<events::Event> node_events = {}, rejections = {};
+        std::vector<events::Event> node_events = {}, rejections = {}, lost_records = {};
         std::vector<base::Xid> faulted = {};
         std::int64_t lost_until_hlc = 0;  // not 0: entries up to this time were dropped
-        bool empty() const { return node_events.empty() && rejections.empty() && faulted.empty(); }
+        bool empty() const { return node_events.empty() && rejections.empty() && lost_records.empty() && faulted.empty(); }
     };
     // One synced transaction. Entries that the file already has are ignored.
     base::Result<> append(const Entries& entries, Beat beat, std::int64_t now_hlc);
@@ -52,6 +52,12 @@ class JournalFile {
     };
     std::vector<Faulted> faulted_after(std::int64_t sequence, std::size_t limit) const;
     bool is_faulted(const base::Xid& xid) const;
+
+    struct Lost {
+        std::int64_t sequence = 0;
+        events::Event record;
+    };
+    std::vector<Lost> lost_after(std::int64_t sequence, std::size_t limit) const;
 
   private:
     JournalFile() = default;
