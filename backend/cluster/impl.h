@@ -79,10 +79,6 @@ class Cluster::Impl : public operators::Host {
 
     // ---- what only the logs know ----
     Past past_payment(const base::Xid& xid, bool wait) override { return m_queries.payment(xid, wait); }
-    std::vector<Past> past_payments(std::span<const base::Xid> xids) override { return m_queries.payments(xids); }
-    PastPayments search_past(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop) override {
-        return m_queries.search(terms, before, most, stop);
-    }
     Past past_account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) override {
         return m_queries.account(node, account, most, below);
     }

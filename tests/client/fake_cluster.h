@@ -10,6 +10,7 @@
 
 #include "base/account_number.h"
 #include "client/api/operator_client.h"
+#include "client/api/payment_lists.h"
 
 namespace indoubt::tests {
 
@@ -130,6 +131,10 @@ class FakeCluster : public client::OperatorClient {
     base::Result<client::ParkedPayment> withdraw_scheduled(const client::WithdrawOrder&, client::Coverages*) override { return unused(); }
     base::Result<client::TransactionList> list(const std::string&, std::size_t) override { return unused(); }
     base::Result<client::TransactionList> page(const client::PageRequest&, std::stop_token) override { return unused(); }
+    base::Result<client::TransactionList> export_payments(const client::PageRequest& request, const client::TakePayments& take,
+                                                          std::stop_token stop) override {
+        return client::export_by_pages(*this, request, take, stop);
+    }
     base::Result<base::Xid> resolve_reference(const std::string&) override { return unused(); }
     base::Result<view::TransactionPtr> show(const base::Xid&, client::Coverages*) override { return unused(); }
     base::Result<std::vector<events::Event>> timeline(const base::Xid&, client::Coverages*) override { return unused(); }

@@ -41,11 +41,8 @@ class FakeHost : public operators::Host {
         m_while_reading = std::move(run);
     }
     std::function<void(operators::ProgressCallback)> on_payment;  // set before the first one comes
-    std::function<void()> while_searching;      // the same in search_past()
     std::atomic<const std::function<void()>*> while_listing{nullptr};  // in nodes(), on whatever thread
     std::map<base::Xid, std::vector<events::Event>> past;  // payments that its logs know
-    std::atomic<bool> all_logs_asked{true};                // else one of them is not up
-    std::atomic<std::int64_t> indexed_hlc{0};              // not 0: payments that began later are not in the index yet
     std::atomic<int> orders_sent{0}, payments{0};
     events::AccountSettings last_settings;
     int acts = 0;                               // what came through to a node, whatever it was
@@ -193,28 +190,6 @@ class FakeHost : public operators::Host {
     Past past_payment(const base::Xid& xid, bool) override {
         const auto known = past.find(xid);
         return known == past.end() ? Past() : Past{known->second, true, {}};
-    }
-    std::vector<Past> past_payments(std::span<const base::Xid> xids) override {
-        std::vector<Past> all;
-        for (const auto& xid : xids) all.push_back(past_payment(xid, false));
-        return all;
-    }
-    // Each manager's log tells its newest first, and all of them fit.
-    PastPayments search_past(const events::SearchTerms&, const base::Xid& before, std::size_t most, const std::function<bool()>&) override {
-        if (while_searching) while_searching();
-        PastPayments found;
-        found.indexed_hlc = indexed_hlc;
-        found.unread = !all_logs_asked;
-        found.complete = all_logs_asked && found.indexed_hlc == 0;
-        std::map<NodeId, std::size_t> delivered;
-        for (auto one = past.rbegin(); one != past.rend(); ++one) {
-            const base::Xid& xid = one->first;
-            if ((!before.empty() && !(xid < before)) || delivered[xid.coordinator] == most) continue;
-            found.xids.push_back(xid);
-            if (++delivered[xid.coordinator] == most) found.more_below = std::max(found.more_below, xid);
-        }
-        std::erase_if(found.xids, [&](const auto& xid) { return xid < found.more_below; });
-        return found;
     }
     Past past_account(NodeId, const std::string&, std::size_t, std::uint64_t) override { return {}; }
     Orders orders(const events::Position&, std::int64_t, std::size_t) override { return {}; }

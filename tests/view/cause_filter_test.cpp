@@ -2,7 +2,6 @@
 // Payments by what they wait for: cause:ID, or how the id begins.
 #include "events/notes.h"
 #include "support/test_main.h"
-#include "view/filter/archive_query.h"
 #include "view/filter/filter.h"
 #include "view/queries/waited.h"
 #include "view/script.h"
@@ -183,9 +182,6 @@ class CauseFilterTest : public QObject {
         QCOMPARE(found("cause:" + view::ended_id(cause, s.now)), QString());
         cause.kind = view::Cause::Kind::lock_wait;  // no payment tells afterwards that it waited there
         QVERIFY(found("cause:" + view::ended_id(cause, s.now)).contains(QStringLiteral("no cause is called")));
-        const auto in_logs = [](const std::string& text) { return view::archive_query(*view::Filter::parse(text), {}).finished; };
-        QVERIFY(in_logs("cause:node-suspended.B.1700000000000000000.1700000041000000000"));
-        QVERIFY(!in_logs("cause:node-suspended.B.1700000000000000000"));
     }
 
     void it_is_completed_with_what_is_wrong_now() {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments by who works on them.
 #include "support/test_main.h"
-#include "view/filter/archive_query.h"
 #include "view/filter/filter.h"
 
 using namespace indoubt;
@@ -108,10 +107,6 @@ class FilterClaimedTest : public QObject {
         QCOMPARE(offered.candidates.size(), std::size_t{2});
         QCOMPARE(offered.candidates[0].text, std::string("me"));
         QCOMPARE(offered.candidates[1].text, std::string("none"));
-    }
-    void the_logs_are_searched_for_it_too() {
-        const auto query = view::archive_query(*Filter::parse("claimed:me ref:INV-7"), {});
-        QVERIFY(query.finished);  // a payment is claimed also when it is over
     }
 };
 

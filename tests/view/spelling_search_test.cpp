@@ -2,7 +2,6 @@
 // Whoever looks for a name finds it, whichever way it was typed and whichever way it is stored: in search, in filters and among accounts.
 #include "support/test_main.h"
 #include "view/filter/account_words.h"
-#include "view/filter/archive_query.h"
 #include "view/filter/filter.h"
 #include "view/filter/search.h"
 #include "view/script.h"
@@ -62,14 +61,14 @@ class SpellingSearchTest : public QObject {
     }
 
     // Their index has accounts without blanks and hyphens.
-    void logs_are_asked_for_an_account_by_what_their_index_holds_of_it_data() {
+    void an_account_is_found_with_or_without_separators_data() {
         QTest::addColumn<QString>("account");
         QTest::addColumn<QString>("typed");
         for (const char* typed : {"lu28-9990", "LU28", "lu289990", "IBAN LU28-9990", "LU28-9990-0000-0047-1200", "*1200"})
             QTest::addRow("%s", typed) << "LU289990000000471200" << typed;
         for (const char* typed : {"12-3456", "3456-7", "12-3456-7"}) QTest::addRow("%s", typed) << "12-3456-7" << typed;
     }
-    void logs_are_asked_for_an_account_by_what_their_index_holds_of_it() {
+    void an_account_is_found_with_or_without_separators() {
         QFETCH(QString, account);
         QFETCH(QString, typed);
         Script s;
@@ -79,8 +78,6 @@ class SpellingSearchTest : public QObject {
         const view::View view = fold(s.log);
         const auto filter = view::Filter::parse("account:\"" + typed.toStdString() + "\"");
         QVERIFY(filter.ok() && filter->matches(view.at(0), {&view, 0, 0, "", nullptr}));
-        const std::string asked = view::archive_query(*filter, {}).terms.text;
-        QVERIFY2(!asked.empty() && events::search_key(account.toStdString()).find(asked) != std::string::npos, asked.c_str());
     }
 
     void an_account_is_found_by_its_holder_data() { rows({"müller", "mu\u0308ller", "MULLER", "muller jorg", "mul eur"}); }

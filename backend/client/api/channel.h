@@ -47,18 +47,20 @@ class Target {
             if (coverage) *coverage = from_message(reply.coverage());
         return reply;
     }
-    // An answer that comes in several parts, of which the last is complete(); `take` may refuse one.
+    // An answer that comes in several parts, of which the last is complete() if the message has that field; `take` may refuse one.
     template <class Request, class Reply>
     using Stream = std::unique_ptr<grpc::ClientReader<Reply>> (Stub::*)(grpc::ClientContext*, const Request&);
     template <class Request, class Reply, class Take>
     Result<> read(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
                   const std::stop_token& stop = {}) {
-        bool complete = false;
+        bool begun = false, complete = false;
         auto done = call(deadline, stop, [&](grpc::ClientContext& context) -> Result<grpc::Status> {
+            if (begun) return base::unavailable(msg("the answer of %1 broke off; try again", name()));  // a second call would repeat parts
             auto reader = (stub().*method)(&context, request);
             Result<> taken = base::Ok{};
             for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) {
-                complete = reply.complete();
+                begun = complete = true;
+                if constexpr (requires { reply.complete(); }) complete = reply.complete();
                 taken = take(reply);
             }
             if (!taken) context.TryCancel();

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <atomic>
 #include <set>
-#include <unordered_set>
 
 #include "base/account_number.h"
 #include "client/api/channel.h"
 #include "client/api/convert.h"
 #include "client/api/merged_parts.h"
 #include "client/api/past.h"
+#include "client/api/payment_lists.h"
 #include "client/api/rule_calls.h"
 #include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
@@ -69,8 +69,13 @@ class GrpcClient final : public OperatorClient {
         return from_message(reply->payment());
     }
 
-    Result<TransactionList> list(const std::string& filter, std::size_t limit) override;
+    Result<TransactionList> list(const std::string& filter, std::size_t limit) override { return list_by_pages(*this, filter, limit); }
     Result<TransactionList> page(const PageRequest& request, std::stop_token stop) override { return page_of_payments(*m_target, request, stop); }
+    Result<TransactionList> export_payments(const PageRequest& request, const TakePayments& take, std::stop_token stop) override {
+        auto streamed = stream_payments(*m_target, request, take, stop);
+        if (streamed || streamed.error().code != base::ErrorCode::unimplemented) return streamed;
+        return export_by_pages(*this, request, take, stop);
+    }
     Result<Xid> resolve_reference(const std::string& text) override {
         v1::ResolveReferenceRequest request;
         request.set_text(text);
@@ -314,41 +319,6 @@ Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
     });
     if (!done && done.error().code == base::ErrorCode::unimplemented)
         return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version, which cannot list orders; start it with this one")};
-    if (!done) return done.error();
-    return list;
-}
-
-Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t limit) {
-    if (limit == 0) limit = list_default;
-    TransactionList list;
-    // Between two pages a payment may leave the service's memory: then the logs tell it again.
-    std::unordered_set<Xid, base::IdHash> known;
-    bool gaps = false;  // some page lacked a log, or payments that were not indexed yet
-    v1::ListTransactionsRequest request;
-    request.set_limit(limit);
-    auto done = filtered_pages(&Stub::ListTransactions, request, filter, [&](const auto& reply) -> Result<bool> {
-        const bool first = request.page_token().empty(), last = reply.next_page_token().empty();
-        if (first) {
-            list.matched = reply.matched();
-            list.now_hlc = reply.now_hlc();
-        }
-        const auto before = static_cast<std::ptrdiff_t>(list.transactions.size());
-        if (auto read = read_all(reply.transactions(), list.transactions); !read) return read.error();
-        const auto again = std::remove_if(list.transactions.begin() + before, list.transactions.end(), [&](const auto& one) { return !known.insert(one->xid).second; });
-        list.transactions.erase(again, list.transactions.end());
-        list.coverage = from_message(reply.coverage());
-        // The total is known after the last page, or from a full first page that counted every match.
-        const std::size_t rows = list.transactions.size();
-        gaps = gaps || (reply.incomplete() && (!reply.missing().empty() || reply.indexed_hlc() != 0));
-        list.complete = !gaps && !reply.incomplete() && (last || (first && rows >= limit));
-        if (!first) list.matched = last ? rows : std::max<std::uint64_t>(list.matched, rows);
-        list.looked_back_hlc = reply.looked_back_hlc();
-        if (!reply.missing().empty()) list.missing = missing_of(reply);
-        if (reply.indexed_hlc() != 0) list.indexed_hlc = list.indexed_hlc == 0 ? reply.indexed_hlc() : std::min<std::int64_t>(list.indexed_hlc, reply.indexed_hlc());
-        request.set_limit(limit - std::min(limit, list.transactions.size()));
-        // A page may be short because its time ran out. Only one that made no progress ends the search early.
-        return rows < limit && reply.next_page_token() != request.page_token();
-    });
     if (!done) return done.error();
     return list;
 }

@@ -7,6 +7,7 @@
 
 #include "client/api/merged_parts.h"
 #include "client/api/past.h"
+#include "client/api/payment_lists.h"
 #include "client/api/sources.h"
 
 namespace indoubt::client {
@@ -56,10 +57,10 @@ class MergedClient final : public OperatorClient {
         return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.withdraw_scheduled(order, coverage); });
     }
 
-    Result<TransactionList> list(const std::string& filter, std::size_t limit) override;
-    Result<TransactionList> page(const PageRequest& request, std::stop_token stop) override {
-        if (auto error = strangers()) return *error;
-        return page_of_all(m_parts, request, stop);
+    Result<TransactionList> list(const std::string& filter, std::size_t limit) override { return list_by_pages(*this, filter, limit); }
+    Result<TransactionList> page(const PageRequest& request, std::stop_token stop) override;
+    Result<TransactionList> export_payments(const PageRequest& request, const TakePayments& take, std::stop_token stop) override {
+        return export_by_pages(*this, request, take, stop);
     }
     Result<Xid> resolve_reference(const std::string& text) override;
     Result<std::vector<Xid>> exact_matches(const std::string& text) override;
@@ -269,20 +270,22 @@ Result<ClusterInfo> MergedClient::info() {
     return merged;
 }
 
-Result<TransactionList> MergedClient::list(const std::string& filter, std::size_t limit) {
-    std::optional<base::Error> refused;  // the filter: the same everywhere
-    bool all_answered = true;
-    auto merged = together<TransactionList>([&](OperatorClient& part) {
-        auto list = part.list(filter, limit);
-        all_answered = all_answered && list.ok();
-        if (!list && list.error().code == base::ErrorCode::invalid_argument) refused = list.error();
-        return list;
+Result<TransactionList> MergedClient::page(const PageRequest& request, std::stop_token stop) {
+    std::optional<base::Error> failed, refused;
+    Coverages coverage;
+    auto pages = everyone<TransactionList>(&coverage, [&](OperatorClient& part, Coverages* own) {
+        auto page = part.page(request, stop);
+        if (page) *own = page->coverage;
+        else if (page.error().code == base::ErrorCode::invalid_argument || stop.stop_requested()) refused = page.error();
+        else failed = page.error();
+        return page;
     });
     if (refused) return *refused;
-    if (!merged) return merged;
-    merged->complete = merged->complete && all_answered;
-    if (limit > 0 && merged->transactions.size() > limit) merged->transactions.resize(limit);
-    return merged;
+    if (!pages) return pages.error();
+    TransactionList all = merged_page(std::move(pages).value(), request);
+    all.coverage = std::move(coverage);
+    if (failed) all.complete_until = {0, view::CompleteUntil::Reason::other_service, 0, failed->message};
+    return all;
 }
 
 Result<Xid> MergedClient::resolve_reference(const std::string& text) {

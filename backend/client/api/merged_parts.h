@@ -25,9 +25,9 @@ void append(std::vector<T>& to, std::vector<T>&& more) {
 
 // Of one or more answers; past.h has those of the history.
 ClusterInfo merged(std::vector<ClusterInfo>&& parts);
-TransactionList merged(std::vector<TransactionList>&& parts);  // a payment that several know is listed once
-OrderReply merged(std::vector<OrderReply>&& parts);            // only the texts: what one service has missed is another's to do
-OrderList merged(std::vector<OrderList>&& parts);              // the caller adds `missing`: which logs could not be read
+TransactionList merged_page(std::vector<TransactionList>&& parts, const PageRequest& request);  // each payment is listed once
+OrderReply merged(std::vector<OrderReply>&& parts);  // only the texts: what one service has missed is another's to do
+OrderList merged(std::vector<OrderList>&& parts);    // the caller adds `missing`: which logs could not be read
 AccountList merged(std::vector<AccountList>&& parts);
 
 // One sink for the streams of several services. It is not called from two threads at once, and what it has is whole when each service has
@@ -92,9 +92,5 @@ class Nowhere : public SubmitSession {
   private:
     base::Error m_error;
 };
-
-// A page of each service that has more, joined. Errors: of the filter; or nobody has answered.
-Result<TransactionList> page_of_all(const std::vector<std::unique_ptr<OperatorClient>>& services, const PageRequest& request,
-                                    const std::stop_token& stop);
 
 }  // namespace indoubt::client

@@ -78,7 +78,7 @@ class StateReader final : public EventSink {
 }  // namespace
 
 base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std::function<void(events::Event&&)>& take) {
-    const auto newest = client.list({}, 1);  // by the cluster's clock, which may be ahead of ours
+    const auto newest = client.list("is:open", 1);  // by the cluster's clock, which may be ahead of ours
     const auto here = std::chrono::system_clock::now().time_since_epoch();
     const std::int64_t asked_ns =
         newest && newest->now_hlc != 0 ? newest->now_hlc : std::chrono::duration_cast<std::chrono::nanoseconds>(here).count();

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/history/past.h"
+#include "view/filter/lookups.h"
 #include "view/fold/damage.h"
 #include "view/queries/own_accounts.h"
 
@@ -22,27 +23,19 @@ constexpr std::size_t chained_at_once = 256, links_most = 1000;
 
 bool aborted(const view::Transaction& payment) { return outcome_of(payment) == events::Outcome::abort; }
 
-// What began since this process did is in the view, until that is full: up to when the logs have to be searched whole.
-std::int64_t view_begins_ns(const view::View& view, std::int64_t from_ns) {
-    if (view.dropped() == 0) return from_ns;
-    for (std::size_t i = 0; i < view.size(); ++i)
-        if (const auto& one = view.at(i); !one.open() && one.heuristic == events::Heuristic::none) return std::max(from_ns, one.begun_hlc);
-    return std::max(from_ns, view.last_hlc());
-}
-
 using PaymentFits = std::function<bool(const events::Payment&)>;
 
-// Payments that fit, of those that the terms find and `seen` does not have. `seen` is copied before the logs are read, so it still has
-// what leaves the view meanwhile.
-Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const view::View& seen, const events::SearchTerms& terms,
-                                                      const PaymentFits& fits, std::int64_t from_ns) {
+// The payments that fit, oldest first. The filter must select at least those.
+Result<std::vector<view::TransactionPtr>> in_the_history(Host& host, const view::Filter& filter, const PaymentFits& fits) {
     std::vector<view::TransactionPtr> found;
     const auto until = host.clock().now() + chain_most;
     const auto too_late = [&] { return host.clock().now() >= until; };
-    const bool complete = each_logged_payment(host, seen, terms, from_ns, too_late, [&](view::TransactionPtr one) {
-        if (!one->duplicates_another() && fits(*one->payment)) found.push_back(std::move(one));
+    const auto searched = search_history(host, filter, too_late, [&](view::TransactionPtr one) {
+        if (one->payment && !one->duplicates_another() && fits(*one->payment)) found.push_back(std::move(one));
+        return true;
     });
-    if (!complete) return not_all_asked(host);
+    if (!searched) return searched.error();
+    std::ranges::reverse(found);
     return found;
 }
 
@@ -54,25 +47,23 @@ std::vector<view::TransactionPtr> in_the_view(const view::View& view, const Paym
     return found;
 }
 
-// The payments that continue one of those with these keys, oldest first.
-Result<std::vector<view::TransactionPtr>> continuing(Host& host, const view::View& seen, const std::set<std::string>& keys,
-                                                     std::int64_t from_ns) {
+// Its follow-ups can only have begun in this process.
+bool was_paid_since(const view::Transaction& payment, std::int64_t from_ns) {
+    return payment.whole_payment && payment.begun_hlc >= from_ns && outcome_of(payment) == events::Outcome::commit;
+}
+
+// The payments that continue one of those with these keys, oldest first. `recent`: they can only have begun in this process.
+Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<std::string>& keys, bool recent) {
     if (keys.empty()) return std::vector<view::TransactionPtr>();
     const auto follows = [&](const events::Payment& payment) { return !payment.follows.empty() && keys.contains(payment.follows); };
-    events::SearchTerms terms{.op = events::SearchTerms::Op::any_of};
-    for (const std::string& key : keys) terms.parts.push_back(whole_text(key));
-    auto found = in_the_logs(host, seen, terms, follows, view_begins_ns(seen, from_ns));
-    if (!found) return found;
-    for (auto& one : in_the_view(seen, follows)) found->push_back(std::move(one));
-    std::stable_sort(found->begin(), found->end(), [](const auto& a, const auto& b) { return a->begun_hlc < b->begun_hlc; });
-    return found;
+    if (const view::View seen = host.hub().snapshot(); recent && seen.dropped() == 0 && seen.gaps() == 0) return in_the_view(seen, follows);
+    return in_the_history(host, view::following(keys), follows);
 }
 
 Result<view::TransactionPtr> payment_by_xid(Host& host, const Xid& xid) {
-    if (auto known = host.hub().find(xid); known && known->payment) return known;
-    auto past = past_transaction(host, xid);
-    if (past.transaction && past.transaction->payment) return past.transaction;
-    return past.complete ? unknown_payment(xid) : not_all_asked(host);
+    const auto found = find_payment(host, xid);
+    if (found.transaction && found.transaction->payment) return found.transaction;
+    return found.complete ? unknown_payment(xid) : not_all_asked(host);
 }
 
 }  // namespace
@@ -110,54 +101,30 @@ Result<> may_continue(const types::Type& type, const view::Transaction& before, 
     return base::Ok{};
 }
 
-events::SearchTerms whole_text(const std::string& text) {
-    return {.op = events::SearchTerms::Op::text, .text = events::search_key(text), .from_start = true, .to_end = true};
-}
-
-bool each_logged_payment(Host& host, const view::View& seen, const events::SearchTerms& terms, std::int64_t from_ns,
-                         const std::function<bool()>& stop, const std::function<void(view::TransactionPtr)>& take) {
-    bool complete = true;
-    for (Xid below;;) {
-        const auto next = host.search_past(terms, below, chained_at_once, stop);
-        if (!next.complete || (next.indexed_hlc != 0 && next.indexed_hlc < from_ns)) complete = false;
-        for (const Xid& xid : next.xids) {
-            if (seen.index_of(xid) != view::View::npos) continue;
-            auto one = host.hub().find(xid);  // it may have begun since
-            if (!one || !one->payment) one = past_transaction(host, xid, false).transaction;
-            if (one && one->payment)
-                take(std::move(one));
-            else
-                complete = false;
-        }
-        below = next.more_below;
-        if (below.empty()) return complete;
-        if (stop()) return false;
-    }
-}
+view::Filter reserving_filter() { return view::with_account("/reserved"); }
 
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key) {
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
-    const view::View seen = host.hub().snapshot();
-    auto found = in_the_view(seen, has_key);
-    if (std::ranges::all_of(found, [](const auto& one) { return aborted(*one); })) {
-        const auto older = in_the_logs(host, seen, whole_text(key), has_key, 0);
-        if (!older) return older.error();
-        found.insert(found.end(), older->begin(), older->end());
+    auto found = in_the_view(host.hub().snapshot(), has_key);
+    if (std::ranges::all_of(found, [](const auto& one) { return aborted(*one) || !one->whole_payment; })) {
+        auto all = in_the_history(host, view::with_reference(key), has_key);
+        if (!all) return all.error();
+        found = std::move(all).value();
     }
     if (found.empty()) return view::TransactionPtr();
     const auto paid = std::ranges::find_if(found, [](const auto& one) { return !aborted(*one); });
     return paid == found.end() ? found.back() : *paid;
 }
 
-Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::string& key, std::int64_t from_ns) {
-    const view::View seen = host.hub().snapshot();
-    auto found = continuing(host, seen, {key}, from_ns);
+Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns) {
+    const bool recent = was_paid_since(payment, from_ns);
+    auto found = continuing(host, {payment.payment->idempotency_key}, recent);
     if (!found) return found;
     std::set<std::string> returnable;
     for (const auto& one : *found)
         if (!aborted(*one) && one->payment->type != types::return_type && std::ranges::none_of(one->payment->legs, types::is_reserved))
             returnable.insert(one->payment->idempotency_key);
-    const auto returns = continuing(host, seen, returnable, from_ns);
+    const auto returns = continuing(host, returnable, recent);
     if (!returns) return returns.error();
     found->insert(found->end(), returns->begin(), returns->end());
     return found;
@@ -174,13 +141,13 @@ ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::Transa
 
 Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns) {
     std::erase_if(authorisations, [](const auto& one) { return aborted(*one); });
-    const view::View seen = host.hub().snapshot();
     std::vector<ChainLink> open;
     for (std::size_t first = 0; first < authorisations.size(); first += chained_at_once) {
         const auto some = std::span(authorisations).subspan(first, std::min(chained_at_once, authorisations.size() - first));
         std::set<std::string> keys;
         for (const auto& one : some) keys.insert(one->payment->idempotency_key);
-        auto follow_ups = continuing(host, seen, keys, from_ns);
+        const bool recent = std::ranges::all_of(some, [&](const auto& one) { return was_paid_since(*one, from_ns); });
+        auto follow_ups = continuing(host, keys, recent);
         if (!follow_ups) return follow_ups.error();
         std::erase_if(*follow_ups, [](const auto& next) { return outcome_of(*next) != events::Outcome::commit; });
         for (const auto& one : some)
@@ -200,17 +167,15 @@ Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::Accou
         }
         return takes_part && reserves;
     };
-    auto found = in_the_view(seen, authorises);
-    for (const view::NodeRow& bank : seen.nodes()) {
+    const bool any_reserved = std::ranges::any_of(seen.nodes(), [&](const view::NodeRow& bank) {
         const auto reserved = seen.account(bank.node, reserved_at(bank.node));
-        if (!reserved || reserved->posted_minor == 0) continue;  // of nobody, so no log has to be asked
-        const events::SearchTerms terms{.op = events::SearchTerms::Op::all_of,
-                                        .parts = {whole_text(base::parts_of(account.account).number), whole_text(reserved->account)}};
-        const auto older = in_the_logs(host, seen, terms, authorises, view_begins_ns(seen, from_ns));
-        if (!older) return older.error();
-        found.insert(found.end(), older->begin(), older->end());
-    }
-    return still_open(host, std::move(found), from_ns);
+        return reserved && reserved->posted_minor != 0;
+    });
+    // Without reserved money, only an authorisation that is not booked yet can be open, and the hub has it.
+    if (!any_reserved) return still_open(host, in_the_view(seen, authorises), from_ns);
+    auto found = in_the_history(host, view::with_account(base::parts_of(account.account).number).with(reserving_filter()), authorises);
+    if (!found) return found.error();
+    return still_open(host, std::move(found).value(), from_ns);
 }
 
 Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t from_ns) {
@@ -228,7 +193,7 @@ Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t
     while (!next.empty() && chain.size() < links_most) {
         const auto payment = std::move(next.back());
         next.pop_back();
-        auto follow_ups = follow_ups_of(host, payment->payment->idempotency_key, from_ns);
+        auto follow_ups = follow_ups_of(host, *payment, from_ns);
         if (!follow_ups) return follow_ups.error();
         chain.push_back(with_rest(payment, *follow_ups));
         std::erase_if(*follow_ups, [&](const auto& one) { return one->payment->follows != payment->payment->idempotency_key; });

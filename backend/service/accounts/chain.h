@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that continue each other: an authorisation, its capture, refunds. From the view, and from the logs where they are older than it.
-// On a worker. Internal to operator.
+// Payments that continue each other: an authorisation, its capture, refunds. Every answer is exact, or UNAVAILABLE while the history is
+// incomplete. Recent payments are answered from the hub alone, so they do not depend on the read model. On a worker. Internal to operator.
 #pragma once
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "payments/types/follow_ups.h"
 #include "payments/types/type.h"
 #include "service/host/host.h"
+#include "view/filter/filter.h"
 
 namespace indoubt::operators {
 
@@ -24,22 +24,17 @@ bool is_misbooked(const view::Transaction& payment);
 // FAILED_PRECONDITION says why a follow-up of this type cannot continue the payment now, whatever is left of it.
 Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns);
 
-events::SearchTerms whole_text(const std::string& text);
-// Calls `take` for each payment that the terms find in the logs and that `seen` lacks, newest first. False if the search was not complete
-// up to `from_ns`: a log could not be read, or `stop` returned true.
-bool each_logged_payment(Host& host, const view::View& seen, const events::SearchTerms& terms, std::int64_t from_ns,
-                         const std::function<bool()>& stop, const std::function<void(view::TransactionPtr)>& take);
+// Selects at least the payments that move reserved money.
+view::Filter reserving_filter();
 
 // The payment with that idempotency key which paid, or may still: an aborted one only if there is no other. Null: nobody knows one.
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key);
 
-// What continues it directly, and the returns of its refunds. `from_ns`: when this process began; logs of before have to be searched whole.
-// Errors: UNAVAILABLE: not every log could be, so nobody knows what is left.
-Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::string& key, std::int64_t from_ns);
+// What continues it directly, and the returns of its refunds. `from_ns`: when this process began.
+Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns);
 ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups);
 
-// Those of the authorisations for which a bank keeps money, or may soon. `left` counts only committed follow-ups. `from_ns` and errors as
-// above.
+// Those of the authorisations for which a bank keeps money, or may soon. `left` counts only committed follow-ups. `from_ns` is as above.
 Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns);
 // The open authorisations that have this account as their payer or payee.
 Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::AccountRow& account, std::int64_t from_ns);

@@ -2,7 +2,6 @@
 #include "service/grpc/queries.h"
 
 #include <algorithm>
-#include <chrono>
 #include <map>
 #include <utility>
 
@@ -23,8 +22,6 @@ namespace {
 using grpc::Status;
 
 constexpr std::size_t records_most = 20000;
-constexpr auto search_most = std::chrono::milliseconds(3000);  // then the page is what was found so far
-constexpr auto probe_most = std::chrono::milliseconds(300);     // to find out whether the logs add to a total
 constexpr int numbers_most = 10000;
 
 
@@ -36,19 +33,6 @@ std::size_t put_events(const std::vector<events::Event>& events, std::size_t fir
     for (; next < events.size() && encoded.size() < page_bytes_max; ++next) wire::add_event_to_batch(encoded, events[next]);
     put_batch(std::move(encoded), packed, batch);
     return next;
-}
-
-// Where a list of payments goes on: below the one that was told last, or, if that has left, below its time.
-std::optional<std::size_t> place_below(const view::View& view, const std::string& token) {
-    if (token.empty()) return view.size();
-    PageToken reader(token);
-    const auto xid = Xid::parse(reader.word());
-    const auto begun = reader.number<std::int64_t>();
-    if (!xid || !begun) return std::nullopt;
-    if (const std::size_t at = view.index_of(*xid); at != view::View::npos) return at;
-    std::size_t place = view.size();
-    while (place > 0 && view.at(place - 1).begun_hlc >= *begun) --place;
-    return place;
 }
 
 // Of a payment that is long over, the hub may have nothing but a note that somebody wrote on it today.
@@ -67,134 +51,19 @@ void add_past(Host& host, const Xid& xid, std::vector<events::Event>& events) {
     for (auto& [position, event] : all) events.push_back(std::move(event));
 }
 
-std::string place_of(const view::Transaction& transaction) { return transaction.xid.text() + " " + std::to_string(transaction.begun_hlc); }
-
-// Where a list begins that goes on below a payment somebody has: in the view, if that one is there, else below its number.
-std::size_t place_before(const view::View& view, const Xid& below) {
-    if (const std::size_t at = view.index_of(below); at != view::View::npos) return at;
-    std::size_t place = view.size();
-    while (place > 0 && !(view.at(place - 1).xid < below)) --place;
-    return place;
-}
-
-constexpr std::string_view past_word = "past";
-
-// Where the logs go on, if the page before ended among them.
-std::vector<Xid> past_places_of(const std::string& token) {
-    PageToken reader(token);
-    std::vector<Xid> places;
-    if (reader.word() != past_word) return places;
-    while (!reader.rest().empty())
-        if (const auto xid = Xid::parse(reader.word())) places.push_back(*xid);
-    return places;
-}
-
-// False only if the logs were searched to their end and have no match that `view` lacks.
-bool logs_may_match(Host& host, const view::View& view, const view::Filter& filter, const Patience& patience) {
-    if (patience.hurried) return true;
-    const auto past = past_matches(host, view, filter, 1, {}, {std::chrono::steady_clock::now() + probe_most, patience.given_up, true});
-    return !past.complete || !past.found.empty() || !past.left.empty();
-}
-
 }  // namespace
-
-Status list_transactions(Host& host, const v1::ListTransactionsRequest& request, v1::ListTransactionsReply& reply, const GivenUp& given_up) {
-    auto filter = view::Filter::parse(request.filter());
-    if (!filter) return to_status(filter.error());
-    const std::size_t limit = page_rows(request.limit());
-    const bool hurried = request.within_ms() != 0;
-    const Patience patience{std::chrono::steady_clock::now() + (hurried ? std::chrono::milliseconds(request.within_ms()) : search_most), given_up, hurried};
-    const std::int64_t told_hlc = host.hub().watermark();  // before the view is taken: it has at least that
-    const view::View view = host.hub().snapshot();
-    const view::FilterContext context = filter_context(&view, told_hlc);
-    std::vector<Xid> past_from = past_places_of(request.page_token());
-    auto place = !past_from.empty() ? std::optional<std::size_t>(0) : place_below(view, request.page_token());
-    if (!place) return to_status(bad_page_token());
-    Xid below;
-    if (request.has_below()) {
-        const auto named = from_message(request.below());
-        if (!named) return to_status(named.error());
-        below = *named;
-        if (request.page_token().empty()) place = place_before(view, below);
-        if (past_from.empty()) past_from = past_places(host.facts().shape, below);
-    }
-    const bool first_page = request.page_token().empty() && below.empty();
-    std::uint64_t matched = 0;
-    std::size_t bytes = 0, told = 0;
-    const view::Transaction* last = nullptr;
-    for (std::size_t i = *place; i > 0; --i) {
-        constexpr std::size_t looked_at_between = 1024;
-        const view::Transaction& transaction = view.at(i - 1);
-        if (i % looked_at_between == 0 && i != *place && (hurried || given_up) && patience.over()) {
-            if (given_up && given_up()) return {grpc::StatusCode::CANCELLED, "the caller gave up"};
-            if (hurried && reply.next_page_token().empty()) reply.set_next_page_token(place_of(view.at(i)));
-            if (hurried) break;
-        }
-        if (!filter->empty() && !filter->matches(transaction, context)) continue;
-        ++matched;
-        if (told < limit && bytes < page_bytes_max) {
-            auto* added = reply.add_transactions();
-            to_message(transaction, *added);
-            bytes += added->ByteSizeLong();
-            ++told;
-            last = &transaction;
-            continue;
-        }
-        if (reply.next_page_token().empty() && last) reply.set_next_page_token(place_of(*last));
-        if (!first_page || filter->empty()) break;  // nobody wants to know how many more
-    }
-    if (filter->empty()) matched = view.size();
-    // Below what the view holds comes what only the logs still know.
-    if (reply.next_page_token().empty() && told < limit) {
-        auto past = past_matches(host, view, *filter, limit - told, past_from, patience);
-        if (given_up && given_up()) return {grpc::StatusCode::CANCELLED, "the caller gave up"};
-        reply.set_looked_back_hlc(past.looked_back_hlc);
-        reply.set_indexed_hlc(past.indexed_hlc);
-        const auto nodes = host.nodes();
-        const bool all_up = std::all_of(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.state == "up"; });
-        // Under load an index is always a little behind: indexed_hlc says so, and no log is missing for that.
-        if (!past.complete && (past.indexed_hlc == 0 || past.unread || !all_up)) to_fields(whose_log_is_missing(host), reply.mutable_missing(), reply.mutable_missing_ids());
-        reply.set_incomplete(!past.complete || (!past.left.empty() && told + past.found.size() < limit));
-        for (std::size_t i = 0; i < past.found.size(); ++i) {
-            if (bytes >= page_bytes_max) {
-                past.keep(i);
-                break;
-            }
-            auto* added = reply.add_transactions();
-            to_message(*past.found[i], *added);
-            bytes += added->ByteSizeLong();
-            ++matched;
-        }
-        if (first_page && !past.left.empty() && std::cmp_equal(reply.transactions_size(), limit)) reply.set_incomplete(true);
-        if (!past.left.empty()) reply.set_next_page_token(std::string(past_word));
-        for (const Xid& xid : past.left) *reply.mutable_next_page_token() += " " + xid.text();
-    }
-    // A first page that ends within the view has not counted the logs. If they may add to it, `matched` is a lower bound.
-    if (first_page && (told >= limit || (hurried && !reply.next_page_token().empty())))
-        reply.set_incomplete(logs_may_match(host, view, *filter, patience));
-    // Full, and nothing more in the view: the logs are the next page.
-    if (reply.next_page_token().empty() && told >= limit && last) reply.set_next_page_token(place_of(*last));
-    reply.set_matched(matched);
-    reply.set_now_hlc(context.now_hlc);
-    return Status::OK;
-}
 
 Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1::GetTransactionReply& reply) {
     auto xid = own_xid(host, request.xid());
     if (!xid) return to_status(xid.error());
-    auto transaction = host.hub().find(*xid);
-    if (!transaction) {
-        auto past = past_transaction(host, *xid);
-        if (!past.transaction && !past.complete) return to_status(not_all_asked(host));
-        transaction = std::move(past.transaction);
-        for (const NodeId node : past.missing) {
-            auto* entry = reply.add_coverage();
-            entry->set_node(node.name());
-            entry->set_reached(false);
-        }
+    const auto found = find_payment(host, *xid);
+    if (!found.transaction) return to_status(found.complete ? unknown_payment(*xid) : not_all_asked(host));
+    for (const NodeId node : found.missing) {
+        auto* entry = reply.add_coverage();
+        entry->set_node(node.name());
+        entry->set_reached(false);
     }
-    if (!transaction) return to_status(unknown_payment(*xid));
-    to_message(*transaction, *reply.mutable_transaction());
+    to_message(*found.transaction, *reply.mutable_transaction());
     return Status::OK;
 }
 

@@ -3,16 +3,19 @@
 #include <algorithm>
 #include <cctype>
 #include <chrono>
+#include <limits>
 #include <set>
 
 #include "base/spelling.h"
 #include "base/text.h"
 #include "events/references.h"
 #include "events/xid_reference.h"
-#include "service/accounts/chain.h"
 #include "service/convert/convert.h"
 #include "service/grpc/queries.h"
 #include "service/history/past.h"
+#include "view/filter/lookups.h"
+#include "view/filter/search.h"
+#include "view/fold/text_match.h"
 
 namespace indoubt::operators {
 namespace {
@@ -20,7 +23,17 @@ namespace {
 using grpc::Status;
 
 constexpr std::size_t named_most = 8, looked_at_most = 100, exact_matches_max = 1000;
-constexpr auto exact_search_max = std::chrono::seconds(3);
+constexpr std::size_t ranked_min = 1000;  // matches that are ranked before a text counts as ambiguous
+constexpr auto lookup_time_max = std::chrono::seconds(3);
+
+struct XidEnds {
+    std::string head, tail;
+};
+
+GivenUp with_time_limit(Host& host, const GivenUp& given_up) {
+    return
+        [&host, given_up, until = host.clock().now() + lookup_time_max] { return host.clock().now() >= until || (given_up && given_up()); };
+}
 
 // "7f3a..91c2": a beginning and an end. Among millions of payments many may have both.
 std::optional<XidEnds> ends_of(std::string_view text) {
@@ -36,8 +49,7 @@ std::optional<XidEnds> ends_of(std::string_view text) {
 }
 
 Text with_beginning(Host& host, const Xid& xid) {
-    auto transaction = host.hub().find(xid);
-    if (!transaction) transaction = past_transaction(host, xid, false).transaction;
+    const auto transaction = find_payment(host, xid).transaction;
     if (!transaction || transaction->begun_hlc == 0) return base::verbatim(xid.text());
     return msg("%1 (begun %2)", xid.text(), utc_second(transaction->begun_hlc));
 }
@@ -57,16 +69,20 @@ Status only_one(Host& host, const std::string& text, const std::vector<Xid>& fou
     return Status::OK;
 }
 
-// Two that fit are enough to know that it is not clear. While a log cannot be asked, the only one that is known has to do.
+// Two that fit are enough to know that it is not clear. While the history is incomplete, the only one that is known has to do.
 Status resolve_ends(Host& host, const std::string& text, const XidEnds& ends, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
     constexpr std::size_t enough = 2;
     auto found = host.hub().with_view([&](const view::View& view) { return view.search(text, named_most); });
     // The search also finds payments that only quote the short XID in a remark.
     std::erase_if(found, [&](const Xid& xid) { return !xid.text().starts_with(ends.head) || !xid.text().ends_with(ends.tail); });
     if (found.size() < enough) {
-        const auto past = past_with_ends(host, ends, found, enough - found.size(), given_up);
-        found.insert(found.end(), past.xids.begin(), past.xids.end());
-        if (found.empty() && !past.complete) return to_status(not_all_asked(host));
+        const auto filter = view::Filter::parse("xid:" + ends.head + ".." + ends.tail);
+        if (!filter) return to_status(filter.error());
+        const auto searched = search_history(host, *filter, with_time_limit(host, given_up), [&](const view::TransactionPtr& one) {
+            if (std::ranges::find(found, one->xid) == found.end()) found.push_back(one->xid);
+            return found.size() < enough;
+        });
+        if (found.empty() && !searched) return to_status(searched.error());
     }
     return only_one(host, text, found, reply);
 }
@@ -96,13 +112,13 @@ bool has_name(const events::Payment& payment, std::string_view text, const Equal
 
 struct ExactMatches {
     std::vector<view::TransactionPtr> payments;  // newest first
-    bool complete = true;
+    Result<> searched = base::Ok{};              // an error: matches may be missing
     bool timed_out = false;
     bool in_memory = false;  // a match is in memory, so every newer one is too
 };
 
-// The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart. The logs
-// are searched if `all` is set or memory has no match.
+// The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart. The
+// history is searched if `all` is set or memory has no match.
 ExactMatches exact_matches(Host& host, const std::string& text, bool all, const GivenUp& given_up) {
     ExactMatches found;
     auto& payments = found.payments;
@@ -114,12 +130,15 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
             payments.push_back(seen.find(one.xid));
     found.in_memory = !payments.empty();
     if (all || std::ranges::none_of(payments, same_case)) {
-        const Patience patience{std::chrono::steady_clock::now() + exact_search_max, given_up};
-        const auto enough = [&] { return payments.size() >= exact_matches_max || patience.over(); };
-        found.complete = each_logged_payment(host, seen, whole_text(text), 0, enough, [&](view::TransactionPtr one) {
-            if (fits(*one)) payments.push_back(std::move(one));
+        std::set<Xid> known;
+        for (const auto& one : payments) known.insert(one->xid);
+        const GivenUp late = with_time_limit(host, given_up);
+        found.searched = search_history(host, view::with_reference(text), late, [&](view::TransactionPtr one) {
+            if (payments.size() >= exact_matches_max) return false;
+            if (fits(*one) && !known.contains(one->xid)) payments.push_back(std::move(one));
+            return true;
         });
-        found.timed_out = !found.complete && patience.over();
+        found.timed_out = !found.searched && late();
     }
     const auto keep_if_any = [&](const auto& wanted) {
         if (std::ranges::any_of(payments, wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
@@ -133,17 +152,14 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
 Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
     host.hub().catch_up();
     const ExactMatches found = exact_matches(host, text, true, given_up);
-    if (found.payments.empty() && found.complete)
+    if (found.payments.empty() && found.searched)
         return to_status(base::not_found(msg("no payment has exactly the XID, key or reference '%1'", text)));
-    if (found.payments.empty())
-        return to_status(base::unavailable(
-            msg("no known payment has exactly the XID, key or reference '%1', and %2", text, whose_log_is_missing(host))));
     // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
     const bool has_open = std::ranges::any_of(found.payments, [](const auto& one) { return one->open() || one->forced_open(); });
     if (found.timed_out && !has_open)
         return to_status(
             base::unavailable(msg("the search for other payments called '%1' took too long; try again, or use the XID", text)));
-    if (!found.complete && !found.in_memory) return to_status(not_all_asked(host));
+    if (!found.searched && !found.in_memory) return to_status(found.searched.error());
     for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
     *reply.mutable_xid() = reply.matches(0);
     return Status::OK;
@@ -159,6 +175,40 @@ std::vector<Xid> first_of_exact(Host& host, const std::string& text, const Given
         if (first.size() < named_most && (one->payment->follows.empty() || !keys.contains(one->payment->follows)))
             first.push_back(one->xid);
     return first;
+}
+
+// Lower is better: a text of the payment equals the needle, begins with it, or neither. A follow-up comes after the payment it continues.
+int rank_of(const events::Payment& payment, const view::Needle& needle) {
+    int rank = 4;
+    const auto compare = [&](std::string_view text) {
+        if (needle.begins(text)) rank = std::min(rank, needle.equals(text) ? 0 : 2);
+    };
+    for (const events::ReferenceKind& kind : events::reference_kinds) compare(payment.refs.*kind.text);
+    compare(payment.idempotency_key);
+    compare(payment.remark.english());
+    for (const events::Party* party : {&payment.debtor, &payment.creditor}) {
+        compare(party->name);
+        compare(party->account);
+    }
+    return payment.follows.empty() ? rank : rank + 1;
+}
+
+// Adds the newest payments of the history that fit the text best.
+Result<> add_best_matches(Host& host, const std::string& text, const GivenUp& given_up, std::vector<Xid>& best) {
+    const view::SearchQuery query(text);
+    const auto filter = view::Filter::parse(view::SearchQuery::as_filter(text));
+    if (query.empty() || !filter) return base::Ok{};
+    const view::Needle needle(text);
+    int best_rank = std::numeric_limits<int>::max();
+    std::size_t ranked = 0;
+    return search_history(host, *filter, with_time_limit(host, given_up), [&](const view::TransactionPtr& one) {
+        if (!one->payment || one->duplicates_another() || !query.fits(*one)) return true;
+        const int rank = rank_of(*one->payment, needle);
+        if (rank < best_rank) best.clear();
+        best_rank = std::min(best_rank, rank);
+        if (rank == best_rank && best.size() < named_most) best.push_back(one->xid);
+        return ++ranked < ranked_min || best.size() < named_most;
+    });
 }
 
 // A short XID as lists print it has four digits on each side.
@@ -200,9 +250,8 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
         return all;
     });
     if (found.empty()) {
-        auto past = past_named(host, text, named_most, given_up);
-        if (past.xids.empty() && repetitions.empty() && !past.complete && !whole) return to_status(not_all_asked(host));
-        found = std::move(past.xids);
+        const auto searched = add_best_matches(host, text, given_up, found);
+        if (found.empty() && repetitions.empty() && !searched && !whole) return to_status(searched.error());
     }
     if (found.empty()) found = std::move(repetitions);
     if (found.empty() && whole) return to_status(of_another_cluster(*whole, host.facts().shape));

@@ -29,7 +29,8 @@ using grpc::CallbackServerContext;
 using grpc::ServerUnaryReactor;
 using grpc::Status;
 
-constexpr int search_threads = 2;   // what somebody types does not wait for another's long list
+constexpr int search_threads = 4;   // a first page does not wait for the slow totals of other lists
+constexpr int export_threads = 4;
 constexpr int payment_threads = 2;  // one payment or account, perhaps out of the logs, whose indexes may be behind
 constexpr int order_threads = 4;  // an emergency does not wait for an order whose node is slow
 
@@ -72,7 +73,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_rules.stop();
         m_settlement.stop();
         m_admission.stop();
-        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_records, &m_past, &m_causes, &m_trials,
+        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials,
                                &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
@@ -120,6 +121,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     ServerUnaryReactor* ListTransactions(CallbackServerContext* context, const v1::ListTransactionsRequest* request, v1::ListTransactionsReply* reply) override {
         const auto given_up = [context] { return context->IsCancelled(); };
         return query(m_searches, context, request, [this, request, reply, given_up] { return list_transactions(m_host, *request, *reply, given_up); }, *reply->mutable_coverage());
+    }
+    grpc::ServerWriteReactor<v1::ExportTransactionsReply>* ExportTransactions(CallbackServerContext* context, const v1::ExportTransactionsRequest* request) override {
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ExportTransactionsReply>>(admitted.status);
+        return make_export_stream(m_host, m_exports, *context, *request);
     }
     ServerUnaryReactor* ListParked(CallbackServerContext* context, const v1::ListParkedRequest* request, v1::ListParkedReply* reply) override {
         return query(m_queries, context, request, [this, request, reply] { return list_scheduled(m_host, *request, *reply); }, *reply->mutable_coverage());
@@ -323,7 +328,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_clock{"operator-clock"};                  // never queues behind another kind of call
     Worker m_queries{"operator-query"};                // answers from memory
     Worker m_payments{"operator-payment", payment_threads};// waits for the indexes of the logs
-    Worker m_searches{"operator-search", search_threads};// scans the logs for seconds
+    Worker m_searches{"operator-search", search_threads};// may scan the read model for seconds
+    Worker m_exports{"operator-export", export_threads};// waits for clients to read
     Worker m_records{"operator-log"};                  // waits for every node's disk to cut the logs
     Worker m_past{"operator-past"};                    // replays the logs; one job at a time, which owns m_last_fold
     Worker m_causes{"operator-why"};                   // waits for late events, and scans the whole view

@@ -15,7 +15,6 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "events/likeness.h"
-#include "events/search_terms.h"
 #include "service/hub/hub.h"
 #include "engine/runtime/core.h"
 #include "view/fold/facts.h"
@@ -105,19 +104,8 @@ class Host {
         std::int64_t older_hlc = 0;   // of an account: all that was booked from here on is told; 0: there was nothing before
         std::int64_t indexed_hlc = 0;  // of an account: what was booked later may be missing; 0: nothing is
     };
-    struct PastPayments {
-        std::vector<Xid> xids;         // newest first
-        Xid more_below;                // not empty: the search ended here, and goes on below this one
-        bool complete = true;
-        bool unread = false;           // and indexed_hlc does not say what is missing: a log could not be asked, or not be read to its end
-        std::int64_t indexed_hlc = 0;  // payments that began later cannot be found yet; 0: all can
-    };
     // `wait`: for indexes that are behind, at most a few seconds; past_account does.
     virtual Past past_payment(const Xid& xid, bool wait) = 0;
-    // The same of several, in their order; it does not wait.
-    virtual std::vector<Past> past_payments(std::span<const Xid> xids) = 0;
-    // Payments that may fit the terms, below `before` (empty: from the newest on). `stop` is asked again and again, and ends it.
-    virtual PastPayments search_past(const events::SearchTerms& terms, const Xid& before, std::size_t most, const std::function<bool()>& stop) = 0;
     // Every record of the payments that it booked last before the record `below` of its log (0: of all), about `most`, and openings among
     // them. Of some that were booked elsewhere in time, too.
     virtual Past past_account(NodeId node, const std::string& account, std::size_t most, std::uint64_t below) = 0;

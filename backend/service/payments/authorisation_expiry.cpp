@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "payments/types/bank_books.h"
+#include "service/history/past.h"
 
 namespace indoubt::operators {
 
@@ -66,8 +67,6 @@ void AuthorisationExpiry::run() {
 }
 
 bool AuthorisationExpiry::load() {
-    const auto nodes = m_host.nodes();
-    if (std::ranges::any_of(nodes, [](const NodeFacts& node) { return node.state != view::word(view::NodeState::up); })) return false;
     bool complete = true;
     std::vector<view::TransactionPtr> batch;
     const auto schedule_batch = [&] {
@@ -79,13 +78,11 @@ bool AuthorisationExpiry::load() {
     const auto take = [&](view::TransactionPtr one) {
         if (one->payment && one->payment->expires_at_ns != 0) batch.push_back(std::move(one));
         if (batch.size() == expiry_batch) schedule_batch();
+        return true;
     };
     m_host.hub().catch_up();
-    const view::View seen = m_host.hub().snapshot();
-    for (std::size_t i = 0; i < seen.size(); ++i)
-        if (const auto& one = seen.at(i); one.payment && one.payment->expires_at_ns != 0) take(seen.find(one.xid));
     const auto stopping = [this] { return m_task.stopping(); };
-    const bool searched = each_logged_payment(m_host, seen, whole_text(events::expiry_marker), m_started_ns, stopping, take);
+    const bool searched = search_history(m_host, reserving_filter(), stopping, take).ok();
     schedule_batch();
     return searched && complete;
 }
@@ -101,7 +98,7 @@ bool AuthorisationExpiry::expire(const Entry& entry) {
     const auto open = still_open(m_host, {*found}, m_started_ns);
     if (!open) return false;
     if (open->empty()) return true;
-    const auto follow_ups = follow_ups_of(m_host, entry.key, m_started_ns);
+    const auto follow_ups = follow_ups_of(m_host, authorisation, m_started_ns);
     if (!follow_ups || outcome_of(authorisation) != events::Outcome::commit) return false;
     if (const ChainLink link = with_rest(*found, *follow_ups); link.left.left_minor > 0) m_release(link);
     return false;

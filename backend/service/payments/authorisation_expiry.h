@@ -32,7 +32,7 @@ class AuthorisationExpiry {
     };
 
     void run();
-    bool load();                      // false: not every log could be read
+    bool load();                      // false: the history is incomplete
     bool expire(const Entry& entry);  // false: it must be checked again
 
     Host& m_host;

@@ -309,7 +309,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
     if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
-    const auto follow_ups = follow_ups_of(m_host, payment.follows, m_started_ns);
+    const auto follow_ups = follow_ups_of(m_host, **before, m_started_ns);
     if (!follow_ups) return follow_ups.error();
     const auto types = book();
     if (!types) return types.error();

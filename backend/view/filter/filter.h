@@ -19,6 +19,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_set>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -56,6 +57,7 @@ using FilterNodePtr = std::shared_ptr<const FilterNode>;
 class Filter {
   public:
     Filter() = default;                                    // matches everything
+    explicit Filter(FilterNodePtr root) : m_root(std::move(root)) {}
     static base::Result<Filter> parse(std::string_view text);              // error: "character 12: ..."
     static bool parse(std::string_view text, Filter& filter, FilterError& error);
 

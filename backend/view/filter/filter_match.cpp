@@ -131,7 +131,7 @@ bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency 
 
 bool filter_text_matches(const FilterValue& value, std::string_view text) {
     if (text.empty() && !value.needle.empty()) return false;
-    if (value.from_start) return value.needle.begins(text);
+    if (value.from_start) return value.to_end ? value.needle.equals(text) : value.needle.begins(text);
     if (value.to_end) return value.needle.ends(text);
     if (value.needle.text() == "*") return true;
     return value.needle.within(text);

@@ -61,7 +61,7 @@ struct FilterValue {
     Needle needle{""};                     // text fields
     std::string account;                   // account_key of it, of an account
     std::shared_ptr<const SearchWord> search;  // free text; null elsewhere
-    bool from_start = false, to_end = false;  // INV-*: from the start; *2042: to the end
+    bool from_start = false, to_end = false;  // INV-*: from the start; *2042: to the end; both: the whole text
     std::uint64_t bits = 0;                // choice: 1 << index
     NodeId node;
     // Ranges, both ends inclusive; a missing end is open. Durations in ns, times of the clock in ns since 1970 or midnight.

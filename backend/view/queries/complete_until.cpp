@@ -16,11 +16,15 @@ CompleteUntil earlier_of(const CompleteUntil& a, const CompleteUntil& b) {
     return a.hlc <= b.hlc ? a : b;
 }
 
+Text cause_text(const CompleteUntil& bound) {
+    if (bound.reason == CompleteUntil::Reason::rebuilding)
+        return msg("the history is being rebuilt from the logs (%1% done)", bound.percent);
+    return bound.exact() ? Text() : bound.detail;
+}
+
 Text incomplete_text(const CompleteUntil& bound, Zone zone) {
     if (bound.exact()) return {};
-    const Text cause = bound.reason == CompleteUntil::Reason::rebuilding
-                           ? msg("the history is being rebuilt from the logs (%1% done)", bound.percent)
-                           : bound.detail;
+    const Text cause = cause_text(bound);
     if (bound.hlc == 0) return msg("This result is incomplete: %1.", cause);
     return msg("This result is complete only up to %1: %2.", time_text(bound.hlc, zone), cause);
 }

@@ -31,6 +31,8 @@ std::string_view word(CompleteUntil::Reason reason);  // "rebuilding", "unreadab
 // The bound of an answer that rests on both.
 CompleteUntil earlier_of(const CompleteUntil& a, const CompleteUntil& b);
 
+// Why the answer is incomplete, as a clause; empty for an exact answer.
+Text cause_text(const CompleteUntil& bound);
 // The one sentence that the console, the command line, exports and reports show; empty for an exact answer.
 Text incomplete_text(const CompleteUntil& bound, Zone zone);
 

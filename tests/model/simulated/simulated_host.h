@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "service/history/journal.h"
 #include "model/simulated/simulated_cluster.h"
+#include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "support/fake_clock.h"
 
@@ -113,22 +113,10 @@ class SimulatedHost final : public operators::Host {
         std::ranges::stable_sort(past.events, [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
         return past;
     }
-    std::vector<Past> past_payments(std::span<const base::Xid> xids) override {
-        std::vector<Past> all;
-        for (const base::Xid& xid : xids) all.push_back(past_payment(xid, true));
-        return all;
-    }
     Past past_account(NodeId node, const std::string& account, std::size_t most, std::uint64_t below) override {
         Past past;
         add_records(past, node, [&](const auto& log) { return log.account(account, most, below); });
         return past;
-    }
-    PastPayments search_past(const events::SearchTerms& terms, const base::Xid& before, std::size_t most,
-                             const std::function<bool()>& stop) override {
-        const auto log = m_cluster.log(coordinator());
-        if (!log) return {{}, {}, false, true};
-        const auto found = (*log)->search(terms, before, most, stop).value();
-        return {found.xids, found.more_below, found.complete, found.unread, found.indexed_hlc};
     }
     Result<std::vector<events::EarlierPayment>> paid_like(NodeId payer, std::span<const events::Likeness> rows) override {
         const auto log = m_cluster.log(payer);

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ListTransactions and ExportTransactions: conversion between their messages and a PaymentList.
+#include <grpcpp/server_context.h>
+
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <utility>
+
+#include "base/text.h"
+#include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
+#include "service/grpc/queries.h"
+#include "service/history/payment_list.h"
+#include "service/host/page_token.h"
+#include "service/host/worker.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr int export_part_rows = 500;
+// An export holds a read transaction, during which the write-ahead log of the read model cannot be reused.
+constexpr auto export_stall_max = std::chrono::minutes(5);
+
+template <class Request>
+Result<ListQuery> list_query_of(const Request& request) {
+    auto filter = view::Filter::parse(request.filter());
+    if (!filter) return filter.error();
+    const auto field = request.order_by().empty() ? view::SortField::begun : view::sort_field(request.order_by());
+    if (!field) return base::invalid_argument(msg("order_by: payments cannot be sorted by \"%1\"", request.order_by()));
+    ListQuery query{std::move(filter).value(), {*field, !request.ascending()}, request.actor()};
+    for (const v1::Xid& message : request.watched()) {
+        const auto xid = from_message(message);
+        if (!xid) return xid.error();
+        query.watched.insert(*xid);
+    }
+    return query;
+}
+
+Result<ListQuery> page_query_of(const v1::ListTransactionsRequest& request) {
+    auto query = list_query_of(request);
+    if (!query) return query;
+    if (!request.page_token().empty()) {
+        query->after = view::key_of_token(request.page_token());
+        if (!query->after) return bad_page_token();
+    }
+    if (request.has_below()) {
+        const auto below = from_message(request.below());
+        if (!below) return below.error();
+        query->below = *below;
+    }
+    return query;
+}
+
+// Returns the size of the row.
+template <class Reply>
+std::size_t add_payment_row(const view::Transaction& payment, Reply& reply) {
+    v1::Transaction* row = reply.add_transactions();
+    to_message(payment, *row);
+    return row->ByteSizeLong();
+}
+
+// The worker waits for each part to be sent, so only one part is in memory.
+class ExportStream final : public grpc::ServerWriteReactor<v1::ExportTransactionsReply> {
+  public:
+    ExportStream(Host& host, Worker& worker, grpc::CallbackServerContext& context, const v1::ExportTransactionsRequest& request)
+        : m_context(context) {
+        const bool queued = worker.run([this, &host, &request] {
+            const auto done = run(host, request);
+            Finish(done ? grpc::Status::OK : to_status(done.error()));
+        });
+        if (!queued) Finish(to_status(cluster_stopping()));
+    }
+
+    void OnWriteDone(bool ok) override {
+        const std::lock_guard lock(m_mutex);
+        m_written = ok;
+        m_write_done.notify_one();
+    }
+    void OnDone() override { delete this; }
+
+  private:
+    Result<> run(Host& host, const v1::ExportTransactionsRequest& request) {
+        auto query = list_query_of(request);
+        if (!query) return query.error();
+        host.hub().catch_up();
+        auto list = PaymentList::open(host, std::move(query).value(), [this] { return m_context.IsCancelled(); });
+        if (!list) return list.error();
+        m_part.set_now_hlc(list->now_hlc());
+        to_message(list->complete_until(), *m_part.mutable_complete_until());
+        cover(host, *m_part.mutable_coverage());
+        bool sent = true;
+        std::size_t bytes = 0;
+        auto scanned = list->scan(request.limit() == 0 ? read_model::no_limit : request.limit(), [&](const view::TransactionPtr& payment) {
+            bytes += add_payment_row(*payment, m_part);
+            if (m_part.transactions_size() < export_part_rows && bytes < page_bytes_max) return true;
+            bytes = 0;
+            sent = send_part();
+            return sent;
+        });
+        if (!scanned) return scanned;
+        if (!sent || !send_part()) return base::unavailable(msg("the export was interrupted"));
+        return base::Ok{};
+    }
+
+    bool send_part() {
+        StartWrite(&m_part);
+        std::unique_lock lock(m_mutex);
+        const auto done = [this] { return m_written.has_value(); };
+        if (!m_write_done.wait_for(lock, export_stall_max, done)) {
+            lock.unlock();
+            m_context.TryCancel();
+            lock.lock();
+            m_write_done.wait(lock, done);
+        }
+        m_part.clear_transactions();
+        return std::exchange(m_written, std::nullopt).value_or(false);
+    }
+
+    grpc::CallbackServerContext& m_context;
+    v1::ExportTransactionsReply m_part;
+    std::mutex m_mutex;
+    std::condition_variable m_write_done;
+    std::optional<bool> m_written;  // guarded by m_mutex; the result of the last write
+};
+
+}  // namespace
+
+grpc::Status list_transactions(Host& host, const v1::ListTransactionsRequest& request, v1::ListTransactionsReply& reply,
+                               const GivenUp& given_up) {
+    using Request = v1::ListTransactionsRequest;
+    auto query = page_query_of(request);
+    if (!query) return to_status(query.error());
+    const auto deadline = host.clock().now() + std::chrono::milliseconds(request.within_ms());
+    bool counting = false;
+    const auto count_is_late = [&] { return counting && request.within_ms() != 0 && host.clock().now() >= deadline; };
+    auto list = PaymentList::open(host, std::move(query).value(), [&] { return count_is_late() || (given_up && given_up()); });
+    if (!list) return to_status(list.error());
+
+    const view::CompleteUntil& bound = list->complete_until();
+    reply.set_now_hlc(list->now_hlc());
+    to_message(bound, *reply.mutable_complete_until());
+    reply.set_incomplete(!bound.exact());
+    reply.set_indexed_hlc(bound.exact() ? 0 : bound.hlc);
+    to_fields(view::cause_text(bound), reply.mutable_missing(), reply.mutable_missing_ids());
+
+    const bool has_rows = request.wanted() != Request::WANTED_TOTAL;
+    if (has_rows) {
+        std::size_t bytes = 0;
+        const auto next = list->page(page_rows(request.limit()), [&](const view::TransactionPtr& payment) {
+            bytes += add_payment_row(*payment, reply);
+            return bytes < page_bytes_max;
+        });
+        if (!next) return to_status(next.error());
+        reply.set_next_page_token(*next);
+        reply.set_matched(static_cast<std::uint64_t>(reply.transactions_size()));
+        if (!request.page_token().empty() || request.has_below()) return grpc::Status::OK;
+        reply.set_counted(next->empty());
+        if (next->empty() || request.wanted() == Request::WANTED_ROWS) return grpc::Status::OK;
+    }
+    counting = true;
+    const auto total = list->total();
+    if (!total && !count_is_late()) return to_status(total.error());
+    if (total) reply.set_matched(*total);
+    reply.set_counted(total.ok());
+    reply.set_incomplete(!bound.exact() || !total);
+    return grpc::Status::OK;
+}
+
+grpc::ServerWriteReactor<v1::ExportTransactionsReply>* make_export_stream(Host& host, Worker& worker, grpc::CallbackServerContext& context,
+                                                                          const v1::ExportTransactionsRequest& request) {
+    return new ExportStream(host, worker, context, request);
+}
+
+}  // namespace indoubt::operators

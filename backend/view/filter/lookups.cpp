@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/filter/lookups.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "view/filter/filter_node.h"
+#include "view/fold/text_match.h"
+
+namespace indoubt::view {
+namespace {
+
+Filter lookup_filter(FilterField field, const std::set<std::string>& texts, bool whole) {
+    auto term = std::make_shared<FilterNode>();
+    term->op = FilterNode::Op::term;
+    term->field = field;
+    for (const std::string& text : texts) {
+        FilterValue value;
+        value.text = text;
+        value.needle = Needle(text);
+        value.account = account_key(value.needle.text());
+        value.from_start = value.to_end = whole;
+        term->values.push_back(std::move(value));
+    }
+    return Filter(std::move(term));
+}
+
+bool names_caller(const FilterNodePtr& node) {
+    if (node->op != FilterNode::Op::term) return std::ranges::any_of(node->children, names_caller);
+    return node->field == FilterField::is && (names_choice(*node, FilterIs::mine) || names_choice(*node, FilterIs::watched));
+}
+
+}  // namespace
+
+Filter with_reference(const std::string& text) { return lookup_filter(FilterField::ref, {text}, true); }
+
+Filter following(const std::set<std::string>& keys) { return lookup_filter(FilterField::follows, keys, true); }
+
+Filter with_account(const std::string& part) {
+    return account_key(part).empty() ? Filter() : lookup_filter(FilterField::account, {part}, false);
+}
+
+bool depends_on_caller(const Filter& filter) { return filter.root() && names_caller(filter.root()); }
+
+}  // namespace indoubt::view
