@@ -7,6 +7,7 @@
 #include "alerts/rules/suggested.h"
 #include "base/bounded_read.h"
 #include "base/duration_text.h"
+#include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
@@ -174,7 +175,8 @@ void try_rule(Context& context, const RuleOptions& options) {
                                             {"from", trial->from_hlc},
                                             {"until", trial->until_hlc},
                                             {"payments", trial->payments},
-                                            {"missing", trial->missing}},
+                                            {"missing", trial->missing},
+                                            {"complete_until", to_json(trial->complete_until)}},
                                            trial->coverage));
     say("{} since {}, with {} that it counts.\n",
         trial->count == 0 ? "It would not have rung"
@@ -210,6 +212,7 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
         Json one = rule_json(rule);
         one["count"] = trial->count;
         one["from"] = trial->from_hlc;
+        one["complete_until"] = to_json(trial->complete_until);
         one["command"] = commands.back();
         all.push_back(std::move(one));
     }

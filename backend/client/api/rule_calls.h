@@ -36,6 +36,7 @@ struct RuleTrial {
     std::int64_t from_hlc = 0, until_hlc = 0;  // what was looked at
     std::uint64_t payments = 0;                // that match the filter and ended there
     Text missing;                              // in words: what could not be looked at; empty: all was
+    view::CompleteUntil complete_until = {};   // `missing` includes it
     Coverages coverage;
 };
 

@@ -36,8 +36,7 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply);
 grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply);
 grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply);
-grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, const Keyframes& keyframes, Worker& worker,
-                                                              const v1::TryRuleRequest& request);
+grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, Worker& worker, const v1::TryRuleRequest& request);
 
 // The causes come from the view. Their evidence is only the events of their payments and of the nodes.
 grpc::ServerWriteReactor<v1::ListCausesReply>* make_causes_stream(Host& host, Worker& worker, const v1::ListCausesRequest& request);

@@ -21,8 +21,7 @@ constexpr int trial_behind = 10;  // commits and searches have the processors fi
 // Tells how far the search is, then what it found. The worker hands over replies, and gRPC takes one at a time.
 class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
   public:
-    TrialStream(Host& host, const Keyframes& keyframes, Worker& worker, const v1::TryRuleRequest& request)
-        : m_host(host), m_keyframes(keyframes), m_request(request) {
+    TrialStream(Host& host, Worker& worker, const v1::TryRuleRequest& request) : m_host(host), m_request(request) {
         if (!worker.run([this] { answer(); })) Finish(to_status(cluster_stopping()));
     }
     void OnWriteDone(bool ok) override {
@@ -50,9 +49,8 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
         if (!rule) return to_status(rule.error());
         TrialLimits limits;
         limits.from_ns = m_request.from_hlc();
-        if (m_request.records_most() != 0) limits.records = m_request.records_most();
         const auto trial = try_rule(
-            m_host, m_keyframes, *rule, limits,
+            m_host, *rule, limits,
             [this](double done) {
                 v1::TryRuleReply reply;
                 reply.set_done(done);
@@ -74,6 +72,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
         reply.set_until_hlc(trial->until_ns);
         reply.set_payments(trial->payments);
         to_fields(trial->missing, reply.mutable_missing(), reply.mutable_missing_ids());
+        to_message(trial->complete_until, *reply.mutable_complete_until());
         cover(m_host, *reply.mutable_coverage());
         send(std::move(reply));
         return grpc::Status::OK;
@@ -97,7 +96,6 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
     }
 
     Host& m_host;
-    const Keyframes& m_keyframes;
     const v1::TryRuleRequest m_request;
     std::atomic<bool> m_gone{false};
     std::mutex m_mutex;
@@ -163,9 +161,8 @@ grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestW
     return covered(host, reply);
 }
 
-grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, const Keyframes& keyframes, Worker& worker,
-                                                              const v1::TryRuleRequest& request) {
-    return new TrialStream(host, keyframes, worker, request);
+grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, Worker& worker, const v1::TryRuleRequest& request) {
+    return new TrialStream(host, worker, request);
 }
 
 }  // namespace indoubt::operators

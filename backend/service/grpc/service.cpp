@@ -199,7 +199,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
     grpc::ServerWriteReactor<v1::TryRuleReply>* TryRule(CallbackServerContext* context, const v1::TryRuleRequest* request) override {
         if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::TryRuleReply>>(admitted.status);
-        return make_trial_stream(m_host, m_host.history().keyframes(), m_trials, *request);
+        return make_trial_stream(m_host, m_trials, *request);
     }
 
     ServerUnaryReactor* GetPositions(CallbackServerContext* context, const v1::GetPositionsRequest* request, v1::GetPositionsReply* reply) override {

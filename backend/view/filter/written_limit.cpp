@@ -104,6 +104,23 @@ std::string passing_term(const Filter& filter) {
     return term ? name_of(*term) : std::string();
 }
 
+static std::string first_unlogged_term(const FilterNode& node, bool open_payments) {
+    const auto is = [&](FilterIs fact) { return node.field == FilterField::is && names_choice(node, fact); };
+    if (is(FilterIs::faulted)) return "is:faulted";
+    if (open_payments && is(FilterIs::blocked)) return "is:blocked";
+    if (open_payments && is(FilterIs::waiting)) return "is:waiting";
+    // A payment that is blocked is in doubt in the logs, so a term that names both states has the same answer there.
+    const bool blocked = node.field == FilterField::state && names_choice(node, PaymentState::blocked);
+    if (open_payments && blocked && !names_choice(node, PaymentState::in_doubt)) return "state:blocked";
+    for (const FilterNodePtr& child : node.children)
+        if (std::string term = first_unlogged_term(*child, open_payments); !term.empty()) return term;
+    return {};
+}
+
+std::string unlogged_term(const Filter& filter, bool open_payments) {
+    return filter.empty() ? std::string() : first_unlogged_term(*filter.root(), open_payments);
+}
+
 bool answers_change(const Filter& filter) {
     return find_term(filter.root().get(), [](Holds how_long) { return how_long != Holds::always; }) != nullptr;
 }
