@@ -5,6 +5,7 @@
 
 #include "base/account_number.h"
 #include "cli/accounts/accounts.h"
+#include "cli/common/completeness.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::cli {
@@ -19,6 +20,7 @@ std::vector<view::GivenOrder> account_changes(Context& context, client::Operator
             context.message("How the account was changed cannot be read: " + found.error().message);
         return {};
     }
+    warn_if_incomplete(context, found->complete_until);
     auto& changes = found->orders;
     std::erase_if(changes, [&](const view::GivenOrder& order) {
         return order.node != row.node || order.account != row.account || order.facts.action_kind == events::ActionKind::open_accounts ||

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // audit: who did what, when and why.
 #include <algorithm>
+#include <limits>
+#include <utility>
 
 #include "cli/admin/audit_rows.h"
+#include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
+#include "client/api/order_pages.h"
 #include "view/audit/bulk_actions.h"
 #include "view/audit/order_result.h"
 #include "view/export/csv_tables.h"
@@ -17,7 +21,7 @@ namespace indoubt::cli {
 
 namespace {
 
-constexpr std::size_t audit_default = 200, audit_most = 10'000'000;
+constexpr std::size_t audit_default = 200;
 
 struct AuditOptions {
     std::string filter;
@@ -38,12 +42,23 @@ Json order_json(const view::GivenOrder& order) {
     return json;
 }
 
-void print_csv(const std::vector<view::GivenOrder>& orders) {
-    say("{}\n", "time,person,action,payment,xid,account,reason,ticket,node,record,outcome,result");
-    for (const auto& order : orders)
+void export_csv(Context& context, client::OperatorClient& client, const client::OrderQuestion& question) {
+    bool has_header = false;  // A rejected filter prints nothing.
+    const auto print_header = [&has_header] {
+        if (!std::exchange(has_header, true))
+            say("{}\n", "time,person,action,payment,xid,account,reason,ticket,node,record,outcome,result");
+    };
+    auto found = client::each_order(client, question, [&](const view::GivenOrder& order) {
+        print_header();
         say("{}\n", view::csv_row({view::utc_text(order.hlc), order.actor, order.action, order.payment,
                                    order.xid.empty() ? "" : order.xid.text(), order.account, order.reason, order.ticket, order.node.name(),
                                    std::to_string(order.lsn), order.outcome, order.result}));
+    });
+    if (!context.take(found)) return;
+    print_header();
+    context.message(missing_coverage(found->coverage));
+    warn_if_incomplete(context, found->complete_until);
+    if (found->more) context.message("The export stopped at --limit; more operator actions may match.");
 }
 
 std::string reason_text(const view::GivenOrder& order) {
@@ -60,19 +75,23 @@ std::string order_subject(const view::GivenOrder& order) {
 void list_audit(Context& context, client::OperatorClient& client, const AuditOptions& options) {
     client::OrderQuestion question;
     question.filter = view::filter_naming(options.filter, context.actor);
-    question.limit = options.limit > 0 ? options.limit : options.csv ? audit_most : audit_default;
+    question.limit = options.limit;
+    if (options.csv && !context.json) return export_csv(context, client, question);
+    if (question.limit == 0) question.limit = options.csv ? std::numeric_limits<std::size_t>::max() : audit_default;
     auto found = client.orders(question);
     if (!context.take(found)) return;
     context.message(missing_coverage(found->coverage));
-    context.message(found->missing);
+    warn_if_incomplete(context, found->complete_until);
     if (context.json)
         return context.print({{"orders", list_of(found->orders, order_json)},
                               {"more", found->more},
-                              {"missing", found->missing},
+                              {"missing", view::incomplete_text(found->complete_until, view::local_zone)},
+                              {"complete_until", to_json(found->complete_until)},
                               {"coverage", to_json(found->coverage)}});
-    if (options.csv && found->more) context.message("The export stopped at --limit; more operator actions may match.");
-    if (options.csv) return print_csv(found->orders);
-    if (found->orders.empty()) return say("{}\n", options.filter.empty() ? "Nobody has ordered anything yet." : "No such order was given.");
+    if (found->orders.empty())
+        return say("{}\n", !found->complete_until.exact() ? "No operator action was found so far."
+                           : options.filter.empty()       ? "Nobody has ordered anything yet."
+                                                          : "No such order was given.");
     auto bulk_actions = options.each ? base::Result<std::vector<view::BulkAction>>(std::vector<view::BulkAction>(found->orders.size()))
                                      : enough_rows([&](const auto& older) { return client.orders(older); }, question, *found);
     if (!context.take(bulk_actions)) return;
@@ -111,7 +130,7 @@ void add_audit_command(CLI::App& app, Context& context) {
     command->add_option("--filter", options->filter, "as of any list, such as 'by:ana at:09:00..09:15', is:refused or a reference")
         ->type_name("EXPR");
     command->add_option("--limit", options->limit, "at most so many (default: 200, with --csv all)")
-        ->check(CLI::Range(std::size_t{1}, audit_most));
+        ->check(CLI::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()).description(""));
     command->add_flag("--each", options->each, "a line for each payment, also where one order was for many");
     command->add_flag("--csv", options->csv, "for spreadsheets, with whole ids and times in UTC");
     command->callback([&context, options] { context.connected(list_audit, *options); });

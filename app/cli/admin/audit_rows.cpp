@@ -39,6 +39,7 @@ base::Result<std::vector<view::BulkAction>> enough_rows(const AskOrders& ask, cl
         question.until_hlc = found.orders.back().hlc + 1;
         auto older = ask(question);
         if (!older) return older.error();
+        found.complete_until = view::earlier_of(found.complete_until, older->complete_until);
         const std::size_t before = found.orders.size();
         for (auto& order : older->orders)
             if (known.emplace(order.node, order.lsn).second) found.orders.push_back(std::move(order));

@@ -311,7 +311,7 @@ Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
     request.set_until_hlc(asked.until_hlc);
     auto done = filtered_pages(&Stub::ListOrders, request, asked.filter, [&](const auto& reply) -> Result<bool> {
         if (auto read = read_all(reply.orders(), list.orders); !read) return read.error();
-        if (!reply.missing().empty()) list.missing = missing_of(reply);
+        list.complete_until = view::earlier_of(list.complete_until, complete_until_of(reply));
         list.coverage = from_message(reply.coverage());
         list.more = !reply.next_page_token().empty();
         request.set_limit(limit - std::min(limit, list.orders.size()));

@@ -343,16 +343,17 @@ Result<OrderReply> MergedClient::order(const OrderRequest& request) {
 // Each service has the logs of its own nodes.
 Result<OrderList> MergedClient::orders(const OrderQuestion& asked) {
     std::optional<base::Error> refused;  // the filter: the same everywhere
-    Text missing;
+    view::CompleteUntil bound;
     auto merged = together<OrderList>([&](OperatorClient& part) {
         auto list = part.orders(asked);
         if (!list && list.error().code == base::ErrorCode::invalid_argument) refused = list.error();
-        add_clause(missing, list ? list->missing : list.error().message);
+        bound = view::earlier_of(
+            bound, list ? list->complete_until : view::CompleteUntil{0, view::CompleteUntil::Reason::other_service, 0, list.error().message});
         return list;
     });
     if (refused) return *refused;
     if (!merged) return merged;
-    merged->missing = std::move(missing);
+    merged->complete_until = std::move(bound);
     if (asked.limit > 0 && merged->orders.size() > asked.limit) {
         merged->orders.resize(asked.limit);
         merged->more = true;

@@ -27,7 +27,7 @@ void append(std::vector<T>& to, std::vector<T>&& more) {
 ClusterInfo merged(std::vector<ClusterInfo>&& parts);
 TransactionList merged_page(std::vector<TransactionList>&& parts, const PageRequest& request);  // each payment is listed once
 OrderReply merged(std::vector<OrderReply>&& parts);  // only the texts: what one service has missed is another's to do
-OrderList merged(std::vector<OrderList>&& parts);    // the caller adds `missing`: which logs could not be read
+OrderList merged(std::vector<OrderList>&& parts);    // the caller adds `complete_until`
 AccountList merged(std::vector<AccountList>&& parts);
 
 // One sink for the streams of several services. It is not called from two threads at once, and what it has is whole when each service has

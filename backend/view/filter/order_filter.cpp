@@ -2,6 +2,7 @@
 #include "view/filter/order_filter.h"
 
 #include <algorithm>
+#include <array>
 
 #include "base/text.h"
 #include "events/notes.h"
@@ -48,6 +49,14 @@ GivenOrder given_payment(const events::Event& event, const events::Record& recor
 std::string press_of(const events::OperatorNote& note, const base::Xid& xid) {
     const std::string end = "/" + xid.text(), &key = note.idempotency_key;
     return !xid.empty() && key.ends_with(end) ? key.substr(0, key.size() - end.size()) : std::string();
+}
+
+void add_text_terms(const FilterNodePtr& node, std::vector<FilterNodePtr>& terms) {
+    constexpr std::array texts{FilterField::words,   FilterField::ref,   FilterField::e2e, FilterField::uetr,   FilterField::file,
+                               FilterField::account, FilterField::party, FilterField::bic, FilterField::follows};
+    if (!node || node->op == FilterNode::Op::none_of) return;
+    if (node->op == FilterNode::Op::term && std::ranges::find(texts, node->field) != texts.end()) terms.push_back(node);
+    for (const FilterNodePtr& child : node->children) add_text_terms(child, terms);
 }
 
 class OrderJudge {
@@ -155,6 +164,14 @@ base::Result<OrderFilter> OrderFilter::parse(std::string_view text) {
     OrderFilter parsed;
     parsed.m_filter = std::move(*filter);
     return parsed;
+}
+
+Filter OrderFilter::quoted_payments() const {
+    auto any = std::make_shared<FilterNode>();
+    any->op = FilterNode::Op::any_of;
+    add_text_terms(m_filter.root(), any->children);
+    if (any->children.size() > 1) return Filter(std::move(any));
+    return any->children.empty() ? Filter() : Filter(any->children.front());
 }
 
 bool OrderFilter::matches(const GivenOrder& order, const Payment& payment, const FilterContext& context) const {

@@ -27,6 +27,8 @@ class OrderFilter {
     static base::Result<OrderFilter> parse(std::string_view text);
     bool empty() const { return m_filter.empty(); }
     bool matches(const GivenOrder& order, const Payment& payment, const FilterContext& context) const;
+    // Matches the payments that one of the filter's text terms matches, such as a reference or a party. Empty if there is no such term.
+    Filter quoted_payments() const;
 
   private:
     Filter m_filter;

@@ -116,7 +116,7 @@ AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answe
                      newerOrder(answer.orders.back(), before.orders.front());
     const bool anew = gap || before.orders.empty();
     list->more = older || anew ? answer.more : before.more;
-    list->missing = answer.missing;
+    list->completeUntil = anew ? answer.complete_until : view::earlier_of(before.completeUntil, answer.complete_until);
     list->opened = before.opened;
     std::set<std::pair<base::NodeId, std::uint64_t>> known;
     for (const auto& order : answer.orders) known.insert({order.node, order.lsn});
@@ -125,6 +125,10 @@ AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answe
         for (const auto& order : before.orders)
             if (!known.contains({order.node, order.lsn})) list->orders.push_back(order);
     std::sort(list->orders.begin(), list->orders.end(), newerOrder);
+    if (list->orders.size() > auditPageSize) {
+        list->orders.resize(auditPageSize);
+        list->more = true;
+    }
     putAuditInOrder(*list, sort);
     return list;
 }

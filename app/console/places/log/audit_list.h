@@ -21,13 +21,16 @@ struct AuditSort {
     friend bool operator==(const AuditSort&, const AuditSort&) = default;
 };
 
+// The list holds one page of this size. Older actions are on further pages.
+inline constexpr std::size_t auditPageSize = 50'000;
+
 struct AuditList {
     std::vector<view::GivenOrder> orders;  // the newest first
     std::vector<view::GivenOrder> heads;   // what one press ordered for many payments, as one: their count and money stand for a payment
     std::vector<std::uint32_t> shown;      // places in `orders`, and behind its end in `heads`
     std::set<std::string> opened;          // of these heads the orders are shown, too: auditHeadKey()
     bool more = false;                     // there are older ones
-    Text missing;                          // in words: what may not be in it
+    view::CompleteUntil completeUntil;
 };
 using AuditListPtr = std::shared_ptr<const AuditList>;
 

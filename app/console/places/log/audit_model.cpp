@@ -16,7 +16,6 @@ using widgets::Tone;
 namespace {
 
 constexpr std::size_t auditFirst = 200, auditFurther = 5000;  // orders of one question
-constexpr std::size_t auditMost = 50'000;                     // what is kept here; whoever wants older ones filters, or exports all
 constexpr int writtenAfterMs = 500;                           // by then the logs have what nobody forced to disk
 
 bool isRecord(const view::EventRow& row) { return row.kind == events::EventKind::append && row.is(view::EventRow::is_record); }
@@ -45,13 +44,14 @@ AuditModel::AuditModel(const feed::Context& context, QObject* parent) : ColumnsM
     m_written.setInterval(writtenAfterMs);
     connect(&m_written, &QTimer::timeout, this, [this] { ask(Part::Newest); });
     connect(context.feed, &feed::Feed::advanced, this, &AuditModel::watchFor);
-    connect(context.feed, &feed::Feed::timeChanged, this, [this] { ask(Part::Anew); });
+    connect(context.feed, &feed::Feed::timeChanged, this, &AuditModel::showNewestPage);
     connect(context.feed, &feed::Feed::connectionChanged, this, [this](const QString& trouble) {
         if (trouble.isEmpty()) ask(Part::Anew);
     });
     connect(context.session, &feed::Session::preferencesChanged, this, &AuditModel::repaint);
     new feed::AskAgain(
-        context.feed, [this] { return m_active && !m_held && !m_asking && !m_list->missing.empty(); }, [this] { ask(Part::Anew); }, this);
+        context.feed, [this] { return m_active && !m_held && !m_asking && !m_list->completeUntil.exact(); }, [this] { ask(Part::Anew); },
+        this);
 }
 
 AuditLook AuditModel::look() const { return {m_context.session->zone(), m_context.session->unmasked(), m_context.feed->liveHlc()}; }
@@ -64,6 +64,17 @@ void AuditModel::setActive(bool active) {
 void AuditModel::setFilter(const QString& filter) {
     if (filter.trimmed() == m_filter) return;
     m_filter = filter.trimmed();
+    showNewestPage();
+}
+
+void AuditModel::showOlderPage() {
+    if (!hasOlderPage()) return;
+    m_pageEndHlc = m_list->orders.back().hlc + 1;
+    ask(Part::Anew);
+}
+
+void AuditModel::showNewestPage() {
+    m_pageEndHlc = 0;
     ask(Part::Anew);
 }
 
@@ -115,12 +126,13 @@ void AuditModel::goOn() {
     AuditListPtr known = m_next ? m_next : m_list;
     const bool anew = std::exchange(m_anew, false), newest = std::exchange(m_newest, false);
     const bool older = !anew && !newest;
-    if (older && (!known->more || known->orders.size() >= auditMost || !m_problem.isEmpty())) return;
+    if (older && (!known->more || known->orders.size() >= auditPageSize || !m_problem.isEmpty())) return;
     client::OrderQuestion question;
     const std::string written = view::filter_naming(m_filter.toStdString(), m_context.session->actor());
     question.filter = view::filter_in_utc(written, feed::clockOf(m_context.session->zone()), m_context.feed->nowHlc());
     question.limit = older ? auditFurther : auditFirst;
     if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
+    if (!isNewestPage()) question.until_hlc = m_pageEndHlc;
     if (older) question.until_hlc = known->orders.back().hlc + 1;
     if (anew) {
         const auto empty = std::make_shared<AuditList>();

@@ -17,6 +17,10 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     void setFilter(const QString& filter);
     void setSort(AuditSort sort);
     void setHeld(bool held);  // rows keep their places; new ones wait
+    bool isNewestPage() const { return m_pageEndHlc == 0; }
+    bool hasOlderPage() const { return m_list->more && m_list->orders.size() >= auditPageSize; }
+    void showOlderPage();
+    void showNewestPage();
     const AuditSort& sort() const { return m_sort; }
     const QString& filter() const { return m_filter; }
     const AuditList& list() const { return *m_list; }
@@ -52,6 +56,7 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     QTimer m_written;                                                   // since a payment by hand was heard of
     std::set<std::string> m_opened;                                     // heads that somebody has opened: auditHeadKey()
     quint64 m_generation = 0;                                           // of the question: filter and moment
+    std::int64_t m_pageEndHlc = 0;                                      // the page has actions before this time; 0: the newest
     bool m_active = false, m_held = false, m_asking = false, m_asked = false, m_anew = true, m_newest = false;
 };
 

@@ -5,8 +5,8 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QVBoxLayout>
-#include <set>
 
+#include "client/api/order_pages.h"
 #include "feed/filter/filter_language.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -22,18 +22,6 @@
 #include "ui/widgets/row_text.h"
 
 namespace indoubt::console::log {
-
-namespace {
-
-constexpr std::size_t exportedAtOnce = 2'000;
-
-QString missingText(const Text& text) {
-    QString all = feed::localized(text);
-    if (!all.isEmpty()) all[0] = all[0].toUpper();
-    return all;
-}
-
-}  // namespace
 
 AuditPage::AuditPage(const feed::Context& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_rows(new AuditModel(context, this)) {
@@ -79,12 +67,22 @@ QWidget* AuditPage::makeFilterRow() {
     m_open->setObjectName(QStringLiteral("audit.open"));
     m_open->setEnabled(false);
     connect(m_open, &QPushButton::clicked, this, [this] { open(m_table->currentIndex().row()); });
+    m_newest = widgets::secondaryButton(tr("Newest actions"), this, true);
+    m_newest->setObjectName(QStringLiteral("audit.newest"));
+    m_newest->hide();
+    connect(m_newest, &QPushButton::clicked, m_rows, &AuditModel::showNewestPage);
+    m_older = widgets::secondaryButton(tr("Older actions"), this, true);
+    m_older->setObjectName(QStringLiteral("audit.older"));
+    m_older->hide();
+    connect(m_older, &QPushButton::clicked, m_rows, &AuditModel::showOlderPage);
     auto* row = new QWidget(this);
     auto* line = widgets::layOutFilterRow(row);
     line->setSpacing(8);
     line->addWidget(m_field, 3);
     line->addStretch(1);
     line->addWidget(m_counts);
+    line->addWidget(m_newest);
+    line->addWidget(m_older);
     line->addWidget(m_open);
     line->addWidget(m_export);
     return row;
@@ -146,14 +144,18 @@ void AuditPage::showList() {
         }
     showButton();
     const QString count = feed::counted(list.orders.size(), tr("1 order"), tr("%1 orders"));
-    m_counts->setText(list.orders.empty() ? QString() : list.more ? tr("the newest %1").arg(feed::countText(list.orders.size())) : count);
-    m_missing->setText(missingText(list.missing));
-    m_missing->setVisible(!list.missing.empty());
+    const QString shown = feed::countText(list.orders.size());
+    const QString part = m_rows->isNewestPage() ? tr("the newest %1").arg(shown) : tr("%1 older actions").arg(shown);
+    m_counts->setText(list.orders.empty() ? QString() : list.more || !m_rows->isNewestPage() ? part : count);
+    m_newest->setVisible(!m_rows->isNewestPage());
+    m_older->setVisible(m_rows->hasOlderPage());
+    m_missing->setText(feed::localized(view::incomplete_text(list.completeUntil, feed::clockOf(m_context.session->zone()))));
+    m_missing->setVisible(!list.completeUntil.exact());
     m_export->setEnabled(!list.orders.empty());
     m_empty->setVisible(list.orders.empty());
     if (!m_rows->problem().isEmpty())
         m_empty->setText(tr("The orders cannot be listed now."), m_rows->problem(), theme::Glyph::Undetermined);
-    else if (!list.missing.empty())
+    else if (!list.completeUntil.exact())
         m_empty->setText(tr("No order is found in what can be read now."), {}, theme::Glyph::Undetermined);
     else if (!m_rows->filter().isEmpty())
         m_empty->setText(tr("0 match."));
@@ -174,25 +176,17 @@ feed::CsvTable AuditPage::asTable() const {
     client::OrderQuestion question;
     const std::string written = view::filter_naming(m_rows->filter().toStdString(), m_context.session->actor());
     question.filter = view::filter_in_utc(written, feed::clockOf(m_context.session->zone()), m_context.feed->nowHlc());
-    question.limit = exportedAtOnce;
+    question.limit = 0;
     if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
-    const auto rows = [question, look = m_rows->look()](client::OperatorClient* client, const std::stop_token& stop,
-                                                        const feed::CsvTable::Add& add) mutable -> base::Result<QString> {
+    const view::Zone zone = feed::clockOf(m_context.session->zone());
+    const auto rows = [question, zone, look = m_rows->look()](client::OperatorClient* client, const std::stop_token& stop,
+                                                              const feed::CsvTable::Add& add) -> base::Result<QString> {
         if (!client) return base::unavailable(msg("no cluster is connected"));
         const AuditColumns columns = auditColumns();
-        std::set<std::pair<base::NodeId, std::uint64_t>> known;  // several may be of the moment at which a page ends
-        QString missing;
-        for (bool more = true; more && !stop.stop_requested();) {
-            const auto page = client->orders(question);
-            if (!page) return page.error();
-            const std::size_t before = known.size();
-            for (const auto& order : page->orders)
-                if (known.emplace(order.node, order.lsn).second) add(auditCells(columns, order, look));
-            more = page->more && known.size() > before;
-            if (!page->orders.empty()) question.until_hlc = page->orders.back().hlc + 1;
-            if (!page->missing.empty()) missing = missingText(page->missing);
-        }
-        return missing;
+        const auto write = [&](const view::GivenOrder& order) { add(auditCells(columns, order, look)); };
+        const auto all = client::each_order(*client, question, write, stop);
+        if (!all) return all.error();
+        return feed::localized(view::incomplete_text(all->complete_until, zone));
     };
     return {auditHeads(), rows};
 }

@@ -46,7 +46,7 @@ class AuditPage : public QWidget {
     widgets::FilterField* m_field = nullptr;
     widgets::TextLabel *m_counts = nullptr, *m_missing = nullptr;
     widgets::EmptyState* m_empty = nullptr;
-    QPushButton *m_open = nullptr, *m_export = nullptr;
+    QPushButton *m_open = nullptr, *m_export = nullptr, *m_newest = nullptr, *m_older = nullptr;
     std::pair<base::NodeId, std::uint64_t> m_chosen;  // whose record it is
 };
 

@@ -111,7 +111,7 @@ void ApprovalNotifier::askForOlder() {
         this, {}, [question](client::OperatorClient& client) { return client.orders(question); },
         [this, key = m_key](const base::Result<client::OrderList>& answer) {
             if (key != m_key) return;
-            m_heardAll = answer.ok() && answer->missing.empty();
+            m_heardAll = answer.ok() && answer->complete_until.exact();
             if (!m_heardAll) m_looksToAsk = requestsAgainLooks;
             if (answer.ok()) takeOlder(*answer);
         });

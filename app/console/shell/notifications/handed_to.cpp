@@ -73,7 +73,7 @@ void HandedTo::ask() {
             m_underWay = false;
             if (!answer.ok() || key != m_key) return;
             m_newFrom = std::max(m_newFrom, asked - releasesLate);
-            if (answer->missing.empty()) {
+            if (answer->complete_until.exact()) {
                 if (all) m_from = m_newFrom;
                 m_secondsToAll = 0;
             } else if (all) {
