@@ -88,8 +88,6 @@ base::Result<> Cluster::Impl::start() {
         m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
     if (auto done = serve(); !done) return done;
     m_repairer = std::make_unique<LogRepairer>(m_members, m_lost_records, m_log);
-    if (m_history_replay.lacks_claims()) m_given_orders.once_all_known([this](const SaidPlaces& said) { return m_history_replay.tell_late_claims(said); });
-    m_given_orders.start();
     m_journal.flush();
     m_directory.remove_obsolete_files(m_facts.shape);
     m_directory.remember(m_started);  // what was refused is no preference
@@ -205,7 +203,6 @@ void Cluster::Impl::stop() {
     if (m_admission) m_admission->stop();
     if (m_desk) m_desk->stop();
     if (m_repairer) m_repairer->stop();
-    m_given_orders.stop();
     m_node_control.stop();
     m_rejections.stop();
     m_memory.reset();

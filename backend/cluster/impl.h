@@ -7,7 +7,6 @@
 #include "cluster/cluster.h"
 #include "cluster/xa/database_nodes.h"
 #include "cluster/control/fault_control.h"
-#include "cluster/history/given_orders.h"
 #include "cluster/control/key_admission.h"
 #include "cluster/control/leader_desk.h"
 #include "cluster/history/log_queries.h"
@@ -88,9 +87,6 @@ class Cluster::Impl : public operators::Host {
     base::Result<std::vector<events::EarlierPayment>> paid_like(base::NodeId payer, std::span<const events::Likeness> rows) override {
         return m_queries.paid_like(payer, rows);
     }
-    Orders orders(const events::Position& before, std::int64_t from_hlc, std::size_t most) override {
-        return m_given_orders.newest(before, from_hlc, most);
-    }
     base::Result<Records> records(base::NodeId node, std::uint64_t from_lsn, std::size_t most) override {
         return m_queries.records(node, from_lsn, most);
     }
@@ -128,11 +124,10 @@ class Cluster::Impl : public operators::Host {
     Links m_links{m_members};
     const Audit m_audit{m_members, m_log};
     LostRecords m_lost_records{m_members, m_hub, m_log};
-    HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options), m_directory.orders_file(), m_options.index_wait_ms};
+    HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options)};
     const LogQueries m_queries{m_members, m_clock, m_options.index_wait_ms};
     FaultControl m_fault_control{m_members, m_faults, m_audit, *this};
     NodeControl m_node_control{m_members, m_links, m_lost_records, m_history_replay, m_audit, m_options, m_log};
-    GivenOrders m_given_orders{m_members, m_directory.orders_file()};
     std::unique_ptr<LogRepairer> m_repairer;    // of nodes that have lost records
     std::unique_ptr<LeaderDesk> m_desk;  // where any of several managers may lead
     std::unique_ptr<KeyAdmission> m_admission;  // null: one coordinator knows every key

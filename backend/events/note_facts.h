@@ -28,6 +28,9 @@ enum class NoteKind : std::uint8_t {
     alert = 11,      // an alert fires or resolves
 };
 
+// Such a note changes nothing at a node, and is written only for a payment that other records have already described.
+constexpr bool only_annotates(NoteKind kind) { return kind == NoteKind::remark || kind == NoteKind::claim || kind == NoteKind::release; }
+
 // The actions that programs treat differently from others. The numbers are those of v1::NoteFacts::ActionKind.
 enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pay_file = 3 };
 

@@ -192,7 +192,6 @@ class FakeHost : public operators::Host {
         return known == past.end() ? Past() : Past{known->second, true, {}};
     }
     Past past_account(NodeId, const std::string&, std::size_t, std::uint64_t) override { return {}; }
-    Orders orders(const events::Position&, std::int64_t, std::size_t) override { return {}; }
     Result<std::vector<events::EarlierPayment>> paid_like(NodeId, std::span<const events::Likeness>) override { return std::vector<events::EarlierPayment>(); }
     std::uint64_t record_count = 0;
     std::size_t record_bytes = 100;

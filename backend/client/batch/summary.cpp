@@ -5,7 +5,6 @@
 
 #include "view/advice/evidence.h"
 #include "view/filter/filter.h"
-#include "view/fold/awaited.h"
 
 namespace indoubt::batch {
 

@@ -142,6 +142,7 @@ void DataDirectory::remember(const Started& started) const {
 // Released versions kept a search index beside the log of each manager.
 void DataDirectory::remove_obsolete_files(const events::ClusterShape& shape) const {
     std::error_code ignored;
+    for (const char* name : {"orders.index", "orders.index-wal", "orders.index-shm"}) std::filesystem::remove(m_path / name, ignored);
     for (const auto& member : shape.members)
         for (const char* ending : {".search", ".search-wal", ".search-shm"}) std::filesystem::remove(m_path / (member.node.name() + ending), ignored);
 }

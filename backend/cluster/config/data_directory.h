@@ -34,7 +34,6 @@ class DataDirectory {
 
     const std::filesystem::path& path() const { return m_path; }
     std::string database(base::NodeId node) const { return (m_path / (node.name() + ".db")).string(); }
-    std::string orders_file() const { return (m_path / "orders.index").string(); }  // made anew where it is missing
     std::filesystem::path token_file() const { return m_path / "token"; }
     // Participants whose databases are or were there; 0 = a new directory.
     int participants_found() const;

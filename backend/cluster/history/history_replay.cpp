@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "cluster/history/awaited_past.h"
 #include "cluster/history/open_orders.h"
 #include "cluster/history/recent_history.h"
 #include "events/notes.h"
@@ -27,13 +26,6 @@ static std::vector<events::Event> late_orders(const Life& late, const operators:
     return orders;
 }
 
-bool tell_in_turn(LateClaims& late, operators::Hub& hub, operators::HubSource& past) {
-    past.push(std::exchange(late.branches, {}));
-    if (!late.others.empty() && !hub.catch_up() && !hub.catch_up()) return false;
-    past.push(std::exchange(late.others, {}));
-    return true;
-}
-
 void HistoryReplay::tell_history() {
     // The view is a fold over events, and events of earlier lives of this process are only in the logs: tell again what is open
     // anywhere, and of small logs everything, before the nodes' first events of today (their balances replace the sums).
@@ -51,8 +43,6 @@ void HistoryReplay::tell_history() {
     whole = whole && total <= m_events_max;
     if (!whole) m_hub.tells_from(m_clock.host_ns());
     const Xids last = whole || lossy ? Xids{} : last_payments(m_members, std::min(m_events_max, last_records));
-    AwaitedPast awaited = whole ? AwaitedPast{} : awaited_past(m_members, m_orders_file, open, m_index_wait);
-    m_lacks_claims = !awaited.all;
     operators::HubSource& source = *(m_past = &m_hub.add_source());
     for (const auto& node : m_members) {
         auto life = node->life();
@@ -69,15 +59,13 @@ void HistoryReplay::tell_history() {
                                       record.kind == events::RecordKind::scheduled_over;
             const bool alert =
                 record.kind == events::RecordKind::order && record.xid.empty() && record.order && events::alert_of(*record.order);
-            return of_the_books || alert ||
-                   (!record.xid.empty() &&
-                    (all || open.contains(record.xid) || last.contains(record.xid) || awaited.xids.contains(record.xid)));
+            return of_the_books || alert || (!record.xid.empty() && (all || open.contains(record.xid) || last.contains(record.xid)));
         };
         RecordTimes times;
         auto orders = open_orders(*life, open, orders_read_most, &times);
         std::map<base::Xid, std::int64_t> dated;  // the last record of each payment: those of one keep their order
         for (const auto& record : recovered.snapshot) {
-            if (!wanted(*record, false) || awaited.xids.contains(record->xid)) continue;  // their log records are sent below
+            if (!wanted(*record, false)) continue;
             events::Event event;  // a snapshot has no times: what the log cannot date is before everything that it can
             event.node = node->id();
             event.seq = delivered.size() + 1;
@@ -93,8 +81,6 @@ void HistoryReplay::tell_history() {
             delivered.push_back(std::move(event));
         }
         std::move(orders.begin(), orders.end(), std::back_inserter(delivered));
-        auto& before = awaited.before[node->id()];
-        std::move(before.begin(), before.end(), std::back_inserter(delivered));
         for (const auto& event : recovered.tail) {
             if (!event->record() || !wanted(*event->record(), whole)) continue;
             delivered.push_back(replayed(*event));
@@ -116,12 +102,6 @@ void HistoryReplay::tell_history() {
         }
         source.push(std::move(delivered));
     }
-    m_lacks_claims = m_lacks_claims || !m_not_delivered.empty();
-}
-
-bool HistoryReplay::tell_late_claims(const SaidPlaces& said) {
-    if (m_late.others.empty()) m_late = late_claims(m_members, said, m_hub.with_view([](const view::View& now) { return now; }));
-    return tell_in_turn(m_late, m_hub, *m_past) && m_late.all;
 }
 
 // What its accounts were opened with, or their balances of today would count as that. Its payments are replayed from the others' records,

@@ -11,6 +11,7 @@
 #include "service/actions/earlier_actions.h"
 #include "service/actions/remarks.h"
 #include "service/history/past.h"
+#include "service/history/payment_history.h"
 #include "service/host/operator_notes.h"
 
 namespace indoubt::operators {
@@ -22,6 +23,7 @@ class ActionPipeline::Job {
         : m_host(pipeline.m_host),
           m_users(pipeline.m_users),
           m_serializer(pipeline.m_serializer),
+          m_started_ns(pipeline.m_started_ns),
           m_caller(caller),
           m_request(request),
           m_action(request.action) {}
@@ -108,17 +110,29 @@ class ActionPipeline::Job {
         return base::Ok{};
     }
 
-    // A payment that finished before the last start is only in the logs. It can still get a note, and other actions report its outcome.
+    // A finished payment may be only in the logs. It can still get a note, and other actions report its outcome.
     Result<> load_payment() {
         m_host.hub().catch_up();
         auto payment = m_host.hub().find(m_xid);
-        if (!payment) {
+        // The replay at the start may have lacked the log that holds a claim.
+        const bool replayed = payment && !payment->open() && payment->begun_hlc < m_started_ns && events::is_remark(m_action);
+        if (!payment || replayed) {
             auto past = past_transaction(m_host, m_xid);
-            if (!past.transaction) return past.complete ? unknown_payment(m_xid) : not_all_asked(m_host);
-            payment = std::move(past.transaction);
+            auto whole = past.complete ? past.transaction : stored_payment();
+            if (whole && (!payment || !whole->open())) payment = std::move(whole);
+            if (!payment) payment = std::move(past.transaction);
+            if (!payment) return past.complete ? unknown_payment(m_xid) : not_all_asked(m_host);
         }
         m_payment = m_serializer.with_recent_writes(m_host, std::move(payment));
         return base::Ok{};
+    }
+
+    // The read model also follows the logs of nodes that are down. It is used only if it has every record that is on disk.
+    view::TransactionPtr stored_payment() const {
+        auto reading = m_host.history().read(PaymentHistory::Needs::actions);
+        if (!reading || !reading->file() || !reading->complete_until().exact()) return nullptr;
+        auto found = reading->file()->find(m_xid);
+        return found ? *found : nullptr;
     }
 
     // Returns nothing if this is the first attempt with the idempotency key, or if no earlier attempt had an effect.
@@ -164,6 +178,7 @@ class ActionPipeline::Job {
     Host& m_host;
     const Users& m_users;
     ActionSerializer& m_serializer;
+    const std::int64_t m_started_ns;
     const Caller& m_caller;
     const ActionRequest& m_request;
 

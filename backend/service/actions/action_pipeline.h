@@ -35,7 +35,7 @@ struct ActionRequest {
 
 class ActionPipeline {
   public:
-    ActionPipeline(Host& host, const Users& users) : m_host(host), m_users(users) {}
+    ActionPipeline(Host& host, const Users& users) : m_host(host), m_users(users), m_started_ns(host.now_ns()) {}
 
     // Thread-safe. It blocks while it waits for nodes and disks.
     Result<ActionReply> run(const Caller& caller, const ActionRequest& request);
@@ -45,6 +45,7 @@ class ActionPipeline {
 
     Host& m_host;
     const Users& m_users;
+    const std::int64_t m_started_ns;
     ActionSerializer m_serializer;
 };
 

@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "events/notes.h"
-#include "view/fold/awaited.h"
 
 namespace indoubt::operators {
 

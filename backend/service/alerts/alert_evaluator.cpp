@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <limits>
 #include <set>
 
 #include "events/alert_names.h"
 #include "events/notes.h"
 #include "net/security/files.h"
+#include "service/history/payment_history.h"
 #include "service/host/act_parts.h"
+#include "storage/read_model/actions.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::operators {
@@ -17,11 +18,10 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr auto judged_every = 500ms;
-constexpr auto reload_interval = 3s, alert_written_most = 2s;
+constexpr auto reload_interval = 3s, alert_written_most = 2s, first_reading_most = 3s;
 constexpr std::int64_t late_ns = 1'000'000'000;  // a disk takes a moment to say that a payment is over
 constexpr std::int64_t test_lasts_ns = 20'000'000'000;
 constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
-constexpr std::size_t orders_at_once = 1000, orders_looked_at = 20'000;
 using events::schedule_alert_rule;
 using events::test_alert_rule;
 
@@ -134,7 +134,8 @@ void AlertEvaluator::add_gauge(const rules::Rule& rule, std::int64_t since_ns) {
 }
 
 void AlertEvaluator::run() {
-    if (!m_schedule) return resume_firing();  // the first run
+    if (std::exchange(m_first_run, false)) return resume_firing(first_reading_most);
+    if (!m_schedule) resume_firing({});
     {
         // A repaired file takes effect even if no client lists the rules.
         std::lock_guard lock(m_mutex);
@@ -144,7 +145,7 @@ void AlertEvaluator::run() {
         }
     }
     judge();
-    judge_schedule();
+    if (m_schedule) judge_schedule();
     notify_transitions();
     write_turns();
 }
@@ -227,30 +228,37 @@ void AlertEvaluator::end_alert(const std::string& rule, std::int64_t since_ns, c
     m_turns.push_back({{rule, since_ns, false, why, {}}, {}});
 }
 
-// Restores the firing alerts from the logs. The alert of a rule that has since been removed resolves.
-void AlertEvaluator::resume_firing() {
+// Restores the firing alerts from their last records. The alert of a rule that has since been removed resolves. Rules are evaluated even
+// while the read model is rebuilt: until it reaches the start of this process, they continue the alerts that the hub has replayed.
+void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
     std::map<std::string, std::pair<events::Alert, Record>> last;
     ScheduleAlert schedule;
-    events::Position before{std::numeric_limits<std::int64_t>::max(), {}, 0, 0};
-    for (std::size_t seen = 0; seen < orders_looked_at;) {
-        const auto orders = m_host.orders(before, 0, orders_at_once);
-        for (const auto& event : orders.events) {
-            before = events::position(event);
-            const events::Record* record = event.record();
-            if (!record || !record->order || !record->xid.empty()) continue;
-            const auto alert = events::alert_of(*record->order);
-            const bool is_last = alert && last.try_emplace(alert->rule, *alert, record->order).second;
-            if (is_last && alert->rule == schedule_alert_rule) schedule = ScheduleAlert(*alert, event.hlc);
-        }
-        seen += orders.events.size();
-        if (!orders.more || orders.events.empty()) break;
-    }
+    const auto take = [&](const events::Event& event) {
+        const Record& note = event.record()->order;
+        const auto alert = event.xid.empty() ? events::alert_of(*note) : nullptr;
+        const bool is_last = alert && !m_changed_early.contains(alert->rule) && last.try_emplace(alert->rule, *alert, note).second;
+        if (is_last && alert->rule == schedule_alert_rule) schedule = ScheduleAlert(*alert, event.hlc);
+        return true;
+    };
+    auto reading = m_host.history().read(
+        PaymentHistory::Needs::actions, [this] { return m_task.stopping(); }, patience);
+    read_model::Snapshot* file = reading ? reading->file() : nullptr;
+    const bool complete = file && (reading->complete_until().exact() || file->progress().watermark_hlc >= m_started_ns) &&
+                          read_model::scan_actions(*file, {.topic = read_model::ActionTopic::alert}, take).ok();
     m_host.hub().catch_up();
     const auto known = m_host.hub().with_view([](const view::View& view) {
-        std::set<std::string> names;
-        for (const auto& row : view.alerts()) names.insert(events::alert_of(*row.record->order)->rule);
-        return names;
+        std::map<std::string, std::int64_t> since_ns;
+        for (const auto& row : view.alerts())
+            if (const auto alert = events::alert_of(*row.record->order)) since_ns.emplace(alert->rule, alert->since_ns);
+        return since_ns;
     });
+    if (!complete) {
+        std::lock_guard lock(m_mutex);
+        for (const auto& [name, since_ns] : known)
+            if (const auto kept = m_gauges.find(name); kept != m_gauges.end() && !m_changed_early.contains(name))
+                kept->second.gauge.resume(since_ns);
+        return;
+    }
     std::vector<Record> again;
     {
         std::lock_guard lock(m_mutex);
@@ -328,6 +336,7 @@ void AlertEvaluator::notify_transitions() {
     std::lock_guard lock(m_mutex);
     for (Turn& turn : m_turns) {
         if (std::exchange(turn.dispatched, true)) continue;
+        if (!m_schedule) m_changed_early.insert(turn.alert.rule);
         std::vector<rules::ChannelKind> channels = turn.notify_via;
         if (!turn.alert.firing)
             for (const rules::ChannelKind channel : m_notified.channels(turn.alert.rule, turn.alert.since_ns))

@@ -2,10 +2,12 @@
 // Stores the cluster's alert rules and evaluates them in a periodic task that follows the hub. Alerts are written to a node's log
 // (events/notes.h) and sent to the channels that their rule names. Calls that change something wait for a disk, so make them on a worker.
 #pragma once
+#include <chrono>
 #include <deque>
 #include <map>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "alerts/channels/metrics_server.h"
@@ -71,8 +73,8 @@ class AlertEvaluator {
     void judge();
     void judge_schedule();
     Result<> acknowledge_schedule(const events::OperatorNote& by);
-    void resume_firing();  // with the alerts that were firing when the last process ended
-    void take_up();        // m_mutex; the same, once the rules are known
+    void resume_firing(std::chrono::milliseconds patience);  // with the alerts that were firing when the last process ended
+    void take_up();                                          // m_mutex; the same, once the rules are known
     void notify_transitions();
     void write_turns();
     void arrived(const events::Alert& alert, rules::ChannelKind channel);
@@ -87,8 +89,10 @@ class AlertEvaluator {
     Host& m_host;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
-    mutable std::mutex m_mutex;       // what follows
-    base::Clock::Time m_next_reload;  // of a rule file that is unreadable
+    bool m_first_run = true;                // the task only
+    std::set<std::string> m_changed_early;  // the task only: rules that fired or resolved before their past was read
+    mutable std::mutex m_mutex;             // what follows
+    base::Clock::Time m_next_reload;        // of a rule file that is unreadable
     base::Error m_unreadable{base::ErrorCode::ok, {}};
     rules::Book m_book;
     std::map<std::string, Kept> m_gauges;

@@ -113,17 +113,6 @@ class Host {
     // after an upgrade perhaps a minute. Errors: UNAVAILABLE says why nobody can tell.
     virtual Result<std::vector<events::EarlierPayment>> paid_like(NodeId payer, std::span<const events::Likeness> rows) = 0;
 
-    // What people have ordered, as the logs of the nodes that are up keep it: records (events/order_record.h), newest first, all of them
-    // before `before` and none older than `from_hlc`.
-    struct Orders {
-        std::vector<events::Event> events;
-        bool more = false;  // there are older ones
-        std::vector<NodeId> unasked, damaged;  // not up; a record could not be read, perhaps an order
-        struct Behind { NodeId node; std::int64_t known_hlc = 0; };
-        std::vector<Behind> behind;  // its log is long, and its orders are known up to then
-    };
-    virtual Orders orders(const events::Position& before, std::int64_t from_hlc, std::size_t most) = 0;
-
     struct Records {
         std::vector<events::Event> events;
         std::uint64_t last_lsn = 0;

@@ -9,7 +9,6 @@
 
 #include "base/account_number.h"
 #include "view/fold/account_line.h"
-#include "view/fold/awaited.h"
 #include "view/fold/cow.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/retries.h"
@@ -151,7 +150,7 @@ void Folded::pack(Open& open) {
 }
 
 // Its syncs have passed long since (they are the nodes', not the payment's): what is delivered late counts at once.
-void Folded::settle(const base::Xid& xid, bool at_last, bool let_go) {
+void Folded::settle(const base::Xid& xid, bool at_last) {
     const std::shared_ptr<const Open> open = m_open.at(xid);
     const std::vector<events::Event> unpacked = open->packed.empty() ? std::vector<events::Event>() : events_of(*open);
     const std::vector<events::Event>& list = open->packed.empty() ? open->fresh : unpacked;  // every payment comes here: no copy
@@ -166,15 +165,6 @@ void Folded::settle(const base::Xid& xid, bool at_last, bool let_go) {
     // A coordinator that crashed early has no record of it: what was forced there stands all the same until it is forgotten or compensated.
     const bool last_words = !payment || (!is_managed(list) && !in_doubt(*payment) && !payment->forced_open());
     if (!last_words && (payment->open() || payment->forced_open())) return;
-    if (!last_words && !let_go && view::waits_for_a_person(*payment)) {
-        m_awaited.emplace(payment->begun_hlc, xid);
-        if (m_awaited.size() <= view::awaited_most) return;
-        const base::Xid oldest = m_awaited.begin()->second;
-        m_awaited.erase(m_awaited.begin());
-        if (m_open.contains(oldest)) settle(oldest, true, true);
-        return;
-    }
-    if (payment) m_awaited.erase({payment->begun_hlc, xid});
     if (!at_last && !last_words && may_still_vote(*payment)) {
         m_fresh.emplace_back(xid, m_folded);
         return;

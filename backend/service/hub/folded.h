@@ -9,7 +9,6 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
@@ -59,16 +58,14 @@ class Folded {
     static void pack(Open& open);
     void pack_old();
     // If nothing of it is left to do. `at_last`: nobody will vote any more.
-    void settle(const base::Xid& xid, bool at_last, bool let_go = false);  // `let_go`: nor need any person
-    void thin_node_events();                                               // a cluster that runs for months restarts often
+    void settle(const base::Xid& xid, bool at_last);
+    void thin_node_events();  // a cluster that runs for months restarts often
 
     // A payment enters the view only once nothing of it is open, so that its account lines hold no half payment.
     view::View m_view;
     std::optional<view::View> m_with_open;  // and the open ones too: for balances that come one after another
     std::unordered_map<base::Xid, std::shared_ptr<Open>, base::IdHash> m_open;
     std::deque<std::pair<base::Xid, std::uint64_t>> m_fresh;  // payments that may not be packed yet, and when they came
-    std::set<std::pair<std::int64_t, base::Xid>>
-        m_awaited;  // by when they began: over, and somebody has yet to do something (view/fold/awaited.h)
     std::uint64_t m_folded = 0;
     std::vector<events::Event> m_node_events;  // shape, lives, losses and faults of the nodes
     std::size_t m_thin_at = 256;

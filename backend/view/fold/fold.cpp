@@ -15,7 +15,8 @@ namespace indoubt::view {
 static bool is_remark(const events::Event& event) {
     if (event.record() && event.record()->order && events::is_refused(*event.record()->order)) return true;
     const bool ordered = event.kind == events::EventKind::order || event.kind == events::EventKind::approval || (event.record() && event.record()->kind == events::RecordKind::order);
-    return ordered && event.node == event.xid.coordinator;
+    const events::OperatorNote* note = event.record() ? event.record()->order.get() : event.note() ? event.note()->order.get() : nullptr;
+    return ordered && (event.node == event.xid.coordinator || (note && events::only_annotates(note->facts.kind)));
 }
 
 void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {

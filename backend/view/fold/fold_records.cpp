@@ -52,7 +52,8 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
             break;
         default: break;
     }
-    if (record.xid.empty() || (record.kind == RecordKind::order && node == record.xid.coordinator && m_payments.find(record.xid) == TransactionTable::none)) return;
+    const bool remark = record.kind == RecordKind::order && (node == record.xid.coordinator || (record.order && events::only_annotates(record.order->facts.kind)));
+    if (record.xid.empty() || (remark && m_payments.find(record.xid) == TransactionTable::none)) return;
     const Slot slot = m_payments.find_or_add(record.xid, hlc);
     Transaction& tx = m_payments.edit(slot);
     tx.last_hlc = std::max(tx.last_hlc, hlc);

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "view/fold/awaited.h"
-
 namespace indoubt::view {
 
 static bool is_among(const std::vector<std::uint64_t>& ascending, std::uint64_t slot) {
@@ -40,17 +38,11 @@ void PaymentTable::reclassify(Transaction& tx, Slot slot, bool was_open) {
         keep_among(m_handed_over, slot, false);
         if (tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
     }
-    const bool was_kept = is_among(m_forced, slot) || is_among(m_awaited, slot);
+    const bool was_kept = is_among(m_forced, slot);
     const bool touched = tx.heuristic != Heuristic::none || tx.damage || tx.order;  // Rare, so most payments skip the scans below.
     keep_among(m_forced, slot, touched && tx.forced_open());
-    keep_among(m_awaited, slot, touched && waits_for_a_person(tx));
-    const bool is_kept = is_among(m_forced, slot) || is_among(m_awaited, slot);
+    const bool is_kept = is_among(m_forced, slot);
     if (!tx.open() && !is_kept && (was_open || was_kept)) m_finished.push_back(slot);
-    if (m_awaited.size() > awaited_most) {
-        const Slot oldest = m_awaited.front();
-        m_awaited.erase(m_awaited.begin());
-        if (!is_among(m_forced, oldest)) m_finished.push_back(oldest);
-    }
     if (was_open && !tx.open()) {
         const auto place = std::lower_bound(m_open.begin(), m_open.end(), slot, [](Slot a, Slot b) { return (a & ~gone) < b; });
         if (place != m_open.end() && *place == slot) {
@@ -78,7 +70,7 @@ void PaymentTable::evict(AccountTable& accounts) {
         m_finished.pop_front();
         if (!alive(slot)) continue;
         const Transaction& tx = *get(slot);
-        if (tx.open() || is_among(m_forced, slot) || is_among(m_awaited, slot)) continue;  // It was reopened after a crash.
+        if (tx.open() || is_among(m_forced, slot)) continue;  // It was reopened after a crash.
         if (tx.payment)
             for (const auto& leg : tx.payment->legs)
                 if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);

@@ -23,17 +23,16 @@ class PaymentTable : private TransactionTable {
     void evict(AccountTable& accounts);
     void set_retained_max(std::size_t count) { m_retained_max = count; }
 
-    // All three lists are in ascending order.
+    // Both lists are in ascending order.
     std::vector<Slot> open_slots() const;
-    const std::vector<Slot>& forced() const { return m_forced; }    // A heuristic branch has not been forgotten yet.
-    const std::vector<Slot>& awaited() const { return m_awaited; }  // Finished, but an operator still has to act (awaited.h).
-    std::int64_t in_doubt_since() const;                            // Of the oldest payment in doubt; 0 if there is none.
+    const std::vector<Slot>& forced() const { return m_forced; }  // A heuristic branch has not been forgotten yet.
+    std::int64_t in_doubt_since() const;                          // Of the oldest payment in doubt; 0 if there is none.
     std::uint64_t dropped() const { return m_dropped; }
 
   private:
     static constexpr Slot gone = Slot{1} << 63;  // Marks closed entries of m_open, which are removed in batches.
 
-    std::vector<Slot> m_open, m_forced, m_awaited, m_handed_over;
+    std::vector<Slot> m_open, m_forced, m_handed_over;
     std::size_t m_open_gone = 0;
     CowDeque<Slot, 1024> m_finished;  // Candidates for eviction, in the order in which they finished.
     std::size_t m_retained_max = 200000;

@@ -146,4 +146,7 @@ struct Transaction {
     bool stuck(std::int64_t now_hlc, std::int64_t stuck_after_ms = base::limits::stuck_after_ms) const;
 };
 
+// The payment is finished, but has a reminder or a customer who has yet to be informed.
+inline bool waits_for_a_person(const Transaction& payment) { return !payment.open() && (payment.look_again_ns != 0 || payment.to_tell()); }
+
 }  // namespace indoubt::view

@@ -130,20 +130,6 @@ std::vector<Xid> View::open_transactions() const {
     return xids;
 }
 
-std::vector<Xid> View::reminder_due() const {
-    std::vector<Xid> xids;
-    for (const auto slot : m_state->payments.awaited())
-        if (const Transaction& tx = *m_state->payments.get(slot); !tx.open() && tx.look_again_ns != 0) xids.push_back(tx.xid);
-    return xids;
-}
-
-std::vector<Xid> View::to_tell() const {
-    std::vector<Xid> xids;
-    for (const auto slot : m_state->payments.awaited())
-        if (const Transaction& tx = *m_state->payments.get(slot); tx.to_tell()) xids.push_back(tx.xid);
-    return xids;
-}
-
 const std::vector<NodeRow>& View::nodes() const { return m_state->nodes.rows(); }
 const NodeRow* View::node(NodeId id) const { return m_state->nodes.find(id); }
 bool View::is_away(NodeId id) const { return !m_state->nodes.is_up(id); }

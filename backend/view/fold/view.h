@@ -190,8 +190,6 @@ class View {
     std::vector<Xid> take_changed();
 
     std::vector<Xid> open_transactions() const;               // oldest first
-    std::vector<Xid> reminder_due() const;                // over, and a person has named a time: until somebody has looked
-    std::vector<Xid> to_tell() const;                         // over, and a customer waits to hear how they ended
     std::vector<Cause> causes(std::int64_t now_hlc) const;
     // Whether causes() would count the payment to this one: named by its id, or by how that begins ("cut-link.T.B").
     bool waits_for(const Transaction& tx, std::string_view cause, std::int64_t now_hlc) const;

@@ -129,7 +129,6 @@ class SimulatedHost final : public operators::Host {
         return Records{(*log)->read(from_lsn, most).value(), (*log)->stats().synced_lsn};
     }
     Result<std::vector<std::string>> banks_named(NodeId, const std::string&) override { return not_simulated(); }
-    Orders orders(const events::Position&, std::int64_t, std::size_t) override { return {}; }
     Result<std::int64_t> cut_logs() override { return not_simulated(); }
 
   private:

@@ -27,7 +27,6 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
-#include "view/fold/awaited.h"
 
 namespace indoubt::console::desk {
 
