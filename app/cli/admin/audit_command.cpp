@@ -85,7 +85,7 @@ void list_audit(Context& context, client::OperatorClient& client, const AuditOpt
     if (context.json)
         return context.print({{"orders", list_of(found->orders, order_json)},
                               {"more", found->more},
-                              {"missing", view::incomplete_text(found->complete_until, view::local_zone)},
+                              {"missing", view::cause_text(found->complete_until)},
                               {"complete_until", to_json(found->complete_until)},
                               {"coverage", to_json(found->coverage)}});
     if (found->orders.empty())

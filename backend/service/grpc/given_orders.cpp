@@ -34,7 +34,7 @@ grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::L
     if (!next) return to_status(next.error());
     if (*next) reply.set_next_page_token(PageToken::of(**next));
     to_message(reading->complete_until(), *reply.mutable_complete_until());
-    to_fields(view::incomplete_text(reading->complete_until(), view::local_zone), reply.mutable_missing(), reply.mutable_missing_ids());
+    to_fields(view::cause_text(reading->complete_until()), reply.mutable_missing(), reply.mutable_missing_ids());
     return grpc::Status::OK;
 }
 
