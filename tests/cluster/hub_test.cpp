@@ -5,7 +5,6 @@
 #include <atomic>
 #include <future>
 
-#include "cluster/history/history_replay.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "wire/codec.h"
@@ -288,56 +287,6 @@ class HubTest : public QObject {
         const auto found = hub.events_of({NodeId::of("T"), 1, 77});
         QCOMPARE(found.size(), std::size_t{7});
         for (const auto& event : found) QCOMPARE(event.xid.counter, std::uint64_t{77});
-    }
-
-    // After a restore the accounts hold already what an old payment has moved; its claim is told late, to a hub that may have much to do.
-    void a_payment_that_is_told_late_to_a_busy_hub_is_not_booked_again() {
-        std::atomic<std::int64_t> now{5000};
-        operators::Hub hub([&] { return ++now; });
-        auto& source = hub.add_source();
-        hub.start();
-        source.push({accounts_of("A", "A-1", 900), accounts_of("B", "B-1", 100)});
-        cluster::LateClaims late;
-        for (Event& event : payment(1, 100, true)) {
-            if (!event.record()) continue;
-            event.durable = false;
-            if (event.node == NodeId::of("T")) {
-                late.others.push_back(event);
-                continue;
-            }
-            auto nameless = std::make_shared<events::Record>(*event.record());
-            if (nameless->payment) {
-                auto bare = std::make_shared<events::Payment>(*nameless->payment);
-                bare->legs.clear();
-                bare->elsewhere.clear();
-                nameless->payment = std::move(bare);
-            }
-            event.payload = events::RecordPtr(std::move(nameless));
-            late.branches.push_back(event);
-        }
-        while (!hub.catch_up()) {
-        }
-        std::promise<void> reads, done;
-        std::jthread reader([&] {
-            hub.with_view([&](const view::View&) {
-                reads.set_value();
-                done.get_future().wait();
-                return 0;
-            });
-        });
-        reads.get_future().wait();
-        source.push({event_at("A", 50, 4000)});  // the hub waits with it for the view
-        QTest::qWait(100);
-        bool told = cluster::tell_in_turn(late, hub, source);
-        done.set_value();
-        while (!told) told = cluster::tell_in_turn(late, hub, source);
-        while (!hub.catch_up()) {
-        }
-        const view::View view = hub.with_view([](const view::View& folded) { return folded; });
-        const auto payment = view.find({NodeId::of("T"), 1, 1});
-        QVERIFY(payment && payment->state == view::PaymentState::committed && payment->payment->legs.size() == 2);
-        QCOMPARE(view.account(NodeId::of("A"), "A-1")->posted_minor, 900);
-        QCOMPARE(view.account(NodeId::of("B"), "B-1")->posted_minor, 100);
     }
 
     void a_reader_sees_all_or_nothing_of_what_is_told_late() {

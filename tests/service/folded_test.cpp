@@ -6,7 +6,6 @@
 
 #include "support/test_main.h"
 #include "support/typed_note.h"
-#include "view/fold/awaited.h"
 #include "view/fold/retries.h"
 #include "view/script.h"
 
@@ -107,70 +106,6 @@ class FoldedTest : public QObject {
         for (const auto& event : folded.restate()) late.fold(event);
         QVERIFY(late.find(s.xid(1)) && late.find(s.xid(1))->open());
         QCOMPARE(late.find(s.xid(1))->held_minor(), std::int64_t{1000});
-    }
-
-    // Whoever connects after its end has it on the Desk, too, until somebody has looked.
-    void a_payment_that_is_to_be_looked_at_again_is_told_after_its_end() {
-        Script s;
-        Folded folded;
-        const auto remark = [&](std::int64_t look_again_ns) {
-            events::Record record;
-            record.kind = RecordKind::order;
-            record.forced = true;
-            record.xid = s.xid(1);
-            events::OperatorNote note{"ana", "call her back", "", "note", "", 0};
-            note.look_again_ns = look_again_ns;
-            record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
-            s.append(s.T, std::move(record));
-            s.sync(s.T);
-        };
-        const auto received = [&] {
-            fold_into(folded, s);
-            view::View late;
-            for (const auto& event : folded.restate()) late.fold(event);
-            return late.reminder_due();
-        };
-        const auto pay = s.payment("INV-1", 1000);
-        s.all_yes(s.xid(1), pay);
-        const std::int64_t again = s.now + 60'000'000'000;
-        remark(again);
-        s.decide_commit(s.xid(1));
-        for (const auto node : {s.A, s.B, s.C}) {
-            s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, MessageKind::commit));
-            s.ack(s.xid(1), node);
-        }
-        s.end(s.xid(1));
-        QCOMPARE(received(), std::vector{s.xid(1)});
-        s.wait_ns(120'000'000'000);
-        remark(0);
-        QVERIFY(received().empty());
-        QCOMPARE(folded.open_events(), std::size_t{0});
-    }
-
-    void of_very_many_that_wait_for_a_person_the_newest_stay() {
-        Script s;
-        Folded folded;
-        const auto pay = s.payment("INV-1", 1000);
-        const auto claim = std::make_shared<events::OperatorNote>(tests::typed({"ana", "", "", "claim", "", 0}));
-        for (std::uint64_t i = 1; i <= view::awaited_most + 5; ++i) {
-            s.begin(s.xid(i), pay);
-            events::Record record;
-            record.kind = RecordKind::order;
-            record.forced = true;
-            record.xid = s.xid(i);
-            record.order = claim;
-            s.append(s.T, std::move(record));
-            s.decide_abort(s.xid(i), pay, events::Refusal::operator_order, "no longer needed");
-            s.sync(s.T);
-            fold_into(folded, s);
-        }
-        for (int i = 0; i < 40'000; ++i) s.sync(s.T);  // until nobody will vote any more
-        fold_into(folded, s);
-        QVERIFY(folded.of(s.xid(5)).empty());
-        QVERIFY(!folded.of(s.xid(6)).empty());
-        view::View late;
-        for (const auto& event : folded.restate()) late.fold(event);
-        QCOMPARE(late.to_tell().size(), view::awaited_most);
     }
 
     // The logs of a coordinator that crashed at once hold nothing of the payment: a report on the time after that tells the damage all the

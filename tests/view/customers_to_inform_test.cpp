@@ -4,7 +4,6 @@
 #include "support/test_main.h"
 #include "support/typed_note.h"
 #include "view/filter/filter.h"
-#include "view/fold/awaited.h"
 #include "view/script.h"
 
 using namespace indoubt;
@@ -12,17 +11,14 @@ using namespace indoubt::tests;
 
 namespace {
 
-// Folded as it comes, by a view that lets go of all that is over.
+// One payment, folded as its events come.
 struct Claimed {
     Script s;
     base::Xid xid = s.xid(1);
     events::PaymentPtr payment = s.payment("INV-2042");
     view::View view;
 
-    Claimed() {
-        view.set_retained_max(0);
-        s.all_yes(xid, payment);
-    }
+    Claimed() { s.all_yes(xid, payment); }
     void order(const std::string& actor, const char* action, const std::string& reason = {}, std::int64_t look_again_ns = 0) {
         events::Record record;
         record.kind = RecordKind::order;
@@ -44,11 +40,11 @@ struct Claimed {
     }
     std::vector<base::Xid> to_tell() {
         fold();
-        return view.to_tell();
+        return view.find(xid)->to_tell() ? std::vector{xid} : std::vector<base::Xid>();
     }
     std::vector<base::Xid> to_look_at() {
         fold();
-        return view.reminder_due();
+        return !view.find(xid)->open() && view.find(xid)->look_again_ns != 0 ? std::vector{xid} : std::vector<base::Xid>();
     }
     bool matches(const char* filter, const char* actor) const {
         const auto parsed = view::Filter::parse(filter);
@@ -99,22 +95,6 @@ class CustomersToInformTest : public QObject {
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         at.order("ana", "release claim", "her bank calls her");
         QVERIFY(at.to_tell().empty());
-    }
-    void nobody_has_to_tell_them_so_of_very_many_the_newest_stay() {
-        Claimed at;
-        for (std::uint64_t number = 2; number <= view::awaited_most + 5; ++number) {
-            at.xid = at.s.xid(number);
-            at.s.begin(at.xid, at.payment);
-            at.order("ana", "claim");
-            at.s.decide_abort(at.xid, at.payment, events::Refusal::operator_order, "no longer needed");
-            for (const auto& event : at.s.log) at.view.fold(event);
-            at.s.log.clear();
-        }
-        const auto left = at.to_tell();
-        QCOMPARE(left.size(), view::awaited_most);
-        QCOMPARE(left.front(), at.s.xid(6));
-        QCOMPARE(left.back(), at.xid);
-        QVERIFY(at.view.find(at.s.xid(6)) && !at.view.find(at.s.xid(5)));
     }
     void what_was_handed_over_waits_after_its_end_for_whoever_takes_it() {
         Claimed at;
@@ -184,7 +164,6 @@ class CustomersToInformTest : public QObject {
             at.s.log.resize(first);
             at.commit();
             at.s.log.insert(at.s.log.end(), orders.begin(), orders.end());
-            at.view.set_retained_max(10);
             QCOMPARE(at.to_look_at().size(), std::size_t(taken ? 0 : 1));
             QCOMPARE(at.to_tell().size(), std::size_t(taken ? 1 : 0));
         }

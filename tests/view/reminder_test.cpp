@@ -69,7 +69,7 @@ class ReminderTest : public QObject {
         const std::int64_t again = at.s.now + 10 * minute;
         at.remark("ana", "note", again);
         fold();
-        QVERIFY(view.reminder_due().empty());  // it is open, and listed as that
+        QVERIFY(!view::waits_for_a_person(*view.find(at.xid)));  // it is open, and listed as that
         const auto payment = at.s.payment("INV-2042");
         at.s.decide_commit(at.xid);
         for (const auto node : {at.s.A, at.s.B, at.s.C}) {
@@ -81,16 +81,15 @@ class ReminderTest : public QObject {
         fold();
         QVERIFY(!view.find(at.xid)->open());
         QCOMPARE(view.find(at.xid)->look_again_ns, again);
-        QCOMPARE(view.reminder_due(), std::vector{at.xid});
+        QVERIFY(view::waits_for_a_person(*view.find(at.xid)));
         QVERIFY(view.causes(at.s.now).empty());  // nothing is wrong with it
         at.s.wait_ns(20 * minute);
         at.remark("ben", "claim", 0);  // who takes it on has not done it yet
         fold();
-        QCOMPARE(view.reminder_due(), std::vector{at.xid});
+        QCOMPARE(view.find(at.xid)->look_again_ns, again);
         at.remark("ben", "note", 0);
         fold();
-        QVERIFY(view.reminder_due().empty());
-        QVERIFY(!view.find(at.xid) || view.find(at.xid)->look_again_ns == 0);
+        QCOMPARE(view.find(at.xid)->look_again_ns, std::int64_t{0});
     }
     void without_it_the_payment_is_due_as_it_was_made() {
         view::Transaction t;

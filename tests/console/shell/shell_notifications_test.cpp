@@ -35,7 +35,7 @@ class LogAway : public tests::FakeCluster {
         m_from.push_back(question.from_hlc);
         client::OrderList list;
         if (m_released && m_released->hlc >= question.from_hlc) list.orders.push_back(*m_released);
-        list.missing = "B is down";
+        list.complete_until = {0, view::CompleteUntil::Reason::unreadable_log, 0, "the log of B cannot be read"};
         return list;
     }
     void release(view::GivenOrder order) {
