@@ -240,7 +240,7 @@ class ManyPaymentsTest : public QObject {
             }
         const auto matched = [&](const char* filter) {
             const auto list = client->list(filter, 1);
-            return list ? static_cast<int>(list->matched) : -1;
+            return list ? static_cast<int>(list->matched.value()) : -1;
         };
         QTRY_COMPARE_WITH_TIMEOUT(matched("ref:INV is:open"), 4, 20'000);
         const auto process = typed(daemon, "tx abort --filter ref:INV --reason late");

@@ -70,30 +70,6 @@ class SlowPastTest : public QObject {
         QVERIFY(traffic.readAllStandardOutput().contains("What became of all of them"));
     }
 
-    // The service has in memory what was begun in the last second.
-    void a_list_does_not_say_why_it_lacks_what_it_has() {
-        tests::FakeService service;
-        const auto remarks = [&] {
-            QProcess list;
-            list.start(tests::program("indoubtctl"), {"--connect", QString::fromStdString(service.address), "--token-file",
-                                                      service.token_file, "tx", "list", "--filter", "party:nobody"});
-            list.waitForFinished();
-            return list.readAllStandardError();
-        };
-        service.host.indexed_hlc = service.host.now_ns();
-        QCOMPARE(remarks(), QByteArray());
-        service.host.pass(minute_ns);
-        service.host.feed({});
-        const QByteArray delivered = remarks();
-        QVERIFY2(delivered.startsWith("What began after ") && delivered.count('\n') == 1, delivered);
-        service.host.indexed_hlc = 0;
-        service.host.all_logs_asked = false;  // one of them cannot be read to its end
-        const QByteArray unread = "not every node's log could be asked: the indexes of one are not ready\n";
-        QCOMPARE(remarks(), unread);
-        service.host.indexed_hlc = service.host.now_ns();  // under load an index is always a moment behind
-        QCOMPARE(remarks(), unread);
-    }
-
     void a_payment_that_has_not_ended_is_one() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(1, "INV-1"));

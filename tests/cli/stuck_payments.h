@@ -45,7 +45,7 @@ class StuckPayments {
     }
     int open() const {
         const auto list = m_client->list("is:open", 1);
-        return list ? static_cast<int>(list->matched) : -1;
+        return list ? static_cast<int>(list->matched.value()) : -1;
     }
 
   private:

@@ -33,9 +33,8 @@ class TotalsTest : public QObject {
     static constexpr const char* large = "40000000000000000.00";
 
   private slots:
-    // With 100 MB the service keeps at most 1,000 finished payments in memory.
     void initTestCase() {
-        m_daemon = std::make_unique<Daemon>(QStringList{"--memory", "100", "--prepare-timeout-ms", "600000"});
+        m_daemon = std::make_unique<Daemon>(QStringList{"--memory-payments", "10", "--prepare-timeout-ms", "600000"});
         for (const char* prefix : {"EARLY", "LATE"}) {
             QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
             const auto client = indoubt::client::connect({{m_daemon->address().toStdString(), m_daemon->token_file().toStdString()}});
@@ -62,27 +61,30 @@ class TotalsTest : public QObject {
         QCOMPARE(sorted_texts(exported), sorted_texts(m_submitted));
     }
 
-    void a_total_that_lacks_older_payments_is_flagged_data() {
-        QTest::addColumn<QString>("limit");
-        QTest::newRow("the list ends in memory") << "10";
-        QTest::newRow("the list ends in the logs") << "1200";
-    }
-    void a_total_that_lacks_older_payments_is_flagged() {
-        QFETCH(QString, limit);
-        const QJsonObject some = list({"--limit", limit}).json();
-        QVERIFY(some.value("matched").toInt() >= limit.toInt() && some.value("matched").toInt() < 1400);
-        QCOMPARE(some.value("complete"), QJsonValue(false));
-        const Answer text = m_daemon->ctl({"tx", "list", "--limit", limit});
-        QVERIFY2(text.out.contains(" of at least "), qPrintable(text.out.right(200)));
-        const Answer csv = m_daemon->ctl({"tx", "list", "--csv", "--limit", limit});
-        QVERIFY2(csv.err.contains("more payments may match"), qPrintable(csv.err));
+    void a_short_list_has_the_exact_total() {
+        for (const int limit : {10, 1200}) {
+            const QJsonObject some = list({"--limit", QString::number(limit)}).json();
+            QCOMPARE(some.value("transactions").toArray().size(), limit);
+            QCOMPARE(some.value("matched").toInt(), 1400);
+            QCOMPARE(some.value("complete"), QJsonValue(true));
+            QVERIFY(some.value("complete_until").toObject().value("reason").isNull());
+        }
+        const Answer text = m_daemon->ctl({"tx", "list", "--limit", "10"});
+        QVERIFY2(text.out.contains("10 of 1,400;") && text.err.isEmpty(), text.text());
+        QCOMPARE(list({"--limit", "5000000"}).json().value("transactions").toArray().size(), 1400);
     }
 
-    void a_bulk_action_flags_its_count_of_finished_payments() {
-        const QStringList command{"tx", "deliver", "--filter", "party:Lindholm"};
-        const Answer text = m_daemon->ctl(command);
-        QVERIFY2(text.out.contains(QRegularExpression("at least [0-9,]+ .*over before")), text.text());
-        QCOMPARE(m_daemon->json(command).json().value("summary").toObject().value("complete"), QJsonValue(false));
+    void an_export_says_when_the_limit_cuts_it_short() {
+        const Answer cut = m_daemon->ctl({"tx", "list", "--csv", "--limit", "1399"});
+        QCOMPARE(cut.out.count('\n'), 1 + 1399);
+        QVERIFY2(cut.err.contains("more payments match"), qPrintable(cut.err));
+        QCOMPARE(m_daemon->ctl({"tx", "list", "--csv", "--limit", "1400"}).err, QString());
+    }
+
+    void a_bulk_action_counts_every_finished_payment() {
+        const QJsonObject summary = m_daemon->json({"tx", "deliver", "--filter", "party:Lindholm"}).json().value("summary").toObject();
+        QCOMPARE(summary.value("over_before").toInt(), 1400);
+        QCOMPARE(summary.value("complete"), QJsonValue(true));
     }
 
     void a_report_counts_every_payment_and_operator_action() {
@@ -95,12 +97,12 @@ class TotalsTest : public QObject {
         QVERIFY2(report.out.contains("note, for 1400 payments"), report.text());
     }
 
-    void nothing_claims_to_be_complete_while_a_log_cannot_be_read() {
+    void answers_stay_exact_while_the_coordinator_is_down() {
         QCOMPARE(m_daemon->ctl({"node", "crash", "T"}).code, 0);
-        const Answer none = m_daemon->ctl({"tx", "list", "--filter", "ref:UNKNOWN"});
-        QCOMPARE(none.out, QString("No payment was found, but the search is incomplete.\n"));
+        QCOMPARE(m_daemon->ctl({"tx", "list", "--filter", "ref:UNKNOWN"}).out, QString("No payment matches.\n"));
+        QCOMPARE(list({"--filter", "ref:EARLY"}).json().value("matched").toInt(), 700);
         const Answer report = m_daemon->ctl({"report", "shift"});
-        QVERIFY2(report.out.contains("These counts and sums are lower bounds."), report.text());
+        QVERIFY2(report.out.contains(QRegularExpression("committed +1,400 +280.00 EUR")), report.text());
     }
 
     void the_sum_of_very_large_balances_is_exact() {

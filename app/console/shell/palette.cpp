@@ -2,6 +2,7 @@
 #include "shell/palette.h"
 
 #include <QCoreApplication>
+#include <QSignalBlocker>
 #include <algorithm>
 
 #include "feed/text/localized.h"
@@ -17,11 +18,30 @@ namespace {
 struct Palette {
     Q_DECLARE_TR_FUNCTIONS(Palette)
 };
-constexpr std::size_t shown_most = 12;
+constexpr int shown_most = 12;
+
+// The typed words as a filter. A payment need not name the holder of an account, so a holder's name also stands for the account.
+std::string paletteFilter(const view::View& view, const std::string& text, const std::stop_token& stop) {
+    constexpr std::size_t holders_most = 3, name_least = 3;
+    std::string filter = view::SearchQuery::as_filter(text);
+    std::size_t holders = 0;
+    if (const view::Needle name(text); text.size() >= name_least)
+        view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
+            if (name.within(row.holder)) {
+                filter += " or " + view::SearchQuery::as_filter(view::account_key(row.account));
+                ++holders;
+            }
+            return holders < holders_most && !stop.stop_requested();
+        });
+    return filter;
+}
+
 }  // namespace
 
-PaymentProvider::PaymentProvider(const feed::Context& context) : m_context(context), m_older(context) {
-    connect(&m_older, &feed::OlderPayments::changed, this, &PaymentProvider::changed);
+PaymentProvider::PaymentProvider(const feed::Context& context) : m_context(context), m_found(context) {
+    m_found.setCounting(false);
+    m_found.refreshSlowly();
+    connect(&m_found, &feed::PaymentPages::changed, this, &PaymentProvider::changed);
 }
 
 QString PaymentProvider::heading() const { return Palette::tr("Payments"); }
@@ -39,52 +59,16 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
     return item;
 }
 
-// What a person means who types this: the payments that say so, and those of accounts that are held by somebody of that name.
-PaymentProvider::Found PaymentProvider::look(const view::View& view, const std::string& text, std::size_t newest, const std::stop_token& stop) {
-    constexpr std::size_t asked_between = 256, holders_most = 3, name_least = 3;
-    Found found;
-    std::vector<view::SearchWord> held;
-    const view::SearchQuery query(text);
-    if (const view::Needle name(text); newest >= view.size() && text.size() >= name_least)
-        view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
-            if (name.within(row.holder)) held.emplace_back(row.account);
-            return held.size() < holders_most && !stop.stop_requested();
-        });
-    const std::size_t end = view.size() - std::min(newest, view.size());
-    std::size_t i = view.size();
-    for (; i > end && found.xids.size() <= shown_most; --i) {
-        if (i % asked_between == 0 && stop.stop_requested()) return found;
-        const auto& t = view.at(i - 1);
-        if (query.fits(t) || std::any_of(held.begin(), held.end(), [&](const auto& account) { return account.fits(t); })) found.xids.push_back(t.xid);
-    }
-    found.whole = end == 0 || found.xids.size() > shown_most;
-    return found;
-}
-
 void PaymentProvider::begin(const QString& text) {
-    constexpr std::size_t at_once = 500;  // under a millisecond
     m_wanted = text;
     m_scan.request_stop();
-    m_older.forget();
-    m_here = {};
+    const QSignalBlocker quiet(m_found);  // the palette is in the middle of listing
+    m_found.clear();
     if (text.isEmpty()) return;
-    const std::string words = text.toStdString();
-    m_here = look(m_context.feed->view(), words, at_once, {});
-    m_here.whole = m_here.xids.size() > shown_most;
-    if (m_here.whole) return;
-    m_scan = m_context.executor->scan<Found>(this, [view = m_context.feed->view(), words](const std::stop_token& stop, const auto& tell) { tell(look(view, words, view.size(), stop)); },
-                                             [this](const Found& found) { take(found); });
-}
-
-void PaymentProvider::take(const Found& found) {
-    m_here = found;
-    if (found.xids.size() <= shown_most && m_context.executor->hasClient()) {
-        const std::string text = m_wanted.toStdString();
-        // The filter's free text is wider than what is asked here.
-        m_older.ask(feed::exact(view::SearchQuery::as_filter(text)), [query = view::SearchQuery(text)](const view::Transaction& t) { return query.fits(t); });
-        m_older.want(shown_most);
-    }
-    emit changed();
+    const auto look = [view = m_context.feed->view(), words = text.toStdString()](const std::stop_token& stop, const auto& tell) {
+        tell(feed::exact(paletteFilter(view, words, stop)));
+    };
+    m_scan = m_context.executor->scan<QString>(this, look, [this](const QString& filter) { m_found.ask(filter); });
 }
 
 QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
@@ -97,14 +81,11 @@ QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
         item.enabled = false;
         items << item;
     };
-    const auto& view = m_context.feed->view();
-    for (const auto& xid : m_here.xids)
-        if (const auto t = view.find(xid); t && items.size() < static_cast<int>(shown_most)) items << itemOf(*t);
-    for (const auto& t : m_older.found())
-        if (view.index_of(t->xid) == view::View::npos && items.size() < static_cast<int>(shown_most)) items << itemOf(*t);
-    if (m_here.xids.size() + m_older.found().size() > shown_most) say(Palette::tr("More than %1; type on to narrow them").arg(shown_most));
-    else if (!m_here.whole) say(Palette::tr("Searching..."));
-    else if (const QString words = m_older.words(); !words.isEmpty()) say(words);
+    for (int row = 0; m_found.answered() && row < std::min(m_found.size(), shown_most); ++row)
+        if (const auto t = m_found.at(row)) items << itemOf(*t);
+    if (!m_found.notice().isEmpty()) say(m_found.notice());
+    else if (!m_found.answered()) say(Palette::tr("Searching..."));
+    else if (m_found.size() > shown_most) say(Palette::tr("More than %1; type on to narrow them").arg(shown_most));
     return items;
 }
 
@@ -112,7 +93,8 @@ void PaymentProvider::choose(const QString& id) {
     const auto xid = base::Xid::parse(id.toStdString());
     if (!xid.ok()) return;
     // What needs a person wants the Desk; what is settled wants to be looked at.
-    const auto t = m_context.feed->view().find(*xid);
+    auto t = m_context.feed->view().find(*xid);
+    if (!t) t = m_found.find(*xid);
     const bool person = t && (m_atDesk || t->stuck(m_context.feed->nowHlc()) || t->state == view::PaymentState::blocked || t->forced_open() || t->damage_open());
     m_context.navigator->openPayment(person ? QStringLiteral("desk") : QStringLiteral("timeline"), *xid);
 }

@@ -6,17 +6,14 @@
 #include <QObject>
 #include <memory>
 #include <stop_token>
-#include <string>
-#include <vector>
 
-#include "feed/queries/older_payments.h"
+#include "feed/queries/payment_pages.h"
 #include "feed/text/other_language.h"
 #include "ui/widgets/command_palette.h"
 
 namespace indoubt::console::shell {
 
-// At once the newest that fit; a moment later the rest of what the console's own view holds, from a worker; then what only the cluster's logs
-// still know. The list says that it searches, and `changed` when there is more.
+// The newest matches in the whole history. The list says so while it is searching or incomplete, and `changed` announces an answer.
 class PaymentProvider : public QObject, public widgets::PaletteProvider {
     Q_OBJECT
   public:
@@ -25,6 +22,7 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     QString heading() const override;
     QList<widgets::PaletteItem> search(const QString& query) override;
     bool ranked() const override { return true; }
+    bool searching() const override { return !m_wanted.isEmpty() && !m_found.answered() && !m_found.failed(); }
     void choose(const QString& id) override;
     void setAtDesk(bool atDesk) { m_atDesk = atDesk; }  // whoever searches there stays there
 
@@ -32,20 +30,13 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     void changed();
 
   private:
-    struct Found {
-        std::vector<base::Xid> xids;      // newest first
-        bool whole = false;
-    };
-    static Found look(const view::View& view, const std::string& text, std::size_t newest, const std::stop_token& stop);
     widgets::PaletteItem itemOf(const view::Transaction& transaction) const;
     void begin(const QString& text);
-    void take(const Found& found);
     feed::Context m_context;
     bool m_atDesk = false;
     QString m_wanted;
     std::stop_source m_scan;
-    Found m_here;
-    feed::OlderPayments m_older;
+    feed::PaymentPages m_found;
 };
 
 // Commands by their names in both languages and by what people call them. The names in the other one are read by a worker: `changed` tells when

@@ -162,21 +162,16 @@ class RunTest : public QObject {
         QCOMPARE(summary.over_before, 1u);
     }
 
-    // The service knows them without its logs, and those can be long.
-    void no_log_is_searched_for_claims_on_what_is_over() {
-        class LongHistory : public StuckCluster {
-          public:
-            int asked = 0;
-            base::Result<client::TransactionList> page(const client::PageRequest& request, std::stop_token stop) override {
-                if (request.within_ms == 0) return StuckCluster::page(request, stop);
-                client::TransactionList page;
-                page.looked_back_hlc = 1'000'000 - ++asked;
-                if (asked < 100) page.next = "past " + std::to_string(asked);
-                return page;
-            }
-        } cluster;
-        QCOMPARE(summary_of(cluster, events::OrderKind::release_claim).ordered(), 0u);
-        QCOMPARE(cluster.asked, 1);
+    void an_incomplete_selection_says_so() {
+        StuckCluster cluster;
+        cluster.add(1, Known::commit);
+        QVERIFY(summary_of(cluster, Action::deliver).complete_until.exact());
+        cluster.complete_until = {0, view::CompleteUntil::Reason::rebuilding, 40};
+        for (const Action action : {Action::deliver, Action::note}) {
+            const auto summary = summary_of(cluster, action);
+            QCOMPARE(summary.ordered(), 1u);
+            QCOMPARE(summary.complete_until.percent, 40u);
+        }
     }
 
     void each_gets_one_order_and_the_same_again_orders_nothing() {

@@ -148,15 +148,27 @@ class StuckCluster : public FakeCluster {
         std::size_t at = 0, from = request.from.empty() ? 0 : std::stoul(request.from);
         for (auto one = m_payments.rbegin(); one != m_payments.rend(); ++one) {
             if (!filter->matches(one->second, now)) continue;
-            ++page.matched;
             if (at++ < from) continue;
             if (page.transactions.size() < std::min(request.limit, rows_of_a_page))
                 page.transactions.push_back(std::make_shared<const view::Transaction>(one->second));
             else if (page.next.empty())
                 page.next = std::to_string(at - 1);
         }
+        page.matched = at;
+        page.complete_until = complete_until;
         return page;
     }
+    base::Result<client::TransactionList> export_payments(const client::PageRequest& request, const client::TakePayments& take,
+                                                          std::stop_token stop) override {
+        client::PageRequest next = request;
+        next.limit = rows_of_a_page;
+        for (;;) {
+            auto rows = page(next, stop);
+            if (!rows || !take(rows->transactions) || rows->next.empty()) return rows;
+            next.from = rows->next;
+        }
+    }
+    view::CompleteUntil complete_until;
     base::Result<view::TransactionPtr> show(const base::Xid& xid, client::Coverages*) override {
         if (gone) return base::unavailable("nobody answers");
         const std::lock_guard lock(m_mutex);

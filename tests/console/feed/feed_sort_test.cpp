@@ -61,12 +61,12 @@ class FeedSortTest : public QObject {
     void what_the_desk_found_stands_in_the_order_of_its_amounts() {
         using M = console::desk::QueueModel;
         M queue(m_parts->context, nullptr);
-        queue.setFilter(console::feed::compilePaymentFilter(QStringLiteral("amount>1"), m_parts->context).matches);
+        queue.setFilter(QStringLiteral("amount>1"));
         QTRY_COMPARE(queue.rowCount(), 3);
         queue.setSort(console::widgets::ColumnSort{M::OnHold, true});
-        QCOMPARE(references(queue, M::Reference), (QStringList{QStringLiteral("A-1"), QStringLiteral("b-1"), QStringLiteral("C-1")}));
+        QTRY_COMPARE(references(queue, M::Reference), (QStringList{QStringLiteral("A-1"), QStringLiteral("b-1"), QStringLiteral("C-1")}));
         queue.setSort({});
-        QCOMPARE(references(queue, M::Reference), (QStringList{QStringLiteral("A-1"), QStringLiteral("C-1"), QStringLiteral("b-1")}));
+        QTRY_COMPARE(references(queue, M::Reference), (QStringList{QStringLiteral("A-1"), QStringLiteral("C-1"), QStringLiteral("b-1")}));
     }
 
   private:

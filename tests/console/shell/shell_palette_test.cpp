@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Ctrl+K: what is said on the phone finds the payment, here or in the cluster's logs.
+#include <QLineEdit>
+#include <QSignalSpy>
+
 #include "console/feed/feed_support.h"
+#include "console/support/delivered_history.h"
 #include "service/alike.h"
 #include "service/fake_service.h"
 #include "shell/palette.h"
@@ -20,6 +24,7 @@ class ShellPaletteTest : public QObject {
 
   private slots:
     void initTestCase() {
+        console::theme::Theme::install(*qApp, console::theme::ThemeChoice::Light);
         QVERIFY(m_fed.start());
         const auto xid = m_fed.pay("INV-2042", 12000);
         QVERIFY(m_fed.untilKnown(xid));
@@ -33,7 +38,7 @@ class ShellPaletteTest : public QObject {
     void what_is_said_on_the_phone_finds_the_payment() {
         QFETCH(QString, said);
         PaymentProvider payments(m_fed.context());
-        QCOMPARE(found(payments, said).value(0), QStringLiteral("INV-2042"));
+        QTRY_COMPARE(found(payments, said).value(0), QStringLiteral("INV-2042"));
     }
 
     void what_only_the_logs_know_is_found_a_moment_later() {
@@ -49,28 +54,45 @@ class ShellPaletteTest : public QObject {
         parts.executor.setClient(nullptr);
     }
 
-    void the_logs_are_asked_with_each_letter() {
+    void an_incomplete_answer_does_not_pass_for_no_result() {
+        const auto service = std::make_shared<tests::DeliveredHistory>(3);
+        service->rebuilt_percent = 40;
         console::shell::Parts parts;
-        parts.executor.setClient(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &m_fed.cluster().client()));
+        parts.executor.setClient(service);
         PaymentProvider payments(parts.context);
-        QStringList first;
-        connect(&payments, &PaymentProvider::changed, this, [&] {
-            if (first.isEmpty()) first = found(payments, QStringLiteral("mara 120"));
-        });
-        (void)found(payments, QStringLiteral("mara 120"));
-        QTRY_COMPARE(first, QStringList{QStringLiteral("(still searching older ones)")});
-        parts.executor.setClient(nullptr);
+        QTRY_COMPARE(found(payments, QStringLiteral("ABSENT")),
+                     QStringList{QStringLiteral("(This result is incomplete: the history is being rebuilt from the logs (40% done).)")});
+    }
+
+    void enter_before_the_answer_opens_the_payment() {
+        const auto service = std::make_shared<tests::DeliveredHistory>(3);
+        console::shell::Parts parts;
+        parts.executor.setClient(service);
+        PaymentProvider payments(parts.context);
+        QWidget window;
+        window.show();
+        console::widgets::CommandPalette palette(&window);
+        palette.addProvider(&payments);
+        connect(&payments, &PaymentProvider::changed, &palette, &console::widgets::CommandPalette::refresh);
+        const QSignalSpy opened(&parts.navigator, &console::feed::Navigator::paymentRequested);
+        palette.open(QStringLiteral("OLD-2"));
+        QTest::keyClick(palette.findChild<QLineEdit*>(QStringLiteral("palette.query")), Qt::Key_Return);
+        QTRY_COMPARE(opened.size(), 1);
+        QCOMPARE(opened.front().at(1).value<base::Xid>().counter, std::uint64_t{2});
     }
 
     // Among many thousands some share it: a person chooses.
     void a_short_xid_lists_every_payment_that_has_it() {
         const auto alike = tests::alike_when_short(2);
         const base::Xid older{base::NodeId::of("T"), 1, alike[0]};
-        tests::FakeService service;
-        for (auto& event : service.host.past[older] = tests::committed(alike[0], "OLD")) event.hlc = event.at_ns = 1'600'000'000'000'000'000;
-        service.host.feed(tests::committed(alike[1], "NEW"));
+        const auto service = std::make_shared<tests::DeliveredHistory>(0);
+        auto old = tests::committed(alike[0], "OLD"), recent = tests::committed(alike[1], "NEW");
+        for (auto& event : old) event.hlc = event.at_ns = 1'600'000'000'000'000'000;
+        for (auto& event : recent) event.hlc = event.at_ns = 1'700'000'000'000'000'000;
+        service->fold(old);
+        service->fold(recent);
         console::shell::Parts parts;
-        parts.executor.setClient(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), service.client.get()));
+        parts.executor.setClient(service);
         PaymentProvider payments(parts.context);
         QTRY_COMPARE(found(payments, QString::fromStdString(older.short_text())), (QStringList{"NEW", "OLD"}));
         parts.executor.setClient(nullptr);
@@ -82,3 +104,4 @@ class ShellPaletteTest : public QObject {
 
 INDOUBT_TEST(ShellPaletteTest);
 #include "shell_palette_test.moc"
+#include "ui/theme/theme.h"

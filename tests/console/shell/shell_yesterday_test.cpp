@@ -64,8 +64,7 @@ class ShellYesterdayTest : public QObject {
     void the_desk_finds_it() {
         QFETCH(QString, said);
         console::desk::QueueModel queue(m_not_delivered->context, nullptr);
-        auto filter = console::feed::compilePaymentFilter(said, m_not_delivered->context);
-        queue.setFilter(filter.matches, said);
+        queue.setFilter(said);
         QTRY_COMPARE_WITH_TIMEOUT(queue.rowCount(), 1, 15000);
         QCOMPARE(queue.xidAt(0), m_xid);
         QCOMPARE(queue.index(0, console::desk::QueueModel::Reference).data().toString(), QStringLiteral("INV-2042"));

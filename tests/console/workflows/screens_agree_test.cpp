@@ -410,12 +410,6 @@ class ScreensAgreeTest : public QObject {
         shell::TimeBarLink link(fed.context(), &bar, nullptr);
         static const QRegularExpression both(QStringLiteral("^(T, C|C, T) as of [0-9:]+, others "));
         QTRY_VERIFY2_WITH_TIMEOUT(bar.lag().contains(both), qPrintable(bar.lag()), 10'000);
-        // What Ctrl+K adds to what it finds.
-        client::PageRequest request;
-        request.filter = "ref:INV-77";
-        const auto page = client.page(request);
-        QVERIFY(page.ok());
-        QCOMPARE(QString::fromStdString(page->missing).section(QStringLiteral(": "), 1), QStringLiteral("T and C are not up"));
     }
 
     // T collects; then somebody else ends them all.

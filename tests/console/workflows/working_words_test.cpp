@@ -171,6 +171,7 @@ class WorkingWordsTest : public QObject {
         const auto listed = [&] { return m_console->rows("paymentsTable").join(u'\n'); };
         QTRY_VERIFY2(listed().contains("Capture: Mara") && listed().contains("Authorise a card: Mara"), qPrintable(listed()));
         console::shell::PaymentProvider search(m_console->context());
+        QTRY_COMPARE(search.search("CARD-1").size(), 2);
         const auto found = search.search("CARD-1");
         QVERIFY(found.value(0).detail.startsWith("Capture ") && found.value(1).detail.startsWith("Authorise a card "));
     }

@@ -9,10 +9,34 @@
 
 namespace indoubt::console::feed {
 
-batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& payments, const batch::Wanted& wanted) {
+base::Result<Awaited> awaitedAmong(client::OperatorClient& client, const view::View& view, const std::vector<base::Xid>& payments) {
+    std::vector<base::Xid> evicted;
+    for (const auto& xid : payments)
+        if (const auto payment = view.find(xid); !payment || (!payment->open() && !payment->whole_payment)) evicted.push_back(xid);
+    Awaited awaited;
+    if (evicted.empty()) return awaited;
+    std::sort(evicted.begin(), evicted.end());
+    client::PageRequest request;
+    request.filter = "is:to-tell,reminder";
+    const auto end = client.export_payments(request, [&](const std::vector<view::TransactionPtr>& rows) {
+        for (const auto& payment : rows)
+            if (std::binary_search(evicted.begin(), evicted.end(), payment->xid)) awaited.emplace(payment->xid, payment);
+        return true;
+    });
+    if (!end) return end.error();
+    return awaited;
+}
+
+view::TransactionPtr findPayment(const view::View& view, const Awaited& awaited, const base::Xid& xid) {
+    const auto found = awaited.find(xid);
+    return found == awaited.end() ? view.find(xid) : found->second;
+}
+
+batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& payments, const batch::Wanted& wanted,
+                         const Awaited& awaited) {
     batch::Summary summary(wanted);
     for (const auto& xid : payments) {
-        if (const auto payment = view.find(xid)) {
+        if (const auto payment = findPayment(view, awaited, xid)) {
             summary.add(view, *payment);
         } else if (wanted.order == client::Action::note) {
             view::Transaction older;

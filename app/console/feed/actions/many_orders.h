@@ -7,6 +7,7 @@
 #include <QTimer>
 #include <atomic>
 #include <memory>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -15,9 +16,16 @@
 
 namespace indoubt::console::feed {
 
-// What is safe to do about these payments as `view` knows them. Those that it does not know are over since long and in no group; only a
-// note is for them too. Any thread; 5,000 payments take longer than a frame.
-batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& payments, const batch::Wanted& wanted);
+// Finished payments that the view has evicted, and that have a reminder or an uninformed customer.
+using Awaited = std::unordered_map<base::Xid, view::TransactionPtr, base::IdHash>;
+// Those among `payments`. It calls the service only if the view lacks one of them. Worker thread.
+base::Result<Awaited> awaitedAmong(client::OperatorClient& client, const view::View& view, const std::vector<base::Xid>& payments);
+view::TransactionPtr findPayment(const view::View& view, const Awaited& awaited, const base::Xid& xid);
+
+// What is safe to do about these payments. Those that neither `view` nor `awaited` has are finished and in no group, unless the action is
+// a note. Any thread; 5,000 payments take longer than a frame.
+batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& payments, const batch::Wanted& wanted,
+                         const Awaited& awaited = {});
 
 class ManyOrders : public QObject {
     Q_OBJECT

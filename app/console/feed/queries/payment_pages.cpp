@@ -17,7 +17,7 @@ namespace {
 constexpr int page_rows_min = 100, page_rows_max = 1000;
 constexpr int rows_read_ahead = 30;
 constexpr int rows_resident = 1000;  // on either side of the visible ones
-constexpr int refresh_rest_min_ms = 100, refresh_rest_factor = 4, failed_rest_ms = 2000;
+constexpr int refresh_rest_min_ms = 100, slow_rest_min_ms = 800, refresh_rest_factor = 4, failed_rest_ms = 2000;
 
 }  // namespace
 
@@ -261,7 +261,8 @@ void PaymentPages::succeed(Lane& lane, const PaymentSource& asked, const view::C
     lane.busy = lane.failed = false;
     lane.bound = bound;
     lane.notice = asked.incompleteText(bound);
-    lane.rest.start(std::max(refresh_rest_min_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
+    lane.rest.start(
+        std::max(m_slow ? slow_rest_min_ms : refresh_rest_min_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
 }
 
 void PaymentPages::fail(Lane& lane, const base::Error& error) {

@@ -27,10 +27,11 @@ class PaymentPages : public QObject {
 
     // Starts a query, and cancels the calls of the previous one. Its rows stay until the first page has arrived (see answered()).
     void ask(const QString& filter, view::PaymentOrder order = {});
-    void clear();                     // no query and no rows
-    void show(int first, int last);   // the visible rows; further pages are read when `last` nears size()
-    void setCounting(bool counting);  // false: the total is not requested
-    void setActive(bool active);      // false: the list is hidden, and is not refreshed
+    void clear();                            // no query and no rows
+    void show(int first, int last);          // the visible rows; further pages are read when `last` nears size()
+    void setCounting(bool counting);         // false: the total is not requested
+    void refreshSlowly() { m_slow = true; }  // about once a second, for a query that runs in the background
+    void setActive(bool active);             // false: the list is hidden, and is not refreshed
     // While held, rows keep their places and are updated in place; new ones are counted in pending() until the release.
     void setHeld(bool held);
     bool held() const { return m_held; }
@@ -109,6 +110,7 @@ class PaymentPages : public QObject {
     int m_first = 0, m_last = 0, m_deepest = 0, m_pending = 0;
     int m_freshFrom = 0, m_freshTo = 0;  // the rows read since the last refresh began
     int m_lateRefreshes = 0;             // still to come, one a second
+    bool m_slow = false;
     bool m_asked = false, m_answered = false, m_counted = false, m_more = false, m_held = false, m_active = true, m_counts = true;
     bool m_ages = false;  // the answer can change with time alone
     bool m_fromService = false, m_unsupported = false;

@@ -204,6 +204,9 @@ void CasePane::refresh() {
     m_xid = m_context.selection->xid();
     const auto& view = m_context.feed->view();
     const auto transaction = m_xid.empty() ? nullptr : view.find(m_xid);
+    // The view may have evicted the payment, or hold only its late events. The service then sends all of its events.
+    const bool whole = transaction && transaction->whole_payment;
+    if (const base::Xid missing = whole ? base::Xid() : m_xid; std::exchange(m_requested, missing) != missing) m_context.feed->wantTrace(missing);
     m_nothing->setVisible(!transaction);
     m_case->setVisible(transaction != nullptr);
     if (!transaction) return;

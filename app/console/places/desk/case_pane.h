@@ -67,6 +67,7 @@ class CasePane : public widgets::Surface {
 
     feed::Context m_context;
     base::Xid m_xid;
+    base::Xid m_requested;  // its events were requested, because the view lacks them
     std::string m_claimant;  // of the payment that is shown; empty: nobody
     QWidget *m_case, *m_nothing;
     widgets::TextLabel* m_reference;

@@ -198,7 +198,8 @@ void DeskPlace::selectSomething() {
     const auto chosen = feed().view().find(selection().xid());
     if (chosen && (chosen->open() || chosen->forced_open())) return;
     m_queues->openUrgent();
-    if (chosen) return;
+    // A selected payment that the view lacks is being fetched.
+    if (chosen || (!selection().xid().empty() && feed().connected() && feed().isLive())) return;
     if (const auto xid = m_queues->model()->xidAt(0); !xid.empty()) selection().selectPayment(xid);
 }
 

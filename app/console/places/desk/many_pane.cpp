@@ -223,35 +223,43 @@ void ManyPane::refresh() {
     }
     m_looking = true;
     const batch::Wanted wanted{std::nullopt, m_context.session->actor()};
-    m_context.executor->background(
-        this, {},
-        [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted, ordered = m_not_delivered] {
-            Looked looked{feed::summaryOf(view, *payments, wanted)};
-            looked.claimed = std::any_of(payments->begin(), payments->end(), [&](const base::Xid& xid) {
-                const auto payment = view.find(xid);
-                return payment && payment->claimed_by == wanted.actor &&
-                       batch::judge(view, *payment, {events::OrderKind::release_claim, wanted.actor}).order;
-            });
-            looked.awaited = std::any_of(payments->begin(), payments->end(), [&](const base::Xid& xid) {
-                const auto payment = view.find(xid);
-                return payment && payment->claimed_by.empty() && view::waits_for_a_person(*payment);
-            });
-            looked.order = order;
-            looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
-            for (const auto& group : looked.summary.groups())
-                looked.unreported =
-                    looked.unreported || (ordered && group.order &&
-                                          std::ranges::any_of(group.payments, [&](const auto& one) { return ordered->contains(one.xid); }));
-            return looked;
-        },
-        [this, payments = m_payments, came = m_came, ordered = m_not_delivered](const Looked& looked) {
-            m_looking = false;
-            if (payments != m_payments || came != m_came || ordered != m_not_delivered) return refresh();
-            if (m_orders.running() && m_orderedFor == m_payments) return;  // it was asked for before
-            if (looked.unreported && mayBeDelivered()) return m_reminderField.start();
-            if (std::exchange(m_not_delivered, nullptr)) showResults();
-            showSummary(looked);
-        });
+    const auto look = [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted,
+                       ordered = m_not_delivered](client::OperatorClient* client) -> base::Result<Looked> {
+        auto read = client ? feed::awaitedAmong(*client, view, *payments) : base::Result<feed::Awaited>(feed::Awaited());
+        const auto evicted = std::make_shared<const feed::Awaited>(read ? std::move(read.value()) : feed::Awaited());
+        Looked looked{feed::summaryOf(view, *payments, wanted, *evicted)};
+        looked.evicted = evicted;
+        if (!read) looked.problem = feed::errorText(read.error());
+        for (const auto& xid : *payments) {
+            const auto payment = feed::findPayment(view, *evicted, xid);
+            if (!payment) continue;
+            looked.claimed = looked.claimed || (payment->claimed_by == wanted.actor &&
+                                                batch::judge(view, *payment, {events::OrderKind::release_claim, wanted.actor}).order);
+            looked.awaited = looked.awaited || (payment->claimed_by.empty() && view::waits_for_a_person(*payment));
+        }
+        looked.order = order;
+        looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
+        for (const auto& group : looked.summary.groups())
+            looked.unreported = looked.unreported || (ordered && group.order && std::ranges::any_of(group.payments, [&](const auto& one) {
+                                                          return ordered->contains(one.xid);
+                                                      }));
+        return looked;
+    };
+    const auto done = [this, payments = m_payments, came = m_came, ordered = m_not_delivered](const base::Result<Looked>& looked) {
+        m_looking = false;
+        if (!looked || payments != m_payments || came != m_came || ordered != m_not_delivered) return refresh();
+        if (m_orders.running() && m_orderedFor == m_payments) return;  // it was asked for before
+        if (looked->unreported && mayBeDelivered()) return m_reminderField.start();
+        if (std::exchange(m_not_delivered, nullptr)) showResults();
+        m_evicted = looked->evicted;
+        showSummary(*looked);
+    };
+    if (m_context.feed->actable() && m_context.executor->hasClient())
+        m_context.executor->run(
+            this, {}, [look](client::OperatorClient& client) { return look(&client); }, done);
+    else
+        m_context.executor->background(
+            this, {}, [look] { return look(nullptr); }, done);
 }
 
 void ManyPane::offerMore(std::size_t payments) {
@@ -301,12 +309,13 @@ void ManyPane::showSummary(const Looked& looked) {
     const std::size_t left = m_payments->size() - summary.ordered();
     const QStringList away = toStartFirst(summary);
     const bool over = actions.isEmpty() && summary.rest_is_over();
-    const Ordered these(m_payments->begin(), m_payments->end());
-    const auto causes = over ? m_context.feed->causes() : std::vector<view::Cause>();
-    const bool others = std::ranges::any_of(causes, [&](const view::Cause& cause) {
-        return std::ranges::any_of(cause.payments, [&](const auto& xid) { return !these.contains(xid); });
-    });
-    m_words->setText(over && looked.claimed ? tr("Each of them is over. Release those whose customers know.")
+    Ordered waiting;
+    for (const auto& cause : over ? m_context.feed->causes() : std::vector<view::Cause>())
+        waiting.insert(cause.payments.begin(), cause.payments.end());
+    for (const auto& xid : *m_payments) waiting.erase(xid);
+    const bool others = !waiting.empty();
+    m_words->setText(over && !looked.problem.isEmpty() ? looked.problem
+                     : over && looked.claimed          ? tr("Each of them is over. Release those whose customers know.")
                      : over && looked.awaited
                          ? tr("Each of them is over, and somebody is to look at them again. Claim them, or write a note once that is done.")
                      : over && (others || m_moreWait > 0)  ? tr("Each of them is over, and others wait by now.")
@@ -587,19 +596,28 @@ void ManyPane::remark(client::Action action) {
     // The list goes on while somebody writes a reason: meant are those of when it was asked for.
     const auto send = [this, action, payments = m_payments](const std::string& reason, std::int64_t reminderNs) {
         const batch::Wanted wanted{action, m_context.session->actor()};
-        const auto summary = feed::summaryOf(m_context.feed->view(), *payments, wanted);
-        start(payments,
-              action == client::Action::claim              ? tr("Claim")
-              : action == events::OrderKind::release_claim ? tr("Release")
-                                                           : tr("Note"),
-              wanted, summary.groups(), reason, reminderNs);
+        const QString what = action == client::Action::claim              ? tr("Claim")
+                             : action == events::OrderKind::release_claim ? tr("Release")
+                                                                          : tr("Note");
+        const auto judge = [view = m_context.feed->view(), payments,
+                            wanted](client::OperatorClient& service) -> base::Result<batch::Summary> {
+            if (wanted.order == client::Action::note) return feed::summaryOf(view, *payments, wanted);
+            const auto evicted = feed::awaitedAmong(service, view, *payments);
+            if (!evicted) return evicted.error();
+            return feed::summaryOf(view, *payments, wanted, *evicted);
+        };
+        m_context.executor->run(this, {}, judge, [=, this](const base::Result<batch::Summary>& summary) {
+            if (!summary) return m_context.navigator->say(tr("%1: %2").arg(what, feed::errorText(summary.error())), true);
+            start(payments, what, wanted, summary->groups(), reason, reminderNs);
+        });
     };
     if (action == client::Action::claim) return send({}, 0);
     if (action == events::OrderKind::release_claim) {
         const auto& view = m_context.feed->view();
         bool toTell = false, promised = false;  // word of how it ends: then a release alone does not end that
         for (const auto& xid : *m_payments)
-            if (const auto payment = view.find(xid); payment && payment->to_tell()) (payment->told_hlc != 0 ? promised : toTell) = true;
+            if (const auto payment = feed::findPayment(view, *m_evicted, xid); payment && payment->to_tell())
+                (payment->told_hlc != 0 ? promised : toTell) = true;
         QString words =
             tr("Nobody works on them then. Whoever opens one of them next reads this. With a remark they are handed over: what "
                "ends before somebody has claimed it stands under \"to look at again\".");

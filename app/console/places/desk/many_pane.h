@@ -59,6 +59,8 @@ class ManyPane : public QWidget {
         bool awaited = false;  // one of them is over, nobody has it, and somebody is to look at it again
         QList<widgets::CellRow> rows = {};
         std::vector<base::Xid> order = {};
+        std::shared_ptr<const feed::Awaited> evicted = {};
+        QString problem = {};     // why `evicted` could not be read
         bool unreported = false;  // some that were just ordered look as they did before
     };
     using Ordered = std::unordered_set<base::Xid, base::IdHash>;
@@ -99,8 +101,9 @@ class ManyPane : public QWidget {
     feed::Context m_context;
     feed::ManyOrders m_orders;
     Payments m_payments = std::make_shared<const std::vector<base::Xid>>(), m_orderedFor;
-    QString m_ordered;              // what is done for m_orderedFor: "Commit 12"
-    bool m_remarked = false;        // and it was a note, a claim or a release
+    std::shared_ptr<const feed::Awaited> m_evicted = std::make_shared<const feed::Awaited>();  // of m_payments, as of the last refresh
+    QString m_ordered;                                                                         // what is done for m_orderedFor: "Commit 12"
+    bool m_remarked = false;                                                                   // and it was a note, a claim or a release
     bool m_firstOfTwo = false;      // or what has to come before they can be ended
     bool m_secondInPlace = false;   // the main button has become the second step already, and changes no more
     QList<ManyAction> m_offered;    // empty: nothing, or not known yet

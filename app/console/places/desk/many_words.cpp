@@ -234,8 +234,11 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             for (const auto& group : summary.groups())
                 for (const auto& member : group.payments)
                     if (group.order.has_value() == ordered) add(member.xid, false);
-        for (const auto& xid : all)
-            if (!judged.contains(xid)) add(xid, false);
+        // Such a row has only an XID, and the table of verdicts counts all of them, so a sample is enough.
+        constexpr std::size_t unjudged_rows = 200;
+        const std::size_t end = order.size() + unjudged_rows;
+        for (auto xid = all.begin(); xid != all.end() && order.size() < end; ++xid)
+            if (!judged.contains(*xid)) add(*xid, false);
         addResults(true);
     }
     std::unordered_map<std::string, QString> translated;  // thousands of rows say the same few sentences

@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One queue of the Desk as a table: due, state, reference, on hold. Most urgent first: due, then age. While `setHeld(true)` the
-// order stands still: rows change in place, and new ones wait. The payment that is being looked at keeps its row, settled or not: what is
-// chosen in the list is what the rest of the Desk speaks of. With a filter it holds what matches of all payments with their amounts, what is
-// over behind what is open: the newest at once, the rest from a worker, and then those that only the cluster's logs know, as far as somebody
-// scrolls (`showTo`). How many match is told whole, and so are they all (`everything`). Both are looked up anew while payments change, and while
-// somebody sees them (`setShown`). GUI thread.
+// One queue of the Desk, or the result of a search, as a table: due, state, reference, on hold. Queues of open and forced payments come
+// from the view, most urgent first. The search, the reminders and "Mine" include finished payments, so they are queries of the service.
+// While `setHeld(true)`, rows change in place and new ones wait. The selected payment keeps its row until another one is selected. GUI thread.
 #pragma once
-#include <QElapsedTimer>
-#include <functional>
+#include <array>
+#include <stop_token>
 #include <unordered_set>
 #include <vector>
 
-#include <stop_token>
-
-#include "places/desk/older_order.h"
+#include "feed/queries/payment_pages.h"
+#include "places/desk/select_all.h"
 #include "ui/widgets/column_sort.h"
-#include "feed/queries/older_payments.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/column.h"
 
@@ -25,17 +20,13 @@ enum class Queue { Stuck, Undelivered, Waiting, Heuristic, Damage, Watched, ToAp
 inline constexpr int queue_count = 9;
 enum class Whose { All, Mine, Unclaimed };  // of the queue or cause; but Mine are all that somebody has claimed, wherever they stand
 
-// Whether a payment still stands in the list of whoever has claimed it. What is over for good stands below, until its customer knows.
-inline bool standsInMine(const view::Transaction& t) { return t.open() || t.forced_open() || t.look_again_ns != 0; }
-
 class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transaction>> {
     Q_OBJECT
   public:
     enum Column { Due, State, Reference, OnHold };
-    using Predicate = std::function<bool(const view::View&, const view::Transaction&, std::int64_t nowHlc)>;
 
     QueueModel(const feed::Context& context, QObject* parent);
-    ~QueueModel() override { m_scan.request_stop(); }
+    ~QueueModel() override { stopSelecting(); }
     void setQueue(Queue queue);
     void setCause(const QString& key);     // in place of a queue: the payments that wait for this cause, as many as its card counts
     bool ofCause() const { return !m_cause.isEmpty(); }
@@ -43,19 +34,19 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     void setWhose(Whose whose);            // what is looked for is found whoever works on it
     Whose whose() const { return m_whose; }
     int count(Whose whose) const { return m_whoseCounts[static_cast<int>(whose)]; }  // in this queue, as of the last refresh
-    void setFilter(Predicate predicate, const QString& text = {});  // in place of the queue's own rule; empty: the queue's. `text`: for the logs
+    void setFilter(const QString& text);   // in place of the queue; empty: the queue again
     void setSort(const widgets::ChosenSort& sort);  // nothing: the most urgent first
     const widgets::ChosenSort& sort() const { return m_sort; }
-    bool settled() const;                  // all that matches is known, as far as anybody can tell
-    bool looked() const { return m_looked; }  // through all that the console holds
-    void showTo(int row);                  // somebody looks so far down
-    void setShown(bool shown);             // hidden it looks for nothing and keeps no earlier view
-    void findAll();                        // however long the history is
-    bool foundAll() const;                 // or as many as can be listed
-    std::size_t matching() const;          // of all payments, as far as the search has come
-    std::vector<base::Xid> everything() const;  // that is in the queue, or that matches now: also what is not listed yet
-    const feed::OlderPayments& older() const { return *m_older; }
-    void setOlderMost(std::size_t payments) { m_older->setMost(payments); }  // that are held
+    const feed::PaymentPages* query() const { return listed(); }  // behind the rows; null: they come from the view
+    bool settled() const;                  // the rows and matching() answer the current query
+    bool exact(Queue queue) const;         // count(queue) is not a lower bound
+    void showTo(int row);                  // the last visible row
+    void setShown(bool shown);             // a hidden list sends no queries
+    std::size_t matching() const;          // including the rows that have not been read
+    // Calls `then` with every payment of the list: at once for a list from the view. `problem` says why some or all are missing.
+    void selectAll(const Selected& then);
+    void stopSelecting();                  // `then` is not called
+    bool selecting() const { return m_selecting.stop_possible(); }
     void setHeld(bool held);
     void keep(const base::Xid& xid);       // looked at: once it is listed it stays until another queue, filter or payment is chosen
     int pending() const { return m_pending; }
@@ -77,13 +68,16 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     bool belongs(Queue queue, const view::Transaction& transaction, std::int64_t now) const;
     bool isMeant(const view::Transaction& transaction, std::int64_t now) const;  // by the queue, or the cause, that is shown
     bool stands(const view::Transaction& t, std::int64_t now) const;  // in the list, and not only kept there or under the hand
+    std::array<feed::PaymentPages*, 4> queries() const { return {m_found, m_mine, m_reminders, m_freeReminders}; }
+    feed::PaymentPages* listed() const;
+    QString filterOf(const feed::PaymentPages* query) const;
+    view::PaymentOrder orderOf(const feed::PaymentPages* query) const;
+    void ask(feed::PaymentPages* query);
+    std::vector<view::TransactionPtr> countInView();  // returns the payments of the chosen queue or cause
+    std::vector<base::Xid> inOrder(std::vector<view::TransactionPtr> payments) const;
     std::vector<base::Xid> collect();
     void begin();                          // another list, from its beginning
-    void scan();
-    void scanAgain();                      // in time, for what came, changed or left
-    void askOlder();
     void append(const std::vector<base::Xid>& below);
-    std::size_t listedMost() const;
     view::TransactionPtr find(const base::Xid& xid) const;
     widgets::Amount amountOf(const view::Transaction& t) const;
     Columns describe() const;
@@ -93,24 +87,16 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     std::unordered_set<base::Xid, base::IdHash> m_waitForIt;  // as of the last refresh
     Whose m_whose = Whose::All;
     widgets::ChosenSort m_sort;
-    Predicate m_predicate;
-    feed::OlderPayments* m_older;
-    OlderOrder* m_olderOrder;              // where the list is in the order of a column
-    std::stop_source m_scan;
-    std::vector<base::Xid> m_matching;     // of all payments of the view, in the order of the list: as of the last look
-    view::View m_scanned;                  // as it was then: what was over and has left since is still told
-    QElapsedTimer m_scannedSince;
-    qint64 m_restMs = 0;                   // before the next look
-    QString m_text;                        // of the filter, for the logs
-    bool m_scanning = false, m_looked = false, m_shown = true;
-    int m_shownTo = 0;
+    QString m_text;                        // the search; empty: a queue or a cause is listed
+    feed::PaymentPages *m_found, *m_mine, *m_reminders, *m_freeReminders;
+    std::stop_source m_selecting{std::nostopstate};
     std::vector<base::Xid> m_rows;
     int m_counts[queue_count] = {}, m_whoseCounts[3] = {};
     base::Xid m_kept;
+    view::TransactionPtr m_keptPayment;    // its last known state, since the view may not have it
     int m_pending = 0, m_extra = 0;
     bool m_held = false;
     std::int64_t m_moment = 0;
-    std::int64_t m_hiddenHlc = 0;          // what may have left since nobody sees the list had begun at this time or later
 };
 
 }  // namespace indoubt::console::desk

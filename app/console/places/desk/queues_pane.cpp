@@ -110,10 +110,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     addWhose();
 
-    connect(context.session, &feed::Session::watchedChanged, this, [this] {
-        if (!m_filter->text().trimmed().isEmpty()) applyFilter(m_filter->text());
-        m_model->refresh();
-    });
+    connect(context.session, &feed::Session::watchedChanged, this, m_model, &QueueModel::refresh);
 
     m_table = new widgets::DataTable("queueTable", tr("Payments of the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"
@@ -131,6 +128,8 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_toTell = new ToTellPane(context, this);
     outer->addWidget(m_toTell);
     connect(m_toTell, &ToTellPane::allChosen, this, &QueuesPane::showTogether);
+    connect(m_toTell, &ToTellPane::changed, this, &QueuesPane::showWhose);
+    connect(m_toTell, &ToTellPane::changed, this, &QueuesPane::showEmpty);
     m_foundWords = widgets::wrappedLabel("deskFound", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_foundWords->setContentsMargins(8, 4, 8, 4);
     outer->addWidget(m_foundWords);
@@ -162,8 +161,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         followSelection();
     });
     connect(m_model, &QueueModel::refreshed, this, [this] {
-        const bool all = !m_context.feed->partly();
-        for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setCount(m_model->count(Queue(it.key())), all);
+        for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setCount(m_model->count(Queue(it.key())), m_model->exact(Queue(it.key())));
         m_rows[int(Queue::Stuck)]->setText(feed::stuckText(m_context.feed->view(), m_context.feed->causes(), m_context.feed->nowHlc()));
         for (const Queue queue : seldom) m_rows[int(queue)]->setVisible(shows(queue));
         arrange();
@@ -215,11 +213,13 @@ void QueuesPane::markQueue() {
 
 // A payment of mine is mine until its customer knows how it ended, whatever queue it was in. Of those that nobody has, anybody can call.
 void QueuesPane::showWhose() {
-    const auto toTell = m_toTell->refresh(m_model->whose(), !looksFor());
+    m_toTell->refresh(m_model->whose(), !looksFor());
     const QStringList words = whoseWords();
     for (int i = 0; i < words.size(); ++i) {
-        const int count = m_model->count(Whose(i)) + (Whose(i) == Whose::All ? toTell.all : Whose(i) == Whose::Mine ? toTell.mine : toTell.free);
-        m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], feed::countText(static_cast<std::uint64_t>(count))) : words[i]);
+        const feed::PaymentPages& toTell = m_toTell->query(Whose(i));
+        const std::uint64_t count = static_cast<std::uint64_t>(m_model->count(Whose(i))) + toTell.total().value_or(static_cast<std::uint64_t>(toTell.size()));
+        const QString number = feed::countText(count) + (toTell.notice().isEmpty() ? QString() : QStringLiteral("+"));
+        m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], number) : words[i]);
     }
 }
 
@@ -261,12 +261,16 @@ void QueuesPane::resizeEvent(QResizeEvent* event) {
 // A window that is minimised is looked at again soon.
 void QueuesPane::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    if (!event->spontaneous()) m_model->setShown(true);
+    if (event->spontaneous()) return;
+    m_model->setShown(true);
+    m_toTell->setActive(true);
 }
 
 void QueuesPane::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
-    if (!event->spontaneous()) m_model->setShown(false);
+    if (event->spontaneous()) return;
+    m_model->setShown(false);
+    m_toTell->setActive(false);
 }
 
 void QueuesPane::open(Queue queue) {
@@ -301,7 +305,8 @@ void QueuesPane::chooseFirst() {
 
 void QueuesPane::openUrgent() {
     // Yesterday's choice of Mine would show an empty list, and no payment, to whoever has claimed none yet.
-    const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->rowCount() == 0 && m_toTell->isHidden();
+    const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->settled() && m_model->rowCount() == 0 &&
+                          m_toTell->query(Whose::Mine).answered() && m_toTell->isHidden();
     const bool noneChosen = !m_context.feed->view().find(m_context.selection->xid());
     if (noneMine && noneChosen && !looksFor() && m_model->count(Whose::All) > 0) {
         const QSignalBlocker notByHand(m_whose);  // it is not remembered as a choice, and selects nothing
@@ -333,7 +338,7 @@ void QueuesPane::showCauses() {
 }
 
 void QueuesPane::chooseFound() {
-    if (m_together.isEmpty() || !(m_model->settled() || (m_model->looked() && m_model->rowCount() > 1))) return;
+    if (m_together.isEmpty() || !m_model->settled()) return;
     m_together.clear();
     if (m_model->rowCount() > 1) chooseAll();
     else chooseFirst();
@@ -343,14 +348,15 @@ void QueuesPane::chooseFound() {
 void QueuesPane::openOnly() {
     if (!m_opensOnly || !isVisible() || !m_model->settled()) return;
     m_opensOnly = false;
-    const auto found = m_model->everything();
-    if (found.size() == 1 && m_many.empty()) m_context.selection->selectPayment(found.front());
+    const bool only = m_model->matching() == 1 && m_model->query() && m_model->query()->exact();
+    if (only && m_many.empty()) m_context.selection->selectPayment(m_model->query()->xidAt(0));
 }
 
 // Rows that somebody chose with Shift or Ctrl are meant together. Whatever else is shown speaks of one of the rows that are marked: a click
 // with Ctrl has made the row current that it takes out.
 void QueuesPane::followRows() {
     if (m_following) return;
+    m_model->stopSelecting();
     std::vector<base::Xid> chosen;
     for (const auto& index : m_table->selectionModel()->selectedRows()) chosen.push_back(m_model->xidAt(index.row()));
     const std::vector<base::Xid> before = std::exchange(m_many, chosen.size() > 1 ? chosen : std::vector<base::Xid>());
@@ -358,13 +364,12 @@ void QueuesPane::followRows() {
     if (const int row = m_model->rowOf(xid); chosen.empty() && row >= 0) markOne(row);
     if (!chosen.empty() && std::find(chosen.begin(), chosen.end(), xid) == chosen.end()) m_context.selection->selectPayment(chosen.front());
     if (m_many == before) return;
-    m_findingAll = false;
     m_togetherOf.clear();
     emit manyChosen(m_many);
 }
 
 bool QueuesPane::forgetMany() {
-    m_findingAll = false;
+    m_model->stopSelecting();
     if (m_many.empty()) return false;
     m_many.clear();
     m_togetherOf.clear();
@@ -379,33 +384,33 @@ void QueuesPane::showOne() {
     followSelection();
 }
 
-// All that match, listed or not. What the logs still find joins them, unless somebody has chosen otherwise by then.
+// Every match, also those that have not been scrolled to.
 void QueuesPane::chooseAll() {
-    m_model->findAll();
-    chooseMany(m_model->everything());
-    m_findingAll = !m_model->settled();
+    m_model->selectAll([this](std::vector<base::Xid> payments, const QString& problem) {
+        if (!problem.isEmpty()) m_context.navigator->say(problem, true);
+        chooseMany(std::move(payments));
+        showFound();
+    });
+    showFound();
 }
 
-// How many match, and how far that is known.
+// How many match, and whether that is exact.
 void QueuesPane::showFound() {
-    const bool settled = m_model->settled(), looksFor = this->looksFor();
-    const std::size_t known = m_model->matching(), matching = known + m_model->older().gone(), listed = static_cast<std::size_t>(m_model->belonging());
-    m_filter->setCountText(feed::countText(matching) + (settled && !m_model->older().lacksLog() ? QString() : QStringLiteral("+")));
-    if (m_findingAll && m_model->foundAll()) chooseMany(m_model->everything());
-    else if (m_findingAll) m_model->findAll();  // the logs may have been asked anew
+    const auto* query = m_model->query();
+    const std::size_t matching = m_model->matching(), listed = static_cast<std::size_t>(m_model->belonging());
+    const bool exact = !query || (query->total() && query->exact());
+    m_filter->setCountText(feed::countText(matching) + (exact ? QString() : QStringLiteral("+")));
     QStringList words;
-    if (looksFor && matching > known) words << tr("%1 of %2 are listed; \"All\" means %3 of them.").arg(feed::countText(listed), feed::countText(matching), feed::countText(known));
-    else if (looksFor && matching > listed) words << tr("%1 of %2 are listed; \"All\" means all of them.").arg(feed::countText(listed), feed::countText(matching));
-    const QString older = m_model->older().words();
-    if (looksFor && !older.isEmpty()) words << older;
-    else if (looksFor && !settled) words << tr("Older ones follow as you scroll.");
+    if (m_model->selecting()) words << tr("Selecting all matches...");
+    else if (matching > listed) words << tr("%1 of %2 are listed; \"All\" means all of them.").arg(feed::countText(listed), feed::countText(matching));
+    if (query && !query->notice().isEmpty()) words << query->notice();
     m_foundWords->setText(words.join(u' '));
     m_foundWords->setVisible(!words.isEmpty() && m_model->rowCount() > 0);
 }
 
 // None are an answer, too: whatever was chosen before is over, and what comes later is not meant.
 void QueuesPane::chooseMany(std::vector<base::Xid> payments) {
-    m_findingAll = false;
+    m_model->stopSelecting();
     if (payments.empty()) return showOne();
     m_togetherOf.clear();
     m_many = std::move(payments);
@@ -426,10 +431,12 @@ void QueuesPane::markOne(int row) {
 }
 
 void QueuesPane::markMany() {
-    const std::unordered_set<base::Xid, base::IdHash> many(m_many.begin(), m_many.end());
+    std::unordered_set<base::Xid, base::IdHash> unchosen;  // of the rows, which may be far fewer than the selected payments
+    for (int row = 0; row < m_model->rowCount(); ++row) unchosen.insert(m_model->xidAt(row));
+    for (const auto& xid : m_many) unchosen.erase(xid);
     QItemSelection rows;
     for (int row = 0, first = -1; row <= m_model->rowCount(); ++row) {
-        const bool chosen = row < m_model->rowCount() && many.contains(m_model->xidAt(row));
+        const bool chosen = row < m_model->rowCount() && !unchosen.contains(m_model->xidAt(row));
         if (chosen && first < 0) first = row;
         if (chosen || first < 0) continue;
         rows.select(m_model->index(first, 0), m_model->index(row - 1, m_model->columnCount() - 1));
@@ -440,7 +447,7 @@ void QueuesPane::markMany() {
 
 void QueuesPane::followSelection() {
     const base::Xid& xid = m_context.selection->xid();
-    if (std::find(m_many.begin(), m_many.end(), xid) == m_many.end()) forgetMany();  // another one is asked for
+    if (std::find(m_many.begin(), m_many.end(), xid) == m_many.end() && !m_many.empty()) forgetMany();  // another one is asked for
     m_model->keep(xid);
     const int row = m_model->rowOf(xid);
     m_following = true;
@@ -485,11 +492,9 @@ void QueuesPane::applyFilter(const QString& text) {
     const QString wanted = text.trimmed();
     if (wanted != m_together) m_together.clear();
     giveWay();
-    feed::PaymentFilter predicate;
-    if (!wanted.isEmpty()) predicate = feed::compilePaymentFilter(wanted, m_context);
-    if (!wanted.isEmpty() && !predicate.ok) return;  // the field itself points at the character
+    if (!feed::compilePaymentFilter(wanted, m_context).ok) return;  // the field itself points at the character
     lookFor(wanted);
-    m_model->setFilter(std::move(predicate.matches), wanted);
+    m_model->setFilter(wanted);
 }
 
 // The payments that wait for one cause form one selection. Later ones join it only when the operator asks.
@@ -543,8 +548,9 @@ QString QueuesPane::whyNoCause() const {
 
 QString QueuesPane::whyEmpty() const {
     const QString filter = m_filter->text().trimmed();
-    if (!filter.isEmpty() && !m_model->settled()) return tr("None found yet. %1").arg(m_model->older().words());
-    if (!filter.isEmpty()) return tr("0 match. %1").arg(QStringList{m_hint->of(filter), m_model->older().words()}.join(u' ').trimmed());
+    if (const auto* query = m_model->query(); query && !query->exact())
+        return query->notice().isEmpty() ? tr("Searching...") : tr("None found yet. %1").arg(query->notice());
+    if (!filter.isEmpty()) return tr("0 match. %1").arg(m_hint->of(filter)).trimmed();
     if (QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases()) return notKnown;
     if (m_context.feed->partly()) return m_context.feed->notKnown();
     if (!m_context.feed->actable()) return tr("Nothing stood in this queue.");

@@ -33,7 +33,7 @@ class QueuesPane : public QWidget {
     void forgetChoice() { m_byHand = false; }
     void setWhose(Whose whose);          // as the switch does, which is remembered
     void chooseAll();                    // of the queue, or all that match, as one selection
-    void keepMany() { m_findingAll = false; }  // an order is given for just those that are chosen, and its results belong to them
+    void keepMany() { m_model->stopSelecting(); }  // an order is given for just those that are chosen, and its results belong to them
     void openCause(const QString& key);  // the payments that wait for it, as one selection
     void listCauses();                   // to choose one of them
     const QString& togetherOf() const { return m_togetherOf; }  // the cause whose payments were chosen together; empty: none
@@ -110,7 +110,6 @@ class QueuesPane : public QWidget {
     bool m_whoseByHand = false;          // since the start: Mine may be empty
     QString m_together;                  // what this filter finds is meant together, once all of it is found
     bool m_opensOnly = false;            // this search is new: where it finds a single payment, that is meant
-    bool m_findingAll = false;           // all are chosen, and the logs are still searched for further ones
     QString m_lookedFor;                 // what the list holds; empty: a queue or a cause
 };
 

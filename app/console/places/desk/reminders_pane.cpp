@@ -3,10 +3,12 @@
 
 #include <QHeaderView>
 #include <QPushButton>
+#include <QScrollBar>
 #include <algorithm>
 
 #include "places/desk/case_cells.h"
 #include "places/desk/queue_model.h"
+#include "places/desk/select_all.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
@@ -16,7 +18,14 @@ namespace indoubt::console::desk {
 
 namespace {
 
-constexpr int rows_at_once = 4;  // the queue above is longer, and needs its room
+constexpr int rows_at_once = 4;                                            // the queue above is longer, and needs its room
+constexpr view::PaymentOrder oldest_first{view::SortField::begun, false};  // so that a new row seldom moves the others
+
+// Forced payments and those with a reminder are in a queue.
+QString toTellFilter(Whose whose) {
+    const QString all = QStringLiteral("is:to-tell not is:uncompared,uncorrected,reminder");
+    return whose == Whose::All ? all : all + (whose == Whose::Mine ? QStringLiteral(" claimed:me") : QStringLiteral(" claimed:none"));
+}
 
 }  // namespace
 
@@ -50,30 +59,44 @@ ToTellPane::ToTellPane(const feed::Context& context, QWidget* parent)
     m_all->setObjectName(QStringLiteral("toTellAll"));
     m_all->setAccessibleName(tr("Show all that have ended together"));
     m_all->setToolTip(tr("Show all that have ended together, to claim or release them at once"));
-    connect(m_all, &QPushButton::clicked, this, [this] { emit allChosen(m_xids); });
+    connect(m_all, &QPushButton::clicked, this, &ToTellPane::chooseAll);
     head()->addRight(m_all);
+    for (const Whose whose : {Whose::All, Whose::Mine, Whose::Unclaimed}) {
+        auto* pages = m_queries.at(static_cast<std::size_t>(whose)) = new feed::PaymentPages(context, this);
+        pages->refreshSlowly();
+        pages->ask(toTellFilter(whose), oldest_first);
+        connect(pages, &feed::PaymentPages::changed, this, &ToTellPane::changed);
+    }
+    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this] {
+        const int first = std::max(0, m_table->rowAt(0));
+        listed().show(first, first + rows_at_once);
+    });
     hide();
 }
 
-ToTellPane::Counts ToTellPane::refresh(Whose whose, bool shown) {
-    const auto& view = m_context.feed->view();
-    Counts counts;
-    std::vector<view::TransactionPtr> listed;
-    for (const auto& xid : view.to_tell()) {
-        auto payment = view.find(xid);
-        if (!payment || standsInMine(*payment)) continue;  // a queue has it
-        const bool isMine = payment->claimed_by == m_context.session->actor(), isFree = payment->claimed_by.empty();
-        ++counts.all;
-        counts.mine += isMine ? 1 : 0;
-        counts.free += isFree ? 1 : 0;
-        if (whose == Whose::All || (whose == Whose::Mine ? isMine : isFree)) listed.push_back(std::move(payment));
-    }
-    // Who has waited longest comes first, and those below keep their places.
-    std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) { return a->ended_hlc < b->ended_hlc; });
+void ToTellPane::setActive(bool active) {
+    for (auto* pages : m_queries) pages->setActive(active);
+}
+
+void ToTellPane::chooseAll() {
+    selectMatches(m_context, this, {m_context, toTellFilter(m_whose), oldest_first}, {},
+                  [this](const std::vector<base::Xid>& payments, const QString& problem) {
+                      if (!problem.isEmpty()) m_context.navigator->say(problem, true);
+                      emit allChosen(payments);
+                  });
+}
+
+void ToTellPane::refresh(Whose whose, bool shown) {
+    m_whose = whose;
     m_xids.clear();
     QList<widgets::CellRow> rows;
-    for (const auto& payment : listed) {
-        m_xids.push_back(payment->xid);
+    for (int row = 0; row < listed().size(); ++row) {
+        m_xids.push_back(listed().xidAt(row));
+        const auto payment = listed().at(row);
+        if (!payment || !payment->payment) {  // far from the visible rows
+            rows << widgets::CellRow{{{}, {}, {}}, widgets::RowTint::None, feed::qs(m_xids.back().text())};
+            continue;
+        }
         const auto& amount = payment->payment->amount;
         widgets::Cell reference = cells::text(feed::referenceText(*payment), widgets::Tone::Reference);
         if (whose == Whose::All) reference.tail = feed::qs(payment->claimed_by);
@@ -83,11 +106,12 @@ ToTellPane::Counts ToTellPane::refresh(Whose whose, bool shown) {
             feed::qs(payment->xid.text())};
     }
     m_model->setRows(rows);
+    head()->setRemark(listed().notice().isEmpty() ? QString() : tr("incomplete"));
+    head()->setToolTip(listed().notice());
     m_all->setVisible(rows.size() > 1);
     setVisible(shown && !rows.isEmpty());
     if (!rows.isEmpty()) m_table->setFixedHeight(std::min(static_cast<int>(rows.size()), rows_at_once) * theme::grid::row + 1);
     followSelection();
-    return counts;
 }
 
 void ToTellPane::followSelection() {

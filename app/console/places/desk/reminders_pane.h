@@ -3,8 +3,10 @@
 // owners), the user's own, or the unclaimed ones. A payment leaves the list with a "customer informed" note, or on release if the customer
 // was never informed before. The pane is hidden when empty. GUI thread.
 #pragma once
+#include <array>
 #include <vector>
 
+#include "feed/queries/payment_pages.h"
 #include "feed/stream/place.h"
 #include "places/desk/queue_model.h"
 #include "ui/widgets/fwd.h"
@@ -18,21 +20,25 @@ class ToTellPane : public widgets::Pane {
     Q_OBJECT
   public:
     ToTellPane(const feed::Context& context, QWidget* parent);
-    struct Counts {
-        int all = 0, mine = 0, free = 0;
-    };
-    Counts refresh(Whose whose, bool shown);  // how many there are, also while they are not shown
+    void refresh(Whose whose, bool shown);
+    void setActive(bool active);  // false: the Desk is hidden, and no queries are sent
+    const feed::PaymentPages& query(Whose whose) const { return *m_queries.at(static_cast<std::size_t>(whose)); }
 
   signals:
     void allChosen(const std::vector<indoubt::base::Xid>& payments);  // to be looked at together
+    void changed();                                                   // a query has another answer
 
   private:
+    feed::PaymentPages& listed() const { return *m_queries.at(static_cast<std::size_t>(m_whose)); }
+    void chooseAll();
     void followSelection();
     feed::Context m_context;
     widgets::DataTable* m_table;
     widgets::CellsModel* m_model;
-    QPushButton* m_all;             // where there are several
-    std::vector<base::Xid> m_xids;  // by their rows
+    QPushButton* m_all;                              // where there are several
+    std::vector<base::Xid> m_xids;                   // by their rows
+    std::array<feed::PaymentPages*, 3> m_queries{};  // by Whose
+    Whose m_whose = Whose::All;
     bool m_following = false;
 };
 

@@ -9,6 +9,7 @@
 #include "feed/text/wording.h"
 #include "shell/notifications/notification_groups.h"
 #include "shell/notifications/open_look.h"
+#include "view/filter/filter.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::console::shell {
@@ -37,6 +38,35 @@ LastClaim lastClaim(const feed::Feed& feed, const view::Transaction& payment) {
     return last;
 }
 
+struct Claims {
+    std::set<base::Xid> mine;
+    std::vector<view::TransactionPtr> taken;
+};
+
+// Adds the finished payments to those of the view (`mine`), and looks up who now has each payment that the user had `before`.
+base::Result<Claims> readClaims(client::OperatorClient& client, const std::string& me, std::set<base::Xid> mine,
+                                const std::set<base::Xid>& before) {
+    client::PageRequest request;
+    request.filter = view::filter_naming("claimed:me is:to-tell", me);
+    request.limit = remembered_most;
+    request.wanted = client::PageRequest::Wanted::rows;
+    const auto finished = client.page(request);
+    if (!finished) return finished.error();
+    Claims claims{std::move(mine), {}};
+    for (const auto& payment : finished->transactions) claims.mine.insert(payment->xid);
+    for (const auto& xid : before) {
+        if (claims.mine.contains(xid)) continue;
+        const auto shown = client.show(xid);
+        if (!shown && shown.error().code == base::ErrorCode::not_found) continue;
+        if (!shown) return shown.error();
+        const view::Transaction& payment = **shown;
+        if (payment.claimed_by != me && !payment.claimed_by.empty()) claims.taken.push_back(*shown);
+        // The page may be incomplete, during a rebuild for example.
+        if (payment.claimed_by == me && payment.to_tell() && !finished->complete_until.exact()) claims.mine.insert(xid);
+    }
+    return claims;
+}
+
 }  // namespace
 
 QString personKey(const QString& what, std::uint32_t cluster, const std::string& person) {
@@ -60,27 +90,31 @@ void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
         for (const QString& one : kept)
             if (const auto xid = base::Xid::parse(one.toStdString()); xid.ok()) m_mine.insert(*xid);
     }
+    if (m_asking) return;
     std::set<base::Xid> mine;
     const auto take = [&](const view::TransactionPtr& payment) {
         if (payment && payment->claimed_by == me && mine.size() < remembered_most) mine.insert(payment->xid);
     };
-    const auto add = [&](const std::vector<base::Xid>& payments) {
-        for (const auto& xid : payments) take(now.find(xid));
-    };
     for (const auto& payment : claimed) take(payment);
-    add(now.to_tell());
     for (const auto& cause : m_context.feed->newestCauses())  // what is over by the protocol, and still needs a person
-        if (cause.kind == view::Cause::Kind::damage || cause.kind == view::Cause::Kind::heuristic) add(cause.payments);
-    if (mine == m_mine) return;
-    std::vector<view::TransactionPtr> taken;
-    for (const auto& xid : m_mine)
-        if (const auto payment = now.find(xid); payment && !payment->claimed_by.empty() && payment->claimed_by != me)
-            taken.push_back(payment);
+        if (cause.kind == view::Cause::Kind::damage || cause.kind == view::Cause::Kind::heuristic)
+            for (const auto& xid : cause.payments) take(now.find(xid));
+    m_asking = true;
+    m_context.executor->run(
+        this, {}, [me, mine, before = m_mine](client::OperatorClient& client) { return readClaims(client, me, mine, before); },
+        [this, key = m_key](const base::Result<Claims>& claims) {
+            m_asking = false;
+            if (!claims || key != m_key || claims->mine == m_mine) return;
+            remember(claims->mine);
+            tell(claims->taken);
+        });
+}
+
+void TakenOver::remember(std::set<base::Xid> mine) {
     m_mine = std::move(mine);
     QStringList kept;
     for (const auto& xid : m_mine) kept << qs(xid.text());
     QSettings().setValue(m_key, kept);
-    tell(taken);
 }
 
 void TakenOver::tell(const std::vector<view::TransactionPtr>& taken) {

@@ -22,11 +22,13 @@ class TakenOver : public QObject {
 
   private:
     void look(const std::vector<view::TransactionPtr>& claimed);  // of those that are open
+    void remember(std::set<base::Xid> mine);
     void tell(const std::vector<view::TransactionPtr>& taken);
 
     feed::Context m_context;
     QString m_key;               // where it is remembered what is this person's on this cluster
     std::set<base::Xid> m_mine;  // as of the last look
+    bool m_asking = false;
 };
 
 }  // namespace indoubt::console::shell

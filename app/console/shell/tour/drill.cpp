@@ -4,6 +4,7 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
 #include "shell/tour/story.h"
+#include <algorithm>
 
 namespace indoubt::console::shell {
 
@@ -19,26 +20,35 @@ Drill::Drill(const feed::Context& context, QObject* parent) : QObject(parent), m
 void Drill::begin() {
     const auto accounts = storyAccounts(m_context.feed->newest());
     if (!accounts) return;
-    QString reference;  // that nobody has quoted yet: the number begins anew with the console, the payments stay
-    do reference = QStringLiteral("DRILL-%1").arg(++m_number, 2, 10, QLatin1Char('0'));
-    while (!m_context.feed->newest().search(reference.toStdString(), 1).empty());
-    auto payment = storyPayment(*accounts, m_context.feed->newest(), reference, "drill-" + feed::newKey());
-    payment.remark = base::verbatim("drill");
-    payment.by = m_context.session->actor();
-    auto work = [payment, protocol = storyProtocol(m_context.feed->newest()), actor = m_context.session->actor()](client::OperatorClient& c) -> base::Result<base::Xid> {
+    struct Begun {
+        base::Xid xid;
+        int number;
+    };
+    const auto referenceOf = [](int number) { return QStringLiteral("DRILL-%1").arg(number, 2, 10, QLatin1Char('0')); };
+    auto work = [accounts, referenceOf, first = ++m_number, view = m_context.feed->newest(), key = "drill-" + feed::newKey(),
+                 actor = m_context.session->actor()](client::OperatorClient& c) -> base::Result<Begun> {
+        int number = first;
+        for (;; ++number) {  // the number begins anew with the console, and earlier drills stay in the history
+            const auto used = c.list("ref:" + referenceOf(number).toStdString(), 1);
+            if (!used || used->transactions.empty()) break;
+        }
+        auto payment = storyPayment(*accounts, view, referenceOf(number), key);
+        payment.remark = base::verbatim("drill");
+        payment.by = actor;
         const auto fault = c.add_fault("crash after force COMMIT at T", actor);
         if (!fault.ok()) return fault.error();
-        const auto reply = c.submit(payment, protocol, client::Wait::none);
+        const auto reply = c.submit(payment, storyProtocol(view), client::Wait::none);
         if (!reply.ok()) return reply.error();
-        return reply->xid;
+        return Begun{reply->xid, number};
     };
-    m_context.executor->run(this, tr("drill"), work, [this, reference](const base::Result<base::Xid>& xid) {
-        if (!xid.ok()) {
-            m_context.navigator->say(feed::errorText(xid.error()), true);
+    m_context.executor->run(this, tr("drill"), work, [this, referenceOf](const base::Result<Begun>& begun) {
+        if (!begun.ok()) {
+            m_context.navigator->say(feed::errorText(begun.error()), true);
             return;
         }
-        m_context.navigator->openPayment(QStringLiteral("desk"), *xid);  // where it is settled
-        m_context.navigator->say(tr("%1 is on its way into trouble: T crashes with its decision on disk.").arg(reference));
+        m_number = std::max(m_number, begun->number);
+        m_context.navigator->openPayment(QStringLiteral("desk"), begun->xid);  // where it is settled
+        m_context.navigator->say(tr("%1 is on its way into trouble: T crashes with its decision on disk.").arg(referenceOf(begun->number)));
     });
 }
 

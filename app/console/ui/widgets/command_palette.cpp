@@ -200,11 +200,13 @@ void CommandPalette::open(const QString& query) {
 }
 
 void CommandPalette::refresh() {
-    if (isVisible()) list(m_query->text(), true);
+    if (!isVisible()) return;
+    list(m_query->text(), true);
+    if (m_enterWaits) take();
 }
 
 void CommandPalette::search(const QString& query) {
-    m_moved = false;
+    m_moved = m_enterWaits = false;
     list(query, false);
 }
 
@@ -263,6 +265,7 @@ void CommandPalette::list(const QString& query, bool keep) {
 
 void CommandPalette::take() {
     const QModelIndex index = m_list->currentIndex();
+    m_enterWaits = !index.isValid() && std::ranges::any_of(m_providers, &PaletteProvider::searching);
     if (!index.isValid()) return;
     const PaletteModel::Row row = m_model->rows[index.row()];
     if (row.heading || !row.item.enabled || row.provider == nullptr) return;

@@ -34,6 +34,7 @@ class PaletteProvider {
     virtual QString heading() const = 0;                            // "Payments", "Actions"
     virtual QList<PaletteItem> search(const QString& query) = 0;
     virtual bool ranked() const { return false; }
+    virtual bool searching() const { return false; }                // an answer to the last search is still to come
     virtual void choose(const QString& id) = 0;
 };
 
@@ -71,6 +72,7 @@ class CommandPalette : public QFrame {
     PaletteModel* m_model;
     QPointer<QWidget> m_returnFocus;
     bool m_moved = false;                        // by the arrows, since something was typed
+    bool m_enterWaits = false;  // Enter was pressed before a provider had answered
 };
 
 }  // namespace indoubt::console::widgets

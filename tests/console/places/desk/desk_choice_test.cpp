@@ -200,7 +200,7 @@ class DeskChoiceTest : public QObject {
         QTest::qWait(0);
         QVERIFY(!pane->findChild<widgets::CountRow*>(QStringLiteral("queue.0"))->isVisible());
         QVERIFY(desk.table->mapTo(pane, QPoint()).y() < searchAt.y() + 100);
-        QCOMPARE(desk.model->rowCount(), 1);
+        QTRY_COMPARE(desk.model->rowCount(), 1);
         // Nothing of it is on hold any more: it is known by its amount.
         const auto head = [&] { return desk.model->headerData(desk::QueueModel::OnHold, Qt::Horizontal, Qt::DisplayRole).toString(); };
         QCOMPARE(all.feed->view().find(made->xid())->held_minor(), std::int64_t(0));

@@ -211,7 +211,7 @@ class DeskHandOverTest : public QObject {
         whose(place)->setCurrentIndex(0);
         QTRY_COMPARE_WITH_TIMEOUT(references(place).size(), 3, 20'000);
         const std::string me = m_fed.session().actor();
-        const auto owned = [&] { return m_fed.cluster().client().list("claimed:\"" + me + "\"", 10)->matched; };
+        const auto owned = [&] { return m_fed.cluster().client().list("claimed:\"" + me + "\"", 10)->matched.value(); };
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
         auto* claimAll = place.findChild<QPushButton*>(QStringLiteral("manyClaim"));
         QTRY_VERIFY(claimAll->isVisible() && claimAll->isEnabled());

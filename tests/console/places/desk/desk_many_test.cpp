@@ -57,7 +57,7 @@ class DeskManyTest : public QObject {
     }
     static std::uint64_t open(tests::FedCluster& fed) {
         const auto list = fed.cluster().client().list("state:active,preparing,in-doubt,blocked,committing,aborting", 1);
-        return list ? list->matched : 1;
+        return list ? list->matched.value() : 1;
     }
 
   private slots:

@@ -89,8 +89,8 @@ class DeskPlaceTest : public QObject {
         QCOMPARE(model.index(0, desk::QueueModel::OnHold).data().toString(), QStringLiteral("120.00 EUR"));
         model.setQueue(Queue::Damage);
         QCOMPARE(model.rowCount(), 0);
-        model.setFilter([](const view::View&, const view::Transaction& t, std::int64_t) { return t.open(); });
-        QCOMPARE(model.rowCount(), 1);
+        model.setFilter(QStringLiteral("is:open"));
+        QTRY_COMPARE(model.rowCount(), 1);
     }
 
     void the_list_stands_still_under_the_hand_and_says_what_is_new() {
@@ -470,7 +470,7 @@ class DeskPlaceTest : public QObject {
         place.setFilter(QStringLiteral("amount:9999EUR"));
         QTRY_VERIFY2(words(place, "deskQueueEmpty").startsWith(QStringLiteral("0 match.")), qPrintable(words(place, "deskQueueEmpty")));
         place.setFilter(QStringLiteral("ref:INV-2041"));
-        QCOMPARE(part<widgets::DataTable>(place, "queueTable")->model()->rowCount(), 1);
+        QTRY_COMPARE(part<widgets::DataTable>(place, "queueTable")->model()->rowCount(), 1);
     }
 
     void below_1100_px_the_advice_stands_under_the_case() {

@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QSettings>
 
 #include "console/feed/feed_support.h"
@@ -12,6 +13,7 @@
 #include "events/order.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/queue_model.h"
+#include "shell/startup/parts.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/cells_model.h"
@@ -72,7 +74,7 @@ class DeskRemindersTest : public QObject {
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
         QTest::mouseClick(informed, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
-        QCOMPARE(whose->label(1), QStringLiteral("Mine"));
+        QTRY_COMPARE(whose->label(1), QStringLiteral("Mine"));
     }
 
     // Ben had gone home, and his customer stood in no list and in no number of anybody else.
@@ -89,7 +91,6 @@ class DeskRemindersTest : public QObject {
         claim.actor = "Ben";
         claim.idempotency_key = "claim";
         QVERIFY(client.order(claim).ok());
-        QTRY_COMPARE(fed.feed().view().to_tell().size(), std::size_t{1});
         desk::DeskPlace place(fed.context());
         place.resize(1224, 828);
         place.show();
@@ -134,7 +135,7 @@ class DeskRemindersTest : public QObject {
         QTRY_VERIFY(ended->isVisible());
         QCOMPARE(whose->label(0), QStringLiteral("All 1"));
         QCOMPARE(whose->label(1), QStringLiteral("Mine"));
-        QCOMPARE(whose->label(2), QStringLiteral("Unclaimed 1"));
+        QTRY_COMPARE(whose->label(2), QStringLiteral("Unclaimed 1"));
         QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("CALL-6"));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
         auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
@@ -197,6 +198,65 @@ class DeskRemindersTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT((place.activate(), left->belonging() == 0), 10'000);
     }
 
+    // Neither the service nor the console has these payments in memory.
+    void claims_and_reminders_from_before_a_restart_are_listed_opened_and_released() {
+        QSettings().clear();
+        tests::LiveCluster cluster;
+        auto options = cluster.options();
+        options.retold_events_max = 0;
+        QVERIFY(cluster.start(options).ok());
+        shell::Parts parts;
+        std::vector<base::Xid> payments;
+        for (const char* reference : {"OLD-1", "OLD-2", "OLD-3", "OLD-4"}) {
+            const auto paid = cluster.client().submit(tests::story_payment(reference, 1000, 10), std::nullopt, client::Wait::applied);
+            QVERIFY(paid.ok());
+            payments.push_back(paid->xid);
+            client::OrderRequest claim;
+            claim.xid = paid->xid;
+            claim.action = client::Action::claim;
+            claim.actor = parts.session.actor();
+            claim.idempotency_key = reference;
+            if (payments.size() == 4) claim.look_again_ns = cluster.client().clock()->now_hlc + 3'600'000'000'000;
+            QVERIFY(cluster.client().order(claim).ok());
+        }
+        cluster.stop();
+        QVERIFY(cluster.start(options).ok());
+        const std::shared_ptr<client::OperatorClient> service(std::shared_ptr<void>(), &cluster.client());
+        parts.executor.setClient(service);
+        parts.feed.attach(service);
+        const auto detach = qScopeGuard([&] { parts.feed.detach(); });
+        QTRY_VERIFY_WITH_TIMEOUT(parts.feed.newest().account_count() >= 5 && !parts.feed.reading(), 15'000);
+        QVERIFY(!parts.feed.view().find(payments.front()));
+
+        desk::DeskPlace place(parts.context);
+        place.resize(1224, 828);
+        place.show();
+        place.activate();
+        auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
+        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 4"), 15'000);
+        whose->setCurrentIndex(1);
+        QCOMPARE(place.findChild<desk::QueueModel*>()->xidAt(0), payments.back());
+        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QTRY_COMPARE(table->model()->rowCount(), 3);
+
+        parts.selection.selectPayment(payments.front());
+        auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            parts.feed.view().find(payments.front()) && (place.activate(), informed->isVisible() && informed->isEnabled()), 15'000);
+        QCOMPARE(parts.selection.xid(), payments.front());
+        QTest::mouseClick(informed, Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(!parts.feed.view().find(payments.front())->to_tell() && table->model()->rowCount() == 2, 15'000);
+
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("toTellAll")), Qt::LeftButton);
+        auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
+        QTRY_VERIFY(release->isVisible() && release->isEnabled());
+        QTest::mouseClick(release, Qt::LeftButton);
+        QPushButton* confirm = nullptr;
+        QTRY_VERIFY((confirm = place.findChild<QPushButton*>(QStringLiteral("manyConfirm"))) && confirm->isEnabled());
+        QTest::mouseClick(confirm, Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
+    }
+
     // Done with, or for a colleague who calls them tomorrow.
     void what_has_ended_is_released_together_data() {
         QTest::addColumn<QString>("again");
@@ -242,7 +302,7 @@ class DeskRemindersTest : public QObject {
         QTest::mouseClick(confirm, Qt::LeftButton);
         for (const auto& xid : payments) QTRY_VERIFY_WITH_TIMEOUT(fed.feed().newest().find(xid)->claimed_by.empty(), 10'000);
         QTRY_VERIFY_WITH_TIMEOUT((place.activate(), !table->isVisible()), 10'000);
-        QCOMPARE(fed.feed().newest().reminder_due().size(), again.isEmpty() ? std::size_t{0} : payments.size());
+        QCOMPARE(client.list("is:reminder", 10)->transactions.size(), again.isEmpty() ? std::size_t{0} : payments.size());
     }
 };
 
