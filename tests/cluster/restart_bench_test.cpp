@@ -3,7 +3,6 @@
 // How long a cluster needs to be back after a million transactions, from files to the first answer; how long it looks for one of them, and
 // what its index takes; how long a backup needs, and a participant that has lost the last third. The databases are written record by record as the nodes would have, with the snapshot that the
 // core itself makes of them, and the longest tail. INDOUBT_PAYMENTS=10000000 makes it ten million.
-#include <condition_variable>
 #include <thread>
 
 #include "cluster/backups.h"
@@ -12,13 +11,12 @@
 #include "storage/log/log_copy.h"
 #include "storage/tables/log_reader.h"
 #include "storage/log/sqlite_log.h"
+#include "support/log_builder.h"
 #include "support/test_main.h"
 #include "view/filter/search.h"
 
 using namespace indoubt;
 using base::NodeId;
-using events::Record;
-using events::RecordKind;
 
 namespace {
 
@@ -36,133 +34,15 @@ std::string payer_of(std::uint64_t number) {
 
 std::int64_t now_ns() { return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count(); }
 
-// One node's log, as its driver would have written it.
-class NodeHistory {
-  public:
-    NodeHistory(const cluster::ClusterOptions& options, NodeId self) : m_began_ns(now_ns()) {
-        m_config.self = self;
-        m_config.shape = std::make_shared<const events::ClusterShape>(cluster::make_shape(options, 3));
-        storage::LogOptions log_options;
-        log_options.node = self.name();
-        log_options.synchronous_full = false;  // only while it is built
-        storage::LogCallbacks callbacks;
-        callbacks.synced = [this](const storage::SyncDone& done) {
-            std::lock_guard lock(m_mutex);
-            m_synced = done.lsn;
-            m_changed.notify_one();
-        };
-        auto opened = storage::SqliteLog::open((options.data_directory / (self.name() + ".db")).string(), log_options, std::move(callbacks));
-        if (opened.ok()) m_log = std::move(opened->log);
-    }
-
-    bool write(std::vector<events::AccountLine> lines) {
-        if (!m_log) return false;
-        Record shape;
-        shape.kind = RecordKind::shape;
-        shape.shape = m_config.shape;
-        append(std::move(shape));
-        Record start;
-        start.kind = RecordKind::incarnation;
-        start.incarnation = 1;
-        append(std::move(start));
-        for (std::size_t at = 0; at < lines.size(); at += 500) {
-            Record record;
-            record.kind = RecordKind::account;
-            record.accounts.assign(lines.begin() + static_cast<std::ptrdiff_t>(at), lines.begin() + static_cast<std::ptrdiff_t>(std::min(at + 500, lines.size())));
-            append(std::move(record));
-        }
-        for (std::uint64_t number = 1; number <= transactions; ++number) m_config.is_coordinator() ? coordinate(number) : take_part(number);
-        m_log->close();
-        return m_good;
-    }
-
-  private:
-    static std::string account(NodeId node, std::uint64_t number) { return node.name() + "-" + std::to_string(100000 + number * 7919 % accounts_each); }
-    events::Payment payment(std::uint64_t number) const {
-        using namespace events;
-        auto made = tests::story_payment("M-" + std::to_string(number), minor_of(number), 1);
-        made.debtor.name = payer_of(number);
-        made.debtor.account = account(NodeId::of("A"), number);
-        made.creditor.account = account(NodeId::of("B"), number);
-        for (auto& leg : made.legs) leg.account = account(leg.node, number);
-        return made;
-    }
-    Record record(RecordKind kind, std::uint64_t number, bool forced) const {
-        Record made;
-        made.kind = kind;
-        made.forced = forced;
-        made.coordinator = m_config.is_coordinator();
-        made.xid = {NodeId::of("T"), 1, number};
-        made.protocol = m_config.shape->protocol;
-        made.at_ns = m_began_ns;
-        return made;
-    }
-    void with_payment(Record& made, events::Payment whole) const {
-        for (const auto& leg : whole.legs) made.enrolled.push_back({leg.node, true, 1});
-        made.idempotency_key = whole.idempotency_key;
-        made.payment = std::make_shared<const events::Payment>(made.coordinator ? std::move(whole) : events::branch_of(whole, m_config.self));
-    }
-    void coordinate(std::uint64_t number) {
-        Record begin = record(RecordKind::begin, number, false), decision = record(RecordKind::decision, number, true);
-        with_payment(begin, payment(number));
-        decision.idempotency_key = begin.idempotency_key;
-        decision.enrolled = begin.enrolled;
-        decision.outcome = events::Outcome::commit;
-        append(std::move(begin));
-        append(std::move(decision));
-        append(record(RecordKind::end, number, false));
-    }
-    void take_part(std::uint64_t number) {
-        Record prepared = record(RecordKind::prepared, number, true), decision = record(RecordKind::decision, number, true);
-        with_payment(prepared, payment(number));
-        prepared.low_water = number;
-        decision.outcome = events::Outcome::commit;
-        append(std::move(prepared));
-        append(std::move(decision));
-    }
-    void append(Record&& made) {
-        auto event = std::make_shared<events::Event>();
-        event->node = m_config.self;
-        event->incarnation = 1;
-        event->seq = event->lsn = ++m_lsn;
-        event->hlc = event->at_ns = m_began_ns + static_cast<std::int64_t>(m_lsn) * 1000;
-        event->kind = events::EventKind::append;
-        event->durable = made.forced;
-        event->xid = made.xid;
-        event->payload = std::make_shared<const Record>(std::move(made));
-        m_log->append(event, event->durable);
-        m_since.tail.push_back(std::move(event));
-        if (m_since.tail.size() >= base::limits::snapshot_records) take_snapshot();
-        if (m_lsn % 2000 == 0) {
-            std::unique_lock lock(m_mutex);
-            m_changed.wait(lock, [&] { return m_synced + 20'000 >= m_lsn; });
-        }
-    }
-    // What the core makes of all records so far.
-    void take_snapshot() {
-        m_since.last_lsn = m_lsn;
-        runtime::Outputs outputs;
-        auto core = runtime::Core::recover(m_config, m_since, 1, outputs);
-        m_good = m_good && core.ok();
-        if (!core.ok()) return;
-        while (core->keys().to_hand_over() > 0) m_log->keep(std::make_shared<const std::vector<ports::Paid>>(core->keys().hand_over(ports::paid_list_keys)));
-        ports::Recovered next;
-        next.snapshot = core->snapshot();
-        next.snapshot_lsn = m_lsn;
-        m_log->snapshot(m_lsn, next.snapshot);
-        while (m_log->stats().snapshot_lsn != m_lsn && !m_log->stats().failed) std::this_thread::sleep_for(std::chrono::milliseconds(5));  // a node is not as fast
-        m_since = std::move(next);
-    }
-
-    runtime::CoreConfig m_config;
-    const std::int64_t m_began_ns;
-    std::mutex m_mutex;
-    std::condition_variable m_changed;
-    std::uint64_t m_synced = 0, m_lsn = 0;
-    ports::Recovered m_since;
-    bool m_good = true;
-    std::unique_ptr<storage::SqliteLog> m_log;
-};
+events::Payment payment_of(std::uint64_t number) {
+    const auto account = [number](NodeId node) { return node.name() + "-" + std::to_string(100000 + number * 7919 % accounts_each); };
+    auto made = tests::story_payment("M-" + std::to_string(number), minor_of(number), 1);
+    made.debtor.name = payer_of(number);
+    made.debtor.account = account(NodeId::of("A"));
+    made.creditor.account = account(NodeId::of("B"));
+    for (auto& leg : made.legs) leg.account = account(leg.node);
+    return made;
+}
 
 }  // namespace
 
@@ -178,10 +58,11 @@ class RestartBenchTest : public QObject {
         std::filesystem::permissions(options.data_directory, std::filesystem::perms::owner_all);
         QElapsedTimer timer;
         timer.start();
-        std::atomic<int> good{0};
+        constexpr std::int64_t interval_ns = 10'000'000;
+        const std::int64_t began_ns = now_ns() - static_cast<std::int64_t>(transactions + 1) * interval_ns;
         std::vector<std::thread> nodes;
         for (const char* name : {"T", "A", "B", "C"})
-            nodes.emplace_back([&options, &good, name] {
+            nodes.emplace_back([&options, began_ns, name] {
                 std::vector<events::AccountLine> lines;
                 const NodeId self = NodeId::of(name);
                 if (self != NodeId::of("T")) {
@@ -189,11 +70,12 @@ class RestartBenchTest : public QObject {
                     for (std::size_t i = 0; i < accounts_each; ++i)
                         lines.push_back({self.name() + "-" + std::to_string(100000 + i), "Holder " + std::to_string(i), base::Currency::of("EUR"), 100'000'000, -1});
                 }
-                NodeHistory history(options, self);
-                if (history.write(std::move(lines))) ++good;
+                tests::LogBuilder log(options.data_directory, cluster::make_shape(options, 3), self, began_ns, lines);
+                for (std::uint64_t number = 1; number <= transactions; ++number)
+                    log.pay(number, payment_of(number), began_ns + static_cast<std::int64_t>(number) * interval_ns);
+                log.close(false);
             });
         for (auto& node : nodes) node.join();
-        QCOMPARE(good.load(), 4);
         qInfo("built four logs of %llu transactions in %.0f s", static_cast<unsigned long long>(transactions), static_cast<double>(timer.elapsed()) / 1000);
     }
 
