@@ -34,7 +34,7 @@ indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
-indoubt_library(storage/read_model ARROWS storage view wire)
+indoubt_library(storage/read_model RUN_FAST ARROWS storage view wire)
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.

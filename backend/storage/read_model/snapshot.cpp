@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/read_model/snapshot.h"
+
+#include <sqlite3.h>
+
+#include <algorithm>
+#include <deque>
+#include <filesystem>
+#include <mutex>
+#include <optional>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "storage/read_model/candidates.h"
+#include "storage/read_model/filter_sql.h"
+#include "storage/read_model/schema.h"
+#include "storage/read_model/sort_sql.h"
+
+namespace indoubt::read_model {
+namespace {
+
+// Sorts that exceed the cache spill to temporary files.
+constexpr const char* snapshot_settings =
+    "PRAGMA cache_size=-8192; PRAGMA temp_store=FILE; PRAGMA trusted_schema=OFF; CREATE TEMP TABLE excluded(id INTEGER PRIMARY KEY); BEGIN";
+constexpr int steps_between_cancel_checks = 10'000;
+
+// What the SQL functions need to know about the statement that calls them.
+struct RunningQuery {
+    const view::PaymentQuery& query;
+    std::deque<Candidates> candidates = {};
+    std::optional<base::Error> failure = {};
+};
+
+}  // namespace
+
+struct Snapshot::Parts {
+    storage::Connection connection;  // declared first, so that it closes after the statements
+    storage::Statement body;
+    Cancelled cancelled;
+    bool was_cancelled = false;
+    bool excludes = false;
+    Progress progress;
+    std::vector<Route> routes;  // by id; read for the first query that needs them
+    RunningQuery* running = nullptr;
+    std::int64_t decoded_id = 0;  // a row is often needed by the filter, the sort key and the caller in turn
+    view::TransactionPtr decoded;
+
+    bool check_cancelled() {
+        was_cancelled = was_cancelled || (cancelled && cancelled());
+        return was_cancelled;
+    }
+
+    Result<view::TransactionPtr> load(std::int64_t id) {
+        if (decoded && id == decoded_id) return decoded;
+        Result<view::TransactionPtr> payment = view::TransactionPtr();
+        body.bind(1, id);
+        const auto read = for_each_row(connection, body, [&] {
+            payment = decode_payment(body.bytes(0));
+            return Result<bool>(false);
+        });
+        if (!read) return read.error();
+        if (!payment) return payment;
+        if (!*payment) return damaged_file(msg("its indexes contradict its rows"));
+        decoded_id = id;
+        decoded = *payment;
+        return payment;
+    }
+
+    Result<> load_routes() {
+        if (!routes.empty()) return base::Ok{};
+        auto rows = prepare_sql(connection, "SELECT id, data FROM route ORDER BY id");
+        if (!rows) return rows.error();
+        auto read = for_each_row(connection, *rows, [&]() -> Result<bool> {
+            auto facts = decode_payment(rows->bytes(1));
+            if (!facts) return facts.error();
+            routes.push_back({rows->number(0), std::move(*facts)});
+            return true;
+        });
+        if (!read) routes.clear();
+        return read;
+    }
+
+    // Calls `function` with the snapshot and passes on its error.
+    template <Result<> (Parts::*function)(sqlite3_context*, sqlite3_value**)>
+    static void call(sqlite3_context* context, int, sqlite3_value** arguments) {
+        auto* parts = static_cast<Parts*>(sqlite3_user_data(context));
+        const Result<> done = (parts->*function)(context, arguments);
+        if (done) return;
+        parts->running->failure = done.error();
+        sqlite3_result_error_code(context, SQLITE_ERROR);
+    }
+
+    // candidate(N, id)
+    Result<> candidate(sqlite3_context* context, sqlite3_value** arguments) {
+        const auto number = static_cast<std::size_t>(sqlite3_value_int64(arguments[0]));
+        const auto found = running->candidates[number].contains(sqlite3_value_int64(arguments[1]));
+        if (!found) return found.error();
+        sqlite3_result_int(context, *found ? 1 : 0);
+        return base::Ok{};
+    }
+
+    // matches(id)
+    Result<> matches(sqlite3_context* context, sqlite3_value** arguments) {
+        const auto payment = load(sqlite3_value_int64(arguments[0]));
+        if (!payment) return payment.error();
+        sqlite3_result_int(context, running->query.filter.matches(**payment, running->query.context) ? 1 : 0);
+        return base::Ok{};
+    }
+
+    // sort_key(id, route), as described in sort_sql.h
+    Result<> sort_key(sqlite3_context* context, sqlite3_value** arguments) {
+        const std::int64_t route_id = sqlite3_value_int64(arguments[1]);
+        const auto route = std::ranges::lower_bound(routes, route_id, {}, &Route::id);
+        const bool shared = route != routes.end() && route->id == route_id;
+        const auto payment = shared ? Result<view::TransactionPtr>(route->facts) : load(sqlite3_value_int64(arguments[0]));
+        if (!payment) return payment.error();
+        const view::PaymentQuery& query = running->query;
+        const std::string key = sort_bytes(view::key_of(**payment, query.order.field, query.context), query.order.descending);
+        sqlite3_result_blob64(context, key.data(), key.size(), SQLITE_TRANSIENT);
+        return base::Ok{};
+    }
+
+    Result<> begin() {
+        sqlite3* db = connection.get();
+        sqlite3_db_config(db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
+        const auto define = [&](const char* name, int arguments, void (*function)(sqlite3_context*, int, sqlite3_value**)) {
+            return sqlite3_create_function(db, name, arguments, SQLITE_UTF8 | SQLITE_DIRECTONLY, this, function, nullptr, nullptr) ==
+                   SQLITE_OK;
+        };
+        if (!define("candidate", 2, &call<&Parts::candidate>) || !define("matches", 1, &call<&Parts::matches>) ||
+            !define("sort_key", 2, &call<&Parts::sort_key>) || !connection.execute(snapshot_settings))
+            return file_error(connection);
+        const auto version = connection.number("PRAGMA user_version");
+        if (!version) return version.error();
+        if (*version != file_version) return damaged_file(msg("it belongs to another version or cluster"));
+        auto stored = read_progress(connection);
+        if (!stored) return stored.error();
+        progress = std::move(*stored);
+        if (!storage::prepare_all(connection, {{&body, "SELECT data FROM body WHERE id = ?"}})) return file_error(connection);
+        sqlite3_progress_handler(
+            db, steps_between_cancel_checks, [](void* parts) { return static_cast<Parts*>(parts)->check_cancelled() ? 1 : 0; }, this);
+        return base::Ok{};
+    }
+
+    // The FROM and WHERE clauses for the rows that match. `index` is used unless there are few candidates.
+    Result<std::string> matching(RunningQuery& state, const std::string& index, const std::string& first_condition) {
+        if (auto loaded = load_routes(); !loaded) return loaded.error();
+        const auto condition = compile_filter(state.query.filter, state.query.context, connection, routes, state.candidates);
+        if (!condition) return condition.error();
+        std::string sql = " FROM payment " + (condition->few ? "NOT INDEXED WHERE id IN " + sql_list(*condition->few) : index + " WHERE 1");
+        sql += " AND " + first_condition + " AND " + condition->may;
+        if (excludes) sql += std::string(" AND ") + not_excluded;
+        if (condition->must != condition->may) sql += " AND CASE WHEN " + condition->must + " THEN 1 ELSE matches(id) END";
+        return sql;
+    }
+
+    // Gives the first column of each row to `visit`, which may run other queries.
+    template <class Visit>
+    Result<> run(RunningQuery& state, const std::string& sql, const std::vector<std::string>& parameters, const Visit& visit) {
+        auto rows = prepare_sql(connection, sql);
+        if (!rows) return rows.error();
+        for (std::size_t i = 0; i < parameters.size(); ++i) rows->bind(static_cast<int>(i) + 1, parameters[i]);
+        RunningQuery* const outer = std::exchange(running, &state);
+        auto done = for_each_row(connection, *rows, [&] { return visit(rows->number(0)); });
+        running = outer;
+        if (state.failure) return *state.failure;
+        return done;
+    }
+
+    // SQLite may roll the transaction back when it is interrupted, so a cancelled snapshot answers nothing more.
+    template <class Work>
+    auto unless_cancelled(const Work& work) -> decltype(work()) {
+        if (!check_cancelled())
+            if (auto result = work(); !was_cancelled) return result;
+        return base::Error{base::ErrorCode::aborted, msg("the query was cancelled")};
+    }
+};
+
+Snapshot::Snapshot(std::unique_ptr<Parts> parts) : m_parts(std::move(parts)) {}
+Snapshot::Snapshot(Snapshot&&) noexcept = default;
+Snapshot& Snapshot::operator=(Snapshot&&) noexcept = default;
+Snapshot::~Snapshot() = default;
+
+Result<Snapshot> Snapshot::open(const std::string& path, Cancelled cancelled) {
+    const std::lock_guard lock(replacement_mutex());
+    std::error_code error;
+    if (!std::filesystem::exists(path, error) && !error) return damaged_file(msg("it has been deleted"));
+    auto connection = storage::Connection::open(path, storage::Connection::Mode::read_only, nullptr);
+    if (!connection) return connection.error();
+    auto parts = std::make_unique<Parts>();
+    parts->connection = std::move(*connection);
+    parts->cancelled = std::move(cancelled);
+    if (auto begun = parts->begin(); !begun) return begun.error();
+    return Snapshot(std::move(parts));
+}
+
+const Progress& Snapshot::progress() const { return m_parts->progress; }
+storage::Connection& Snapshot::connection() { return m_parts->connection; }
+
+Result<> Snapshot::exclude(std::span<const Xid> xids) {
+    return m_parts->unless_cancelled([&]() -> Result<> {
+        auto insert = prepare_sql(connection(), "INSERT OR IGNORE INTO temp.excluded SELECT id FROM payment WHERE xid = ?");
+        if (!insert) return insert.error();
+        for (const Xid& xid : xids) {
+            const std::string key = xid_key(xid);
+            insert->bind(1, key);
+            if (!insert->run()) return file_error(connection());
+            m_parts->excludes = m_parts->excludes || sqlite3_changes(connection().get()) > 0;
+        }
+        return base::Ok{};
+    });
+}
+
+Result<> Snapshot::scan(const view::PaymentQuery& query, std::uint64_t limit, const VisitPayment& visit) {
+    return m_parts->unless_cancelled([&]() -> Result<> {
+        RunningQuery state{query};
+        const SqlOrder order = compile_order(query);
+        const auto rows = m_parts->matching(state, order.index, order.after);
+        if (!rows) return rows.error();
+        const std::string sql = "SELECT id" + *rows + " ORDER BY " + order.by + (limit < no_limit ? " LIMIT " + std::to_string(limit) : "");
+        return m_parts->run(state, sql, order.parameters, [&](std::int64_t id) -> Result<bool> {
+            auto payment = m_parts->load(id);
+            if (!payment) return payment.error();
+            return visit(std::move(*payment));
+        });
+    });
+}
+
+Result<std::uint64_t> Snapshot::count(const view::Filter& filter, const view::FilterContext& context) {
+    return m_parts->unless_cancelled([&]() -> Result<std::uint64_t> {
+        const view::PaymentQuery query{filter, context};
+        RunningQuery state{query};
+        // SQLite counts a whole table without reading its rows.
+        std::string sql = "SELECT (SELECT count(*) FROM payment) - (SELECT count(*) FROM temp.excluded)";
+        if (!filter.empty()) {
+            const auto rows = m_parts->matching(state, "", "1");
+            if (!rows) return rows.error();
+            sql = "SELECT count(*)" + *rows;
+        }
+        std::uint64_t total = 0;
+        const auto counted = m_parts->run(state, sql, {}, [&](std::int64_t number) {
+            total = static_cast<std::uint64_t>(number);
+            return Result<bool>(false);
+        });
+        if (!counted) return counted.error();
+        return total;
+    });
+}
+
+Result<view::TransactionPtr> Snapshot::find(const Xid& xid) {
+    return m_parts->unless_cancelled([&]() -> Result<view::TransactionPtr> {
+        const view::PaymentQuery everything{};
+        RunningQuery state{everything};
+        Result<view::TransactionPtr> payment = view::TransactionPtr();
+        const auto found = m_parts->run(state, "SELECT id FROM payment WHERE xid = ?", {xid_key(xid)}, [&](std::int64_t id) {
+            payment = m_parts->load(id);
+            return Result<bool>(false);
+        });
+        if (!found) return found.error();
+        return payment;
+    });
+}
+
+}  // namespace indoubt::read_model
