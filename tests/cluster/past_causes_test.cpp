@@ -42,10 +42,13 @@ view::View folded_to(const std::vector<events::Event>& state, const std::vector<
 
 constexpr std::int64_t a_while = 300'000'000;
 
-bool forget_marks(const std::string& directory, const char* what) {
+// Leaves the journal as if the process had been killed at that time.
+bool forget_after(const std::string& directory, std::int64_t hlc) {
+    const std::string at = std::to_string(hlc),
+                      sql = "DELETE FROM event WHERE hlc > " + at + "; UPDATE state SET beat = 1, beat_hlc = " + at;
     sqlite3* db = nullptr;
-    const bool good = sqlite3_open((directory + "/history.sqlite").c_str(), &db) == SQLITE_OK &&
-                      sqlite3_exec(db, what, nullptr, nullptr, nullptr) == SQLITE_OK;
+    const bool good = sqlite3_open((directory + "/journal.sqlite").c_str(), &db) == SQLITE_OK &&
+                      sqlite3_exec(db, sql.c_str(), nullptr, nullptr, nullptr) == SQLITE_OK;
     sqlite3_close(db);
     return good;
 }
@@ -186,7 +189,7 @@ class PastCausesTest : public QObject {
         const Stuck then = stuck(live, Cause::Kind::node_down);
         QVERIFY(then.at != 0);
         live.stop();
-        for (const char* part : {"", "-wal", "-shm"}) QFile::remove(QString::fromStdString(live.path()) + "/history.sqlite" + part);
+        for (const char* part : {"", "-wal", "-shm"}) QFile::remove(QString::fromStdString(live.path()) + "/journal.sqlite" + part);
         QVERIFY(start(live).ok());
         const QStringList told = read(live, then.at);
         QCOMPARE(told.size(), 5);
@@ -194,7 +197,7 @@ class PastCausesTest : public QObject {
         QVERIFY2(told[4].startsWith("not-known.T.") && told[4].contains("not known: "), qPrintable(told[4]));
     }
 
-    // As if the process had been killed: T was seen to go down before, nobody saw the others.
+    // As if the process had been killed: T went down before, and the others with the process.
     void nobody_claims_that_nodes_were_up_after_their_process_was_killed() {
         tests::LiveCluster live;
         QVERIFY(start(live).ok());
@@ -202,11 +205,11 @@ class PastCausesTest : public QObject {
         const Stuck then = stuck(live, Cause::Kind::node_down);
         QVERIFY(then.at != 0);
         live.stop();
-        QVERIFY(forget_marks(live.path(), ("DELETE FROM mark WHERE hlc > " + std::to_string(then.at)).c_str()));
+        QVERIFY(forget_after(live.path(), then.at));
         const std::int64_t between = wall_now();
         QVERIFY(start(live).ok());
         QCOMPARE(read(live, then.at).mid(4), then.told.mid(4));  // the cause
-        QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A unknown", "B unknown", "C unknown"}));
+        QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A down", "B down", "C down"}));
     }
 
     // Who was suspended went with it, too.
@@ -217,10 +220,10 @@ class PastCausesTest : public QObject {
         const Stuck then = stuck(live, Cause::Kind::node_suspended);
         QVERIFY(then.at != 0);
         live.stop();
-        QVERIFY(forget_marks(live.path(), ("DELETE FROM mark WHERE hlc > " + std::to_string(then.at)).c_str()));
+        QVERIFY(forget_after(live.path(), then.at));
         const std::int64_t between = wall_now();
         QVERIFY(start(live).ok());
-        QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T unknown", "A unknown", "B unknown", "C unknown"}));
+        QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A down", "B down", "C down"}));
     }
 };
 

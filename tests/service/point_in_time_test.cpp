@@ -13,6 +13,7 @@
 #include "service/log_host.h"
 #include "support/test_main.h"
 #include "verify/simulation/seed.h"
+#include "view/fold/rejections.h"
 
 using namespace indoubt;
 using base::NodeId;
@@ -249,44 +250,58 @@ class PointInTimeTest : public QObject {
         const std::size_t made = storage::HistoryFile::open(path.toStdString(), 0).value()->keyframes();
         QVERIFY(made > 2);
         QFile file(path);
-        QVERIFY(file.resize(file.size() / 2));  // node events are gone with it: they come again
-        host.tell(host.node_events);
+        QVERIFY(file.resize(file.size() / 2));
         QCOMPARE(follow(), QString());
         QVERIFY(file.open(QFile::ReadWrite) && file.seek(file.size() / 3) && file.write(QByteArray(5000, 'x')) == 5000);
         file.close();
-        host.tell(host.node_events);
         QCOMPARE(follow(), QString());
         QVERIFY(file.remove());
-        host.tell(host.node_events);
         QCOMPARE(follow(), QString());
         QCOMPARE(storage::HistoryFile::open(path.toStdString(), 0).value()->keyframes(), made);
         QCOMPARE(storage::HistoryFile::open(path.toStdString(), 42).value()->keyframes(), std::size_t{0});  // another cluster's
     }
 
-    void a_file_of_version_1_keeps_only_what_no_log_tells() {
+    void the_keyframes_of_a_file_of_version_1_are_rebuilt() {
         QTemporaryDir directory;
         const std::string path = directory.filePath("history").toStdString();
         LogHost host(random_life(3));
         host.tell(host.node_events);
-        std::size_t made = 0, marks = 0;
+        std::size_t made = 0;
         for (const bool again : {false, true}) {
             Keyframes keyframes(host, path, dense());
             QVERIFY(keyframes.catch_up(20'000));
             QCOMPARE(wrong_somewhere(host, keyframes, 3), QString());
             keyframes.stop();
-            constexpr std::int64_t end = std::numeric_limits<std::int64_t>::max();
             const auto file = storage::HistoryFile::open(path, 0).value();
             if (again) {
                 QCOMPARE(file->keyframes(), made);
-                QCOMPARE(file->marks(0, end).size(), marks);
                 break;
             }
             made = file->keyframes();
-            marks = file->marks(0, end).size();
-            QVERIFY(made > 2 && marks > 2);
+            QVERIFY(made > 2);
             QVERIFY(storage::Connection::open(path, storage::Connection::Mode::create, nullptr)->execute("PRAGMA user_version=1").ok());
             QCOMPARE(storage::HistoryFile::open(path, 0).value()->keyframes(), std::size_t{0});
         }
+    }
+
+    void the_span_merges_many_rejections_and_keeps_their_sum() {
+        LogHost host(random_life(3));
+        std::vector<Event> rejections;
+        std::uint64_t rejected = 0;
+        for (std::uint64_t second = 1; second <= 43'210; ++second) {
+            rejected += second % 7 + 1;
+            const Text why = base::verbatim(second % 3 == 0 ? "T was down" : "T was suspended");
+            rejections.push_back(
+                view::rejected_at(NodeId::of("T"), second % 7 + 1, why, static_cast<std::int64_t>(second) * 1'000'000'000));
+        }
+        host.tell(std::move(rejections));
+        Keyframes keyframes(host, {}, dense());
+        const auto marks = operators::span_of_history(host, keyframes).marks;
+        QVERIFY(marks.size() > 1'000 && marks.size() < 6'000);
+        QVERIFY(std::ranges::is_sorted(marks, operators::sooner));
+        std::uint64_t merged = 0;
+        for (const Event& mark : marks) merged += view::turned_away(mark);
+        QCOMPARE(merged, rejected);
     }
 
     void a_node_that_was_down_is_missing_and_then_read() {
@@ -425,7 +440,6 @@ class PointInTimeTest : public QObject {
         QVERIFY(keyframes.catch_up(20'000));
         host.hold(true);
         QTRY_VERIFY(host.waits());
-        constexpr std::int64_t end = std::numeric_limits<std::int64_t>::max();
         QVERIFY(keyframes.before(end, {}).has_value());
         host.exchange_logs(other);
         QVERIFY(!keyframes.before(end, {}).has_value());

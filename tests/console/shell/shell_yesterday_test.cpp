@@ -7,11 +7,13 @@
 #include "places/desk/queue_model.h"
 #include "places/timeline/timeline_panel.h"
 #include "places/watch/payments_model.h"
+#include "shell/frame/time_bar_link.h"
 #include "shell/palette.h"
 #include "shell/startup/parts.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/time_bar.h"
 
 using namespace indoubt;
 using console::watch::PaymentsModel;
@@ -46,6 +48,13 @@ class ShellYesterdayTest : public QObject {
         m_parts.reset();
         m_not_delivered->executor.setClient(nullptr);
         m_not_delivered.reset();
+    }
+
+    void the_time_bar_shows_when_the_daemon_was_down() {
+        console::widgets::TimeBar bar;
+        const console::shell::TimeBarLink link(m_parts->context, &bar, nullptr);
+        const auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
+        QTRY_COMPARE_WITH_TIMEOUT(strip->accessibleDescription().count(QStringLiteral("Daemon stopped: down from ")), 1, 15000);
     }
 
     void the_payments_list_finds_it_data() { quoted(); }
