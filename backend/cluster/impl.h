@@ -90,6 +90,10 @@ class Cluster::Impl : public operators::Host {
     base::Result<Records> records(base::NodeId node, std::uint64_t from_lsn, std::size_t most) override {
         return m_queries.records(node, from_lsn, most);
     }
+    base::Result<Records> stored_records(base::NodeId node, std::uint64_t from_lsn, std::size_t most) override {
+        const auto known = m_members.known(node);
+        return known ? (*known)->read_log(from_lsn, most) : known.error();
+    }
     base::Result<std::int64_t> cut_logs() override { return journalled(m_queries.cut()); }
 
   private:

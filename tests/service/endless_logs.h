@@ -28,6 +28,7 @@ class EndlessLogs : public FakeHost {
     }
     std::int64_t end() const { return m_first_hlc + static_cast<std::int64_t>(m_payments) * between_ns; }
     std::int64_t now_ns() const override { return end() + 10'000'000'000; }
+    std::int64_t appended_hlc() override { return now_ns(); }
     Result<Records> records(NodeId node, std::uint64_t from, std::size_t most) override {
         const auto &head = m_head[node], &payment = m_payment[node];
         Records records;

@@ -72,6 +72,7 @@ class LogHost : public FakeHost {
     }
 
     std::int64_t now_ns() const override { return now; }
+    std::int64_t appended_hlc() override { return now_ns(); }
     Result<Records> records(NodeId node, std::uint64_t from_lsn, std::size_t most) override {
         std::lock_guard lock(m_mutex);
         if (m_down.contains(node)) return base::unavailable("node " + node.name() + " is down; start it first");

@@ -7,6 +7,7 @@
 #include <random>
 
 #include "service/endless_logs.h"
+#include "service/followed_keyframes.h"
 #include "service/history/point_in_time.h"
 #include "support/test_main.h"
 
@@ -30,7 +31,7 @@ class PointInTimeBenchTest : public QObject {
         EndlessLogs host(payments_on_disk);
         QElapsedTimer clock;
         clock.start();
-        operators::Keyframes keyframes(host, path.toStdString());
+        tests::FollowedKeyframes keyframes(host, path.toStdString());
         QVERIFY(keyframes.catch_up(3'000'000));
         const double seconds = static_cast<double>(clock.elapsed()) / 1000;
         qInfo("followed %llu payments in %.0f s: %.1f us each; keyframes take %.1f bytes a payment",

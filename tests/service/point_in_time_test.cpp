@@ -10,6 +10,7 @@
 #include <map>
 #include <random>
 
+#include "service/followed_keyframes.h"
 #include "service/log_host.h"
 #include "support/test_main.h"
 #include "verify/simulation/seed.h"
@@ -18,7 +19,7 @@
 using namespace indoubt;
 using base::NodeId;
 using events::Event;
-using operators::Keyframes;
+using Keyframes = tests::FollowedKeyframes;
 using tests::LogHost;
 
 namespace {

@@ -10,6 +10,9 @@ constexpr std::size_t wanted_max = 1024;  // of these, only what a crash kept fr
 
 base::Result<> Node::open(bool accept_loss) {
     promote();
+    const std::lock_guard log_lock(m_log_mutex);
+    m_reader.reset();
+    m_foreign_log.reset();
     LifeSettings settings = m_settings;
     settings.accept_loss = accept_loss;
     {
@@ -28,6 +31,7 @@ base::Result<> Node::open(bool accept_loss) {
 }
 
 base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
+    const std::lock_guard log_lock(m_log_mutex);
     m_settings.core.shape = shape;
     auto life = std::move(m_opening);
     if (auto started = life->start(std::move(shape)); !started) return failed(started.error());
@@ -42,11 +46,14 @@ base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
 }
 
 void Node::put_away(const base::Error& why) {
+    const std::lock_guard log_lock(m_log_mutex);
     m_opening.reset();
     (void)failed(why);
 }
 
+// With m_log_mutex.
 base::Error Node::failed(const base::Error& error) {
+    if (error.code == base::ErrorCode::failed_precondition) m_foreign_log = error;
     std::lock_guard lock(m_mutex);
     m_problem = error.message;
     return {error.code, msg("node %1: %2", id().name(), error.message), error.reason};
@@ -60,6 +67,7 @@ void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::f
 }
 
 void Node::end(const Text& why, bool gently, Text problem, events::NoteTopic topic) {
+    const std::lock_guard log_lock(m_log_mutex);
     std::shared_ptr<Life> own;
     {
         std::lock_guard lock(m_mutex);
@@ -74,6 +82,34 @@ void Node::end(const Text& why, bool gently, Text problem, events::NoteTopic top
     promote();
     std::lock_guard lock(m_mutex);
     m_last = own->figures();
+}
+
+base::Result<operators::Host::Records> Node::read_log(std::uint64_t from_lsn, std::size_t most) {
+    using Records = operators::Host::Records;
+    const auto read_from = [&](const Life& own) -> base::Result<Records> {
+        auto events = own.read(from_lsn, most);
+        if (!events) return events.error();
+        return Records{std::move(*events), own.log().stats().synced_lsn};
+    };
+    // A running node is read without the lock, so that a crash does not wait for a reader.
+    if (const auto own = life())
+        if (auto records = read_from(*own); records || records.error().code != base::ErrorCode::unavailable) return records;
+    const std::lock_guard log_lock(m_log_mutex);
+    if (const auto own = m_opening ? m_opening : life()) return read_from(*own);
+    if (m_foreign_log) return *m_foreign_log;
+    if (!m_reader) {
+        auto reader = storage::LogReader::open(m_settings.database, storage::LogReader::Beside::nobody);
+        if (!reader) return reader.error();
+        const auto missing = reader->missing();
+        if (!missing) return missing.error();
+        if (!missing->empty()) return base::data_loss(base::verbatim(*missing));
+        m_reader = std::move(*reader);
+    }
+    const auto last = m_reader->last_lsn();
+    if (!last) return last.error();
+    auto events = m_reader->read(from_lsn, most);
+    if (!events) return events.error();
+    return Records{std::move(*events), *last};
 }
 
 bool Node::want_trace(const base::Xid& xid) {

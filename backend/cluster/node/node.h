@@ -6,10 +6,12 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 
 #include "base/text.h"
 #include "cluster/node/life.h"
+#include "storage/tables/log_reader.h"
 
 namespace indoubt::cluster {
 
@@ -44,6 +46,8 @@ class Node {
     std::string address() const;
     operators::NodeFacts facts() const;
     LifeFigures last_figures() const;                                  // of the last life in this process; none: zeroes
+    // Reads the durable log in any state of the node. It waits for open(), begin() and end().
+    base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most);
 
   private:
     base::Error failed(const base::Error& error);                      // remembered as its problem
@@ -51,6 +55,10 @@ class Node {
     const events::ClusterShape::Member m_member;
     LifeSettings m_settings;
     Sampler m_sampler;
+    // Held while the log changes hands, and taken before m_mutex. m_reader takes no file locks, so no Life may have the log open beside it.
+    std::mutex m_log_mutex;
+    std::optional<storage::LogReader> m_reader;                        // m_log_mutex
+    std::optional<base::Error> m_foreign_log;                          // m_log_mutex; the last start has rejected the file
     mutable std::mutex m_mutex;
     std::shared_ptr<Life> m_opening;                                   // control thread
     std::shared_ptr<Life> m_life;

@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Follows the nodes' logs behind the commits and writes down, every so many records, the state as it was then
-// (storage/history/history_file.h). With that any moment of months is a fold over a few hundred thousand records at most. One thread of its
-// own, which takes little of a processor while the cluster is busy. The rest from any thread.
+// Writes down, every so many records, the state as it was then (storage/history/history_file.h). With that any moment of months is a fold
+// over a few hundred thousand records at most. The follower's thread calls follow(); the rest may be called from any thread.
 //
 // A node that is down is not read. The others go on without it; when it is back and tells records of before, the keyframes since then
 // are made anew.
 #pragma once
-#include <atomic>
-#include <condition_variable>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 
 #include "service/history/log_cursor.h"
 #include "storage/history/history_file.h"
@@ -28,41 +24,35 @@ struct KeyframeSettings {
 
 class Keyframes {
   public:
-    // `path`: of its file. Nothing but making the thread happens before it returns.
-    Keyframes(Host& host, std::string path, KeyframeSettings settings = {});
-    ~Keyframes();  // the nodes may have ended since stop(): that is written down too
+    Keyframes(Host& host, std::string path, KeyframeSettings settings = {});  // the file is opened on first use
+    ~Keyframes();
     Keyframes(const Keyframes&) = delete;
     Keyframes& operator=(const Keyframes&) = delete;
-    void stop();
 
-    // marks() has all that is known of nodes when it returns, or `false`: it has nothing, or not yet after so long.
-    bool wait_for_marks(std::int64_t most_ms) const;
+    // Folds about `most` records, and writes a keyframe if one is due. True: nothing is left to read for now.
+    bool follow(std::uint64_t most);
+
     // The latest one before `hlc` that holds nothing of what is behind these places; none: the fold begins with the first record.
     std::optional<storage::Keyframe> before(std::int64_t hlc, const LogPlaces& places) const;
-    // What happened to nodes, and INCARNATION records, of which a file that was made anew knows only these.
-    std::vector<events::Event> marks(std::int64_t from_hlc, std::int64_t until_hlc) const;
 
     struct Known {
         std::int64_t hlc = 0;  // everything up to here; 0: nothing yet
         storage::HistoryFile::Minutes minutes = {};
     };
     Known known() const;
-    bool catch_up(std::int64_t most_ms);  // what is on disk now is known when it returns, or `false` after so long
 
   private:
-    class Follower;
-    void run();
+    class Builder;
+    storage::HistoryFile* file() const;  // null: it cannot be opened, so moments are folded from the first record on
 
     Host& m_host;
     const std::string m_path;
     const KeyframeSettings m_settings;
-    std::unique_ptr<storage::HistoryFile> m_file;                          // set once, then m_ready
-    std::atomic<bool> m_ready{false}, m_stopping{false}, m_broken{false};  // broken: there is no file
+    mutable std::once_flag m_opened;
+    mutable std::unique_ptr<storage::HistoryFile> m_file;
+    std::unique_ptr<Builder> m_builder;  // used only by follow()
     mutable std::mutex m_mutex;
-    mutable std::condition_variable m_changed;
-    bool m_hurried = false;  // m_mutex: somebody is in catch_up()
-    Known m_known;           // m_mutex: `minutes` of what no keyframe holds yet
-    std::thread m_thread;
+    Known m_known;  // m_mutex: `minutes` of what no keyframe holds yet
 };
 
 }  // namespace indoubt::operators

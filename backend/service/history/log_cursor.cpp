@@ -18,13 +18,17 @@ std::uint64_t lsn_at(const LogPlaces& places, NodeId node) {
     return found == places.end() ? 1 : found->lsn;
 }
 
+Result<Host::Records> LogCursor::records(NodeId node, std::uint64_t lsn, std::size_t most) {
+    return m_nodes == Nodes::all ? m_host.stored_records(node, lsn, most) : m_host.records(node, lsn, most);
+}
+
 // Reads no record: the first one may be damaged.
 std::optional<std::uint64_t> LogCursor::last_of(NodeId node) {
-    const auto none = m_host.records(node, 1, 0);
+    const auto none = records(node, 1, 0);
     return none ? std::optional(none->last_lsn) : std::nullopt;
 }
 
-LogCursor::LogCursor(Host& host) : m_host(host) {
+LogCursor::LogCursor(Host& host, Nodes nodes) : m_host(host), m_nodes(nodes) {
     for (const auto& node : host.nodes()) {
         const auto last = last_of(node.node);
         if (last)
@@ -83,7 +87,7 @@ bool LogCursor::look_again() {
         if (!last || log == m_logs.end() || *last < log->last || log->failed) return false;
         log->last = *last;
     }
-    return std::ranges::none_of(m_damaged, [this](const Damage& one) { return m_host.records(one.node, one.first, 1).ok(); });
+    return std::ranges::none_of(m_damaged, [this](const Damage& one) { return records(one.node, one.first, 1).ok(); });
 }
 
 std::uint64_t LogCursor::written() const {
@@ -105,7 +109,7 @@ std::uint64_t LogCursor::last_lsn(NodeId node) const {
 }
 
 std::vector<events::Event> LogCursor::read(Log& log, std::uint64_t lsn, std::size_t most) {
-    auto read = m_host.records(log.node, lsn, most);
+    auto read = records(log.node, lsn, most);
     const bool damaged = !read && read.error().code == base::ErrorCode::data_loss;
     if (!damaged && (!read || read->events.empty())) fail(log);  // it is down, or has lost its end
     if (!read) return {};

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The nodes' logs read as one: their records in the one order, from any place on, forwards or backwards. Times of a log's records rise, so
-// a moment is found in each by halving. A node that is down is not read (host.h). One thread at a time.
+// a moment is found in each by halving. One thread at a time.
 #pragma once
 #include <cstdint>
 #include <deque>
@@ -25,7 +25,8 @@ std::uint64_t lsn_at(const LogPlaces& places, NodeId node);  // 1: not among the
 class LogCursor {
   public:
     // All nodes of the host whose logs can be read, at their first record. Damaged records are left out.
-    explicit LogCursor(Host& host);
+    enum class Nodes : std::uint8_t { running, all };
+    explicit LogCursor(Host& host, Nodes nodes = Nodes::running);
 
     void go_to(const LogPlaces& places);  // nodes that are not named: to their first record
     void go_behind(std::int64_t hlc);     // to the first records that are later
@@ -45,6 +46,13 @@ class LogCursor {
     std::uint64_t last_lsn(NodeId node) const;  // durable when the cursor was made or read last; 0: it is not read
     Text missing() const;                       // in words: what could not be read; empty: nothing
 
+    struct Damage {
+        NodeId node;
+        std::uint64_t first = 0, last = 0;
+    };
+    const std::vector<Damage>& damaged() const { return m_damaged; }  // in the order in which they were left out
+    const std::vector<NodeId>& unread() const { return m_unread; }
+
   private:
     static constexpr std::size_t first_records = 50;  // who looks at a moment reads a few, who folds a log reads all
     struct Log {
@@ -53,10 +61,6 @@ class LogCursor {
         std::deque<events::Event> ahead, behind;  // read already: from `place` on, and up to it
         std::size_t at_once = first_records;      // twice as many each time
         bool failed = false;
-    };
-    struct Damage {
-        NodeId node;
-        std::uint64_t first = 0, last = 0;
     };
     std::vector<events::Event> read(Log& log, std::uint64_t lsn, std::size_t most);  // empty: one of them is damaged, or the node is not up
     bool fill_ahead(Log& log);
@@ -67,8 +71,10 @@ class LogCursor {
     std::uint64_t first_behind(Log& log, std::int64_t hlc);
 
     std::optional<std::uint64_t> last_of(NodeId node);
+    Result<Host::Records> records(NodeId node, std::uint64_t lsn, std::size_t most);
 
     Host& m_host;
+    const Nodes m_nodes;
     std::vector<Log> m_logs;
     std::vector<NodeId> m_unread;   // they are not up
     std::vector<Damage> m_damaged;  // left out

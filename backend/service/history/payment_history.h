@@ -4,6 +4,7 @@
 #pragma once
 #include <chrono>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <vector>
 
@@ -12,9 +13,10 @@
 
 namespace indoubt::operators {
 
-class Follower;
 class Host;
 class Keyframes;
+struct FollowerStatus;
+struct HistoryRun;
 
 // One consistent state of the history. One thread at a time.
 class HistoryReading {
@@ -31,9 +33,20 @@ class HistoryReading {
     // For totals and operator actions. The snapshot excludes the live set, and is null while there is no readable file.
     const std::vector<view::TransactionPtr>& live() const { return m_live; }
     read_model::Snapshot* file() { return m_file ? &*m_file : nullptr; }
+    // Pass the results of queries on file() through this, so that a damaged file is rebuilt.
+    template <class T>
+    base::Result<T> checked(base::Result<T> result) const {
+        if (!result) report(result.error());
+        return result;
+    }
 
   private:
     friend class PaymentHistory;
+    base::Result<> open(const FollowerStatus& status, bool needs_actions, const read_model::Cancelled& cancelled);
+    void report(const base::Error& error) const;
+
+    std::shared_ptr<HistoryRun> m_run;  // null: the follower was never started
+    std::uint64_t m_generation = 0;
     view::View m_view;
     std::int64_t m_now_hlc = 0;
     view::CompleteUntil m_complete_until;
@@ -70,8 +83,11 @@ class PaymentHistory {
     Keyframes& keyframes();  // only after start()
 
   private:
+    std::shared_ptr<HistoryRun> current() const;
+
     Host& m_host;
-    std::unique_ptr<Follower> m_follower;
+    mutable std::mutex m_mutex;
+    std::shared_ptr<HistoryRun> m_run;
 };
 
 }  // namespace indoubt::operators

@@ -10,4 +10,10 @@ base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here)
         "this XID belongs to another cluster: %1; those of this one %2; name the cluster that issued it with --connect", xid.text(), own));
 }
 
+std::int64_t Host::appended_hlc() {
+    constexpr std::int64_t recent_ns = 50'000'000;  // a busy hub is always this close, and is not disturbed
+    if (hub().watermark() < now_ns() - recent_ns) hub().catch_up();
+    return hub().watermark() - 1;
+}
+
 }  // namespace indoubt::operators

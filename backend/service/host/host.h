@@ -119,6 +119,10 @@ class Host {
     };
     // From the durable log. A node that is down or suspended is not read: UNAVAILABLE.
     virtual Result<Records> records(NodeId node, std::uint64_t from_lsn, std::size_t most) = 0;
+    // The same, also of a node that is down or suspended. It waits while that node is starting or ending.
+    virtual Result<Records> stored_records(NodeId node, std::uint64_t from_lsn, std::size_t most) { return records(node, from_lsn, most); }
+    // A recent time up to which every record has been appended, and every event is in the hub's view.
+    virtual std::int64_t appended_hlc();
     // A moment (hlc) up to which every node's log is on disk, and no record comes any more.
     virtual Result<std::int64_t> cut_logs() = 0;
 };

@@ -37,6 +37,12 @@ void split(std::vector<events::Event>&& events, std::int64_t edge, std::vector<e
     for (auto& event : events) (event.hlc < edge ? ready : later).push_back(std::move(event));
 }
 
+// A forced ABORT does not count before it is on disk.
+bool is_begin_or_abort(const events::Record& record) {
+    const bool aborts = record.kind == events::RecordKind::decision && record.coordinator && record.outcome == events::Outcome::abort;
+    return record.kind == events::RecordKind::begin || (aborts && !record.forced);
+}
+
 events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
     auto note = std::make_shared<events::Note>();
     note->count = count;
@@ -218,6 +224,9 @@ void Hub::fold(const events::Event& event) {
     if (event.fault != 0 && !event.xid.empty() && m_node_events.size() < node_events_max)
         if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
     m_view.fold(event);
+    if (event.kind == events::EventKind::crash && event.topic() != events::NoteTopic::shutdown && event.topic() != events::NoteTopic::start_failed)
+        for (auto& lost : m_view.unsynced(event.node))
+            if (is_begin_or_abort(*lost.record()) && m_lost_records.size() < node_events_max) m_lost_records.push_back(std::move(lost));
     const bool away = view::turned_away(event) != 0;
     if ((away || only_delivered_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
     if (away && m_rejections.size() < node_events_max) m_rejections.push_back(event);
@@ -276,6 +285,11 @@ bool Hub::catch_up() {
 std::vector<events::Event> Hub::take_node_events() {
     std::lock_guard lock(m_view_mutex);
     return std::exchange(m_node_events, {});
+}
+
+std::vector<events::Event> Hub::take_lost_records() {
+    std::lock_guard lock(m_view_mutex);
+    return std::exchange(m_lost_records, {});
 }
 
 std::vector<events::Event> Hub::take_rejected() {

@@ -84,6 +84,10 @@ class Hub {
     void turn_away(view::TransactionPtr payment);
     std::vector<view::TransactionPtr> take_payments_rejected();
 
+    // The unsynced BEGIN and ABORT records of managers that have crashed since the last call. Their payments may have been acknowledged as
+    // aborted, and be in no log. One reader.
+    std::vector<events::Event> take_lost_records();
+
     // Payments that something has happened to since the last call, as they stand now; the first time, all that the view has. One reader.
     std::vector<view::TransactionPtr> take_changed_payments();
 
@@ -147,6 +151,7 @@ class Hub {
     std::atomic<bool> m_other_names{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_rejections;           // m_view_mutex
+    std::vector<events::Event> m_lost_records;          // m_view_mutex
     std::mutex m_door_mutex;
     std::vector<view::TransactionPtr> m_at_the_door;    // m_door_mutex
     mutable std::mutex m_history_mutex;

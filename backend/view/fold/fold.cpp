@@ -36,6 +36,8 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
     NodeFold(*this, lifecycle, records).fold_node(event);
     if (!event.xid.empty() && !(is_remark(event) && payments.find(event.xid) == TransactionTable::none))
         TraceFold(*this, lifecycle, records, changed).fold_payment(event, payments.find_or_add(event.xid, event.hlc));
+    else if (!event.xid.empty() && event.kind == events::EventKind::append)
+        payments.omit(event.hlc);
     // A sync that covers it has been seen already: history re-stated to a late viewer.
     if (event.kind == events::EventKind::append && event.record() && event.lsn <= nodes.edit(event.node).synced_lsn) {
         if (event.durable) records.take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);

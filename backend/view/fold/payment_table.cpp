@@ -74,6 +74,7 @@ void PaymentTable::evict(AccountTable& accounts) {
         if (tx.payment)
             for (const auto& leg : tx.payment->legs)
                 if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);
+        omit(tx.changed_hlc());
         erase(slot);
         ++m_dropped;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The payments in the view, with the lists that decide how long each one is retained.
 #pragma once
+#include <algorithm>
 #include <vector>
 
 #include "view/fold/account_table.h"
@@ -28,6 +29,8 @@ class PaymentTable : private TransactionTable {
     const std::vector<Slot>& forced() const { return m_forced; }  // A heuristic branch has not been forgotten yet.
     std::int64_t in_doubt_since() const;                          // Of the oldest payment in doubt; 0 if there is none.
     std::uint64_t dropped() const { return m_dropped; }
+    void omit(std::int64_t hlc) { m_omitted_hlc = std::max(m_omitted_hlc, hlc); }  // A change at this time is not in the table.
+    std::int64_t omitted_hlc() const { return m_omitted_hlc; }
 
   private:
     static constexpr Slot gone = Slot{1} << 63;  // Marks closed entries of m_open, which are removed in batches.
@@ -37,6 +40,7 @@ class PaymentTable : private TransactionTable {
     CowDeque<Slot, 1024> m_finished;  // Candidates for eviction, in the order in which they finished.
     std::size_t m_retained_max = 200000;
     std::uint64_t m_dropped = 0;
+    std::int64_t m_omitted_hlc = 0;
 };
 
 }  // namespace indoubt::view

@@ -103,6 +103,8 @@ struct Transaction {
     std::int64_t ended_hlc = 0;              // settled everywhere: since then it is not open
     std::int64_t in_doubt_hlc = 0;           // first branch prepared without a decision known at it
     std::int64_t last_hlc = 0;
+    std::int64_t first_record_hlc = 0;       // `begun_hlc` without trace events, as the logs have it; 0: no record was seen
+    bool begin_logged = false;               // its BEGIN record was seen, and has not been lost in a crash
     std::uint32_t events = 0, messages = 0, forced_writes = 0, repeats = 0;
     bool traced = false;                     // message events were seen: counts are complete
     Text last_event;                         // "COMMIT sent, 1 ACK", for the list
@@ -131,6 +133,7 @@ struct Transaction {
     // It is over, and somebody has yet to tell the customer how it ended: whoever has claimed it, or anybody where the customer was told before
     // that it is not settled, and so waits for a confirmation.
     bool to_tell() const;
+    std::int64_t changed_hlc() const { return last_hlc < ended_hlc ? ended_hlc : last_hlc; }
     bool open() const { return state != PaymentState::committed && state != PaymentState::aborted; }
     // When it wants a person next: when it is due itself, or before that when somebody has said. UTC ns; 0: nobody knows.
     std::int64_t next_due_ns() const {

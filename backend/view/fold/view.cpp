@@ -102,6 +102,23 @@ std::size_t View::index_of(const Xid& xid) const {
 }
 
 std::uint64_t View::dropped() const { return m_state->payments.dropped(); }
+std::int64_t View::omitted_hlc() const { return m_state->payments.omitted_hlc(); }
+
+std::vector<events::Event> View::unsynced(NodeId node) const {
+    std::vector<events::Event> records;
+    for (const UnsyncedRecord& one : m_state->logs.unsynced(node)) {
+        if (one.record->xid.empty()) continue;
+        events::Event& event = records.emplace_back();
+        event.node = node;
+        event.lsn = one.lsn;
+        event.hlc = event.at_ns = one.hlc;
+        event.kind = events::EventKind::append;
+        event.xid = one.record->xid;
+        event.payload = one.record;
+    }
+    return records;
+}
+
 std::uint64_t View::begun() const { return m_state->flow.begun(); }
 
 void View::set_retained_max(std::size_t count) {

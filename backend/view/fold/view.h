@@ -182,6 +182,9 @@ class View {
     std::size_t index_of(const Xid& xid) const;               // npos: not known
     static constexpr std::size_t npos = static_cast<std::size_t>(-1);
     std::uint64_t dropped() const;
+    std::int64_t omitted_hlc() const;                         // the latest change to a payment that had left, or has left since; 0: none
+    // The records of payments that a node has appended, and has neither synced nor been restarted without. Oldest first.
+    std::vector<events::Event> unsynced(NodeId node) const;
     std::uint64_t begun() const;                              // payments, each by its BEGIN; with those of before, if this state was told with them
     void set_retained_max(std::size_t count);
     // Any reference, IBAN tail (>= 4 characters), amount ("120.00"), xid (whole, short, or prefix >= 4): newest first.

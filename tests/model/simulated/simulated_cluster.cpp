@@ -190,6 +190,15 @@ base::Result<const storage::SqliteLog*> SimulatedCluster::log(NodeId id) const {
     return node.copy.get();
 }
 
+operators::Host::Records SimulatedCluster::stored_records(NodeId id, std::uint64_t from_lsn, std::size_t most) const {
+    const std::lock_guard lock(m_mutex);
+    const auto& all = m_nodes.at(id)->disk.all();
+    operators::Host::Records records{{}, all.empty() ? 0 : all.back()->lsn};
+    auto record = std::ranges::lower_bound(all, from_lsn, {}, [](const auto& one) { return one->lsn; });
+    for (; record != all.end() && records.events.size() < most; ++record) records.events.push_back(**record);
+    return records;
+}
+
 void SimulatedCluster::send(Node& node, runtime::DriverInput input, std::uint64_t request, const bool& answered) {
     std::visit(
         [request](auto& one) {

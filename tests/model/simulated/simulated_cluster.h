@@ -44,6 +44,8 @@ class SimulatedCluster {
 
     // The node's log, with every durable record indexed. Fails if the node is down.
     base::Result<const storage::SqliteLog*> log(base::NodeId id) const;
+    // What is on the node's disk, also while it is down.
+    operators::Host::Records stored_records(base::NodeId id, std::uint64_t from_lsn, std::size_t most) const;
 
   private:
     class Clock;

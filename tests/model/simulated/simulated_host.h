@@ -128,6 +128,9 @@ class SimulatedHost final : public operators::Host {
         if (!log) return log.error();
         return Records{(*log)->read(from_lsn, most).value(), (*log)->stats().synced_lsn};
     }
+    Result<Records> stored_records(NodeId node, std::uint64_t from_lsn, std::size_t most) override {
+        return m_cluster.stored_records(node, from_lsn, most);
+    }
     Result<std::vector<std::string>> banks_named(NodeId, const std::string&) override { return not_simulated(); }
     Result<std::int64_t> cut_logs() override { return not_simulated(); }
 

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/history/follower.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <ctime>
+#include <utility>
+
+#include "base/give_way.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr int follower_niceness = 10;
+constexpr std::chrono::milliseconds commit_interval{250};
+constexpr std::chrono::milliseconds awaited_interval{5};  // a query waits for records that are not synced yet
+constexpr std::chrono::milliseconds unwritable_interval{1000};
+constexpr std::chrono::milliseconds hurry_after_query{1000};  // a query that found the file behind is likely to be repeated
+constexpr std::uint64_t batch_records = 6000, busy_batch_records = 2000;
+// While payments are being made, the thread rests this many times as long as it has worked. A moderate load leaves it enough to keep up.
+// It could not keep up with a peak, so it leaves the processor to the nodes and catches up afterwards.
+constexpr int rest_at_moderate_load = 3, rest_at_peak_load = 12;
+constexpr double idle_records_per_second = 1000, peak_records_per_second = 9000;
+
+std::chrono::nanoseconds thread_cpu_time() {
+    timespec time{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
+
+// Estimates the cluster's load from the growth of its logs.
+class LogGrowth {
+  public:
+    int rest_factor(std::uint64_t written) {
+        const auto now = std::chrono::steady_clock::now();
+        if (now - m_since < commit_interval) return m_factor;
+        const double rate = static_cast<double>(written - std::min(written, m_written.value_or(written))) /
+                            std::chrono::duration<double>(now - m_since).count();
+        m_since = now;
+        m_written = written;
+        m_factor = rate < idle_records_per_second ? 0 : rest_at_moderate_load;
+        if (rate >= peak_records_per_second) m_factor = rest_at_peak_load;
+        return m_factor;
+    }
+
+  private:
+    std::chrono::steady_clock::time_point m_since;
+    std::optional<std::uint64_t> m_written;
+    int m_factor = 0;
+};
+
+}  // namespace
+
+Follower::Follower(Host& host, Keyframes& keyframes, const std::string& path) : m_keyframes(keyframes) {
+    if (!path.empty()) m_rows.emplace(host, path);
+    m_thread = std::thread([this] {
+        pthread_setname_np(pthread_self(), "history");
+        base::give_way(follower_niceness);
+        run();
+    });
+}
+
+void Follower::stop() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_wanted.notify_all();
+    m_progressed.notify_all();
+    if (m_thread.joinable()) m_thread.join();
+    m_rows.reset();
+}
+
+FollowerStatus Follower::status() const {
+    const std::lock_guard lock(m_mutex);
+    return m_status;
+}
+
+FollowerStatus Follower::wait(const std::function<bool(const FollowerStatus&)>& enough, std::chrono::steady_clock::time_point deadline) {
+    constexpr std::chrono::milliseconds poll{20};
+    std::unique_lock lock(m_mutex);
+    m_hurried_until = std::chrono::steady_clock::now() + hurry_after_query;
+    m_woken = true;
+    ++m_waiters;
+    m_wanted.notify_all();
+    while (!m_stopping && !enough(m_status) && std::chrono::steady_clock::now() < deadline) m_progressed.wait_for(lock, poll);
+    --m_waiters;
+    return m_status;
+}
+
+// With m_mutex. Readers learn of the new generation before the file is replaced.
+void Follower::invalidate() {
+    const std::uint64_t generation = m_status.generation + 1;
+    m_status = {};
+    m_status.generation = generation;
+    m_status.rebuilding = m_damaged = m_woken = true;
+}
+
+void Follower::rebuild(std::uint64_t generation) {
+    const std::lock_guard lock(m_mutex);
+    if (generation == m_status.generation) invalidate();
+    m_wanted.notify_all();
+}
+
+RowFollower::Step Follower::follow_rows(std::uint64_t most) {
+    if (!m_rows) return RowFollower::Step::done;
+    std::unique_lock lock(m_mutex);
+    if (std::exchange(m_damaged, false)) m_rows->reset();
+    lock.unlock();
+    const RowFollower::Step step = m_rows->follow(most);
+    lock.lock();
+    if (step == RowFollower::Step::stale) invalidate();
+    if (m_damaged) return RowFollower::Step::stale;
+    const std::uint64_t generation = m_status.generation;
+    m_status = m_rows->status();
+    m_status.generation = generation;
+    m_progressed.notify_all();
+    return step;
+}
+
+void Follower::run() {
+    using Step = RowFollower::Step;
+    LogGrowth growth;
+    int rest_factor = 0;
+    for (std::chrono::steady_clock::time_point keyframes_due;;) {
+        const auto cpu_before = thread_cpu_time();
+        const std::uint64_t most = rest_factor > 0 ? busy_batch_records : batch_records;
+        const Step step = follow_rows(most);
+        const bool rows_left = step == Step::more || step == Step::stale;
+
+        // Queries depend on the rows, so the keyframes wait for a rebuild and for a query.
+        std::unique_lock lock(m_mutex);
+        const bool urgent = rows_left && (m_status.rebuilding || std::chrono::steady_clock::now() < m_hurried_until);
+        lock.unlock();
+        bool keyframes_left = false;
+        if (!urgent && std::chrono::steady_clock::now() >= keyframes_due) {
+            keyframes_left = !m_keyframes.follow(busy_batch_records);
+            if (!keyframes_left && m_rows) keyframes_due = std::chrono::steady_clock::now() + commit_interval;
+        }
+
+        lock.lock();
+        rest_factor = growth.rest_factor(m_status.records_written);
+        const bool hurried = m_waiters > 0 || std::chrono::steady_clock::now() < m_hurried_until;
+        if (hurried && rows_left) rest_factor = 0;
+        std::chrono::nanoseconds rest = (thread_cpu_time() - cpu_before) * rest_factor;
+        if (!rows_left && !keyframes_left) rest = std::max<std::chrono::nanoseconds>(rest, commit_interval);
+        if (m_waiters > 0) rest = std::min<std::chrono::nanoseconds>(rest, awaited_interval);
+        if (step == Step::failed && !keyframes_left) rest = unwritable_interval;
+        m_wanted.wait_for(lock, rest, [this] { return m_stopping || m_woken; });
+        m_woken = false;
+        if (m_stopping) return;
+    }
+}
+
+}  // namespace indoubt::operators
