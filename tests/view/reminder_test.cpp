@@ -61,7 +61,6 @@ class ReminderTest : public QObject {
     void it_outlasts_the_payment_until_somebody_has_looked() {
         Remarked at;
         view::View view;
-        view.set_retained_max(0);
         const auto fold = [&] {
             for (const auto& event : at.s.log) view.fold(event);
             at.s.log.clear();
