@@ -61,7 +61,7 @@ class LostBeginTest : public QObject {
     static std::vector<base::Xid> listed(tests::LiveCluster& live, const std::string& filter) {
         std::vector<base::Xid> xids;
         const auto list = live.client().list(filter, 100);
-        if (list.ok() && list->complete)
+        if (list.ok() && list->complete_until.exact())
             for (const auto& one : list->transactions) xids.push_back(one->xid);
         return xids;
     }
@@ -113,21 +113,17 @@ class LostBeginTest : public QObject {
         QVERIFY(place(behind) < place(lost) && place(lost) < place(before) && place(before) < std::ssize(reported));
     }
 
-    void while_a_branch_cannot_be_asked_nobody_claims_to_know_all() {
+    void the_log_of_a_stopped_branch_is_searched_too() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         QVERIFY(!pay(live, "INV-1").empty());
-        QVERIFY(live.client().node(NodeId::of("B"), NodeAction::stop, "Ana").ok());
-        QCOMPARE(live.client().resolve_reference("INV-2").error().code, base::ErrorCode::not_found);  // T has lost nothing yet
         QVERIFY(start_again(live).ok());
-        QTRY_COMPARE(live.client().resolve_reference("INV-2").error().code, base::ErrorCode::not_found);
         QVERIFY(live.client().node(NodeId::of("B"), NodeAction::stop, "Ana").ok());
-        QCOMPARE(live.client().resolve_reference("INV-2").error().code, base::ErrorCode::unavailable);
-        const auto list = live.client().list("ref:INV-2", 10);
-        QVERIFY(list.ok() && !list->complete);
-        QVERIFY(live.client().resolve_reference("INV-1").ok());
-        QVERIFY(live.client().node(NodeId::of("B"), NodeAction::start, "Ana").ok());
         QTRY_COMPARE(live.client().resolve_reference("INV-2").error().code, base::ErrorCode::not_found);
+        const auto list = live.client().list("ref:INV B.vote:yes", 10);
+        QVERIFY(list.ok() && list->complete_until.exact());
+        QCOMPARE(list->transactions.size(), std::size_t{1});
+        QVERIFY(live.client().resolve_reference("INV-1").ok());
     }
 };
 

@@ -102,19 +102,20 @@ class PastTest : public QObject {
         auto by_reference = live.client().list("ref:INV-3", 10);
         QCOMPARE(by_reference->transactions.size(), std::size_t{1});
         QVERIFY(by_reference->transactions.front()->xid == xids[3]);
-        QCOMPARE(by_reference->matched, std::uint64_t{1});
+        QCOMPARE(by_reference->matched.value_or(0), std::uint64_t{1});
         QCOMPARE(live.client().list("ref:INV-*", 10)->transactions.size(), std::size_t{5});
-        for (const char* party : {"lindholm", "LÍNDHOLM", "li\u0301ndholm"})  // its index knows one spelling
+        for (const char* party : {"lindholm", "LÍNDHOLM", "li\u0301ndholm"})
             QCOMPARE(live.client().list("party:" + std::string(party) + " state:committed", 10)->transactions.size(), std::size_t{5});
         QCOMPARE(live.client().list("state:aborted", 10)->transactions.size(), std::size_t{1});
         QCOMPARE(live.client().list("state:in-doubt", 10)->transactions.size(), std::size_t{0});
         auto all = live.client().list("", 4);
         QCOMPARE(all->transactions.size(), std::size_t{4});
+        QCOMPARE(all->matched.value_or(0), std::uint64_t{6});
         QVERIFY(all->transactions.front()->xid == refused->xid);  // newest first
     }
 
-    void a_look_up_before_the_indexes_are_written_answers_in_time_and_says_what_it_could_not_ask() {
-        constexpr int wait_ms = 200, scan_ms = 1500, slack_ms = 800;
+    void payments_are_found_before_the_indexes_of_the_logs_are_written() {
+        constexpr int wait_ms = 200;
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         auto paid = live.client().submit(tests::story_payment("INV-1"), std::nullopt, Wait::applied);
@@ -133,40 +134,34 @@ class PastTest : public QObject {
             live.stop();
         });
 
-        QElapsedTimer timer;
-        const auto in_time = [&] {
-            const bool good = timer.elapsed() < wait_ms + scan_ms + slack_ms;
-            if (!good) qWarning("%lld ms", timer.elapsed());
-            timer.restart();
-            return good;
-        };
-        timer.start();
-        const auto resolved = live.client().resolve_reference("INV-2");
-        QVERIFY(in_time());
-        QCOMPARE(resolved.error().code, ErrorCode::unavailable);                 // B may hold one whose BEGIN was lost
-        QVERIFY(live.client().resolve_reference("INV-1").value() == paid->xid);  // the search has an index of its own, which waits for no sync
-
-        timer.restart();
+        QTRY_COMPARE_WITH_TIMEOUT(live.client().resolve_reference("INV-2").error().code, ErrorCode::not_found, 30'000);
+        QVERIFY(live.client().resolve_reference("INV-1").value() == paid->xid);
         const auto listed = live.client().list("ref:INV-1", 10);
-        QVERIFY(in_time());
-        QVERIFY(listed.ok() && !listed->complete);
+        QVERIFY(listed.ok() && listed->complete_until.exact());
+        QCOMPARE(listed->transactions.size(), std::size_t{1});
+        const auto shown = live.show(paid->xid);
+        QVERIFY(shown && shown->whole_payment && shown->state == view::PaymentState::committed);
+    }
 
-        // A and C can be asked: they know the payment, and whose part is missing is named.
-        timer.restart();
-        client::Coverages coverage;
-        const auto shown = live.client().show(paid->xid, &coverage);
-        QVERIFY(in_time());
-        QVERIFY2(shown.ok(), shown.ok() ? "" : shown.error().message.c_str());
-        std::string reached;
-        for (const auto& one : coverage) reached += one.node.name() + (one.reached ? "+" : "-");
-        QVERIFY2(reached.find("T-") != std::string::npos && reached.find("B-") != std::string::npos && reached.find("A+") != std::string::npos, reached.c_str());
-
-        gate.open();
-        QTRY_VERIFY_WITH_TIMEOUT(live.client().resolve_reference("INV-1").ok(), 30'000);
-        base::Result<client::TransactionList> later = listed;
-        QTRY_VERIFY((later = live.client().list("ref:INV-1", 10)).ok() && later->complete);
-        QCOMPARE(later->transactions.size(), std::size_t{1});
-        QCOMPARE(live.client().resolve_reference("INV-2").error().code, ErrorCode::not_found);
+    void an_old_payment_is_shown_whole_after_a_note_and_while_its_coordinator_is_down() {
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        const auto paid = live.client().submit(tests::story_payment("INV-1"), std::nullopt, Wait::applied);
+        QVERIFY(paid.ok());
+        live.stop();
+        QVERIFY(live.start(forgetful(live)).ok());
+        client::OrderRequest claim;
+        claim.xid = paid->xid;
+        claim.action = client::Action::claim;
+        claim.actor = "Ana";
+        QVERIFY(live.client().order(claim).ok());
+        QVERIFY(live.client().node(NodeId::of("T"), client::NodeAction::stop, "Ana").ok());
+        const auto shown = live.show(paid->xid);
+        QVERIFY(shown && shown->whole_payment);
+        QCOMPARE(shown->payment->refs.reference, std::string("INV-1"));
+        QCOMPARE(shown->state, view::PaymentState::committed);
+        QCOMPARE(shown->branches.size(), std::size_t{3});
+        QCOMPARE(shown->claimed_by, std::string("Ana"));
     }
 
     void the_history_of_an_account_reaches_back_before_the_start() {

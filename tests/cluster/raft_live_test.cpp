@@ -87,10 +87,12 @@ class RaftLiveTest : public QObject {
             QVERIFY2(found.ok() && *found == xid, found.ok() ? "another" : found.error().message.c_str());
         }
         auto listed = live.client().list({}, 10);
-        QVERIFY(listed.ok() && listed->complete);
+        QVERIFY(listed.ok() && listed->complete_until.exact());
         QCOMPARE(listed->transactions.size(), std::size_t{2});
         QVERIFY(live.client().node(NodeId::of("T3"), NodeAction::crash, "Ana").ok());
-        QVERIFY(!live.client().list({}, 10)->complete);  // what it began, if anything, nobody else knows
+        listed = live.client().list({}, 10);  // the log of a node that is down is still read
+        QVERIFY(listed.ok() && listed->complete_until.exact());
+        QCOMPARE(listed->transactions.size(), std::size_t{2});
     }
     void payments_that_no_leader_takes_are_counted_once() {
         tests::LiveCluster live;

@@ -115,11 +115,12 @@ class RestartBenchTest : public QObject {
             client::PageRequest request;
             request.filter = view::SearchQuery::as_filter(typed);
             request.limit = 20;
+            request.wanted = client::PageRequest::Wanted::rows;
             return live.client().page(request);
         };
         while (timer.elapsed() < indexed_within_ms) {
             const auto page = ask("M-1");
-            if (page.ok() && page->indexed_hlc == 0 && page->missing.empty()) break;
+            if (page.ok() && page->complete_until.exact()) break;
             QTest::qWait(500);
         }
         qInfo("indexed after %.0f s", static_cast<double>(timer.elapsed()) / 1000);
@@ -132,7 +133,7 @@ class RestartBenchTest : public QObject {
                 const auto page = ask(typed);
                 const double ms = static_cast<double>(timer.nsecsElapsed()) / 1e6;
                 QVERIFY2(page.ok(), page.ok() ? "" : page.error().message.c_str());
-                qInfo("'%s' %s: %.1f ms, %zu found%s", typed.c_str(), when, ms, page->transactions.size(), page->complete ? "" : ", not all were looked at");
+                qInfo("'%s' %s: %.1f ms, %zu found%s", typed.c_str(), when, ms, page->transactions.size(), page->complete_until.exact() ? "" : ", not all were looked at");
                 QVERIFY(!page->transactions.empty() || typed.starts_with("nobody"));
             }
     }

@@ -32,9 +32,9 @@ class LateTest : public QObject {
         QVERIFY(late.ok());
         QCOMPARE(late->now_hlc, before->now_hlc + 5 * second);
         QVERIFY(late->told_hlc < before->now_hlc + second);
-        QCOMPARE(service.client->list("is:stuck", 10)->matched, std::uint64_t{0});
+        QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{0});
         service.host.end();
-        QCOMPARE(service.client->list("is:stuck", 10)->matched, std::uint64_t{1});  // nobody has ended it
+        QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{1});  // nobody has ended it
         QTRY_COMPARE(service.client->clock()->told_hlc, service.client->clock()->now_hlc);
     }
 

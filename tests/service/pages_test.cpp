@@ -65,37 +65,11 @@ class PagesTest : public QObject {
         for (const char* filter : {"", "state:in-doubt"}) {
             const auto list = m_client->list(filter, 100'000);
             QVERIFY2(list.ok(), list.ok() ? "" : list.error().message.c_str());
-            QCOMPARE(list->matched, count);
+            QCOMPARE(list->matched.value_or(0), count);
             QCOMPARE(list->transactions.size(), std::size_t{count});
             for (std::uint64_t i = 0; i < count; ++i) QCOMPARE(list->transactions[i]->xid.counter, count - i);
         }
         QCOMPARE(m_client->list("", 7'777)->transactions.size(), std::size_t{7'777});
-    }
-
-    void a_list_goes_on_below_any_payment_page_by_page() {
-        std::vector<events::Event> events;
-        for (std::uint64_t i = 1; i <= 30; ++i)
-            for (auto& event : tests::in_doubt(i, "INV-" + std::to_string(i))) events.push_back(std::move(event));
-        m_host->feed(std::move(events));
-        client::PageRequest request;
-        request.filter = "state:in-doubt";
-        request.limit = 10;
-        request.below = {NodeId::of("T"), 1, 25};
-        std::vector<std::uint64_t> told;
-        for (int pages = 0; pages < 10; ++pages) {
-            const auto page = m_client->page(request);
-            QVERIFY2(page.ok(), page.ok() ? "" : page.error().message.c_str());
-            QVERIFY(page->transactions.size() <= 10);
-            for (const auto& transaction : page->transactions) told.push_back(transaction->xid.counter);
-            request.from = page->next;
-            if (page->next.empty()) break;
-        }
-        std::vector<std::uint64_t> wanted;
-        for (std::uint64_t i = 24; i > 0; --i) wanted.push_back(i);
-        QCOMPARE(told, wanted);
-        std::stop_source nobody_waits;
-        nobody_waits.request_stop();
-        QCOMPARE(m_client->page(request, nobody_waits.get_token()).error().code, base::ErrorCode::unavailable);
     }
 
     void a_long_timeline_comes_whole() {

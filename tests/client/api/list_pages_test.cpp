@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the client joins the pages of a payment list, against a service that answers from a script.
+// How the client joins the pages of a payment list, against an older service that answers from a script.
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server_builder.h>
 
@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "client/api/convert.h"
 #include "client/api/operator_client.h"
@@ -73,11 +74,32 @@ class ListPagesTest : public QObject {
         const auto all = service.client->list("", 100);
         QVERIFY(all.ok());
         QCOMPARE(all->transactions.size(), std::size_t{6});
-        QCOMPARE(all->matched, std::uint64_t{6});
-        QVERIFY(all->complete);
+        QCOMPARE(all->matched.value_or(0), std::uint64_t{6});
+        QVERIFY(all->complete_until.exact());
         const auto some = service.client->list("", 4);
-        QCOMPARE(some->matched, std::uint64_t{4});
-        QVERIFY(!some->complete);
+        QCOMPARE(some->transactions.size(), std::size_t{4});
+        QVERIFY(!some->matched);
+    }
+
+    void an_export_reads_pages_and_delivers_each_payment_once() {
+        PagedService service;
+        const v1::Transaction repeated = service.page("", "second").transactions(0);
+        *service.page("second", "").add_transactions() = repeated;
+        std::vector<std::uint64_t> counters;
+        const auto exported = service.client->export_payments({}, [&](const std::vector<view::TransactionPtr>& rows) {
+            for (const auto& row : rows) counters.push_back(row->xid.counter);
+            return true;
+        });
+        QVERIFY(exported.ok() && exported->complete_until.exact());
+        QCOMPARE(counters, (std::vector<std::uint64_t>{100, 99, 98, 97}));
+        QCOMPARE(exported->matched.value_or(0), std::uint64_t{4});
+    }
+
+    void what_the_service_would_ignore_is_an_error() {
+        PagedService service;
+        service.page("", "");
+        QCOMPARE(service.client->page({.filter = {}, .order = {view::SortField::amount}}).error().code, base::ErrorCode::unimplemented);
+        QCOMPARE(service.client->page({"not is:watched"}).error().code, base::ErrorCode::unimplemented);
     }
 
     void a_log_that_one_page_lacked_makes_the_whole_list_incomplete() {
@@ -85,9 +107,9 @@ class ListPagesTest : public QObject {
         service.page("", "second").set_missing("T is not up");
         service.page("second", "");
         const auto all = service.client->list("", 100);
-        QVERIFY(all.ok() && !all->complete);
+        QVERIFY(all.ok() && !all->complete_until.exact());
         QCOMPARE(all->transactions.size(), std::size_t{4});
-        QCOMPARE(all->missing, std::string("T is not up"));
+        QCOMPARE(all->complete_until.detail.english(), std::string("T is not up"));
     }
 
     void a_search_that_makes_no_progress_ends_incomplete() {
@@ -95,7 +117,7 @@ class ListPagesTest : public QObject {
         service.page("", "second");
         service.page("second", "second");
         const auto all = service.client->list("", 100);
-        QVERIFY(all.ok() && !all->complete);
+        QVERIFY(all.ok() && !all->complete_until.exact());
         QCOMPARE(all->transactions.size(), std::size_t{4});
     }
 };
