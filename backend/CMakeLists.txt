@@ -18,6 +18,7 @@ indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::
 # What the events say about payments, accounts and nodes.
 indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS events ledger base)
 indoubt_library(view/advice ARROWS view commit events base)
+indoubt_library(view/summary ARROWS view events base)
 
 indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing ARROWS view events base)
@@ -34,20 +35,20 @@ indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
-indoubt_library(storage/read_model RUN_FAST ARROWS storage view wire)
+indoubt_library(storage/read_model RUN_FAST ARROWS storage summary view wire)
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
-                ARROWS clearing types rules channels view wire rpc transport runtime storage read_model security LIBRARIES gRPC::grpc++_reflection)
+                ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS databases service transport storage runtime)
 
 # What the console and the command line share.
-indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules view wire events base PRIVATE_LIBRARIES rpc security transport)
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules summary view wire events base PRIVATE_LIBRARIES rpc security transport)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)
-indoubt_library(client/report COMPILE_SOON ARROWS client batch advice view events base)
+indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary view events base)
 
 indoubt_library(verify/checks     ARROWS events commit base)
 indoubt_library(verify/simulation ARROWS clearing types runtime wire view checks advice)

@@ -107,6 +107,9 @@ class GrpcClient final : public OperatorClient {
 
     Result<PointInTime> moment(std::int64_t at_hlc, std::size_t most) override { return read_point_in_time(*m_target, at_hlc, most); }
     Result<HistorySpan> history_span() override { return read_history_span(*m_target); }
+    Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token& stop) override {
+        return read_summary(*m_target, request, stop);
+    }
 
     Result<OrderReply> order(const OrderRequest& order) override;
     Result<OrderList> orders(const OrderQuestion& question) override;

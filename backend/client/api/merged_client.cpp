@@ -76,6 +76,13 @@ class MergedClient final : public OperatorClient {
     Result<HistorySpan> history_span() override {
         return together<HistorySpan>([](OperatorClient& part) { return part.history_span(); });
     }
+    // Summaries cannot be added up, because several services know the same payment.
+    Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token& stop) override {
+        auto found = ask(host_of_coordinator(), [&](OperatorClient& host) { return host.summarise(request, stop); });
+        if (found && m_parts.size() > 1)
+            found->complete_until = {0, view::CompleteUntil::Reason::other_service, 0, msg("only the coordinator's service was asked")};
+        return found;
+    }
 
     Result<OrderReply> order(const OrderRequest& request) override;
     Result<OrderList> orders(const OrderQuestion& question) override;

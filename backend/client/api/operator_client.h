@@ -25,6 +25,7 @@
 #include "view/fold/users.h"
 #include "view/fold/view.h"
 #include "view/queries/complete_until.h"
+#include "view/summary/range_summary.h"
 
 namespace indoubt::client {
 
@@ -265,6 +266,10 @@ class OperatorClient {
     // The history around a time, back to the first record. `at_hlc` lies within `events`, with about as much before as behind it.
     virtual Result<PointInTime> moment(std::int64_t at_hlc, std::size_t most) = 0;
     virtual Result<HistorySpan> history_span() = 0;
+    // What a report says about a time range. `stop` ends the call, here and at the service. An older service answers UNIMPLEMENTED.
+    virtual Result<summary::RangeSummary> summarise(const summary::Request& /*request*/, const std::stop_token& /*stop*/) {
+        return base::Error{base::ErrorCode::unimplemented, msg("this source cannot summarise a time range")};
+    }
 
     virtual Result<OrderReply> order(const OrderRequest& request) = 0;
     virtual Result<OrderList> orders(const OrderQuestion& question) = 0;  // who did what, when and why

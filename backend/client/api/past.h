@@ -9,6 +9,7 @@ namespace indoubt::client {
 
 Result<PointInTime> read_point_in_time(Target& target, std::int64_t at_hlc, std::size_t most);
 Result<HistorySpan> read_history_span(Target& target);
+Result<summary::RangeSummary> read_summary(Target& target, const summary::Request& request, const std::stop_token& stop);
 
 // Each service knows its own nodes. What one of them does not cover is left out of all; what one covers alone before that belongs to the
 // state.

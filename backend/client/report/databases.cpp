@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/report/databases.h"
 
-#include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "base/duration_text.h"
@@ -12,8 +10,6 @@
 namespace indoubt::report {
 
 namespace {
-
-constexpr std::size_t transactions_most = 10'000, transactions_shown = 100;
 
 std::string servers_of(const view::Transaction& t) {
     std::vector<std::string> names;
@@ -83,7 +79,7 @@ std::vector<Step> steps_at_servers(const KnownPayment& known, const view::Transa
     return steps;
 }
 
-Table transactions_table(const std::vector<view::TransactionPtr>& found, Span span, const Reader& reader) {
+Table transactions_table(const std::vector<view::Transaction>& first, std::uint64_t all, Span span, const Reader& reader) {
     Table table{msg("Transactions"),
                 {{msg("Its manager's name for it"), Of::as_is},
                  {msg("Made by")},
@@ -92,14 +88,12 @@ Table transactions_table(const std::vector<view::TransactionPtr>& found, Span sp
                  {msg("Now")},
                  {msg("After")}},
                 {}};
-    for (const auto& one : found) {
-        if (table.rows.size() == transactions_shown) break;
-        const view::Transaction& t = *one;
+    for (const view::Transaction& t : first) {
         table.rows.push_back({verbatim(t.payment ? events::best_reference(*t.payment) : t.xid.short_text()), advice::made_by(t),
                               verbatim(servers_of(t)), verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }
-    if (found.size() > table.rows.size()) table.remarks.push_back(msg("And %1 more.", count_text(found.size() - table.rows.size())));
+    if (all > table.rows.size()) table.remarks.push_back(msg("And %1 more.", count_text(all - table.rows.size())));
     return table;
 }
 
@@ -123,40 +117,22 @@ Report of_transaction(const KnownPayment& known, const view::Transaction& t, con
     report.facts = facts_at_servers(known, t, reader);
     report.tables = {branches_table(known), servers_table(known, t, reader),
                      steps_table(steps_at_servers(known, t, reader), known.view, t.begun_hlc, reader),
-                     orders_table(known.orders, t.begun_hlc, reader, false)};
+                     orders_table(known.orders, t.begun_hlc, reader)};
     add_reader(report, known.view, reader, false);
     return report;
 }
 
-base::Result<Report> of_databases(client::OperatorClient& client, const Text& title, const AtOnce& known, Span span, const Reader& reader) {
-    const auto listed = client.list({}, transactions_most);
-    if (!listed) return listed.error();
-    std::vector<view::TransactionPtr> found;
-    std::size_t open = 0;
-    for (const auto& one : listed->transactions) {
-        if (one->begun_hlc > span.until_hlc || (!one->open() && one->ended_hlc < span.from_hlc)) continue;
-        found.push_back(one);
-        open += one->open();
-    }
-    std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) {
-        return std::tuple(!a->open(), a->begun_hlc) < std::tuple(!b->open(), b->begun_hlc);
-    });
-    Report report = report_of(title, span, reader);
-    const auto info = client.info();
-    if (!info) return info.error();
-    for (const auto& node : info->nodes)
+void add_databases(Report& report, const summary::RangeSummary& range, const client::ClusterInfo& info, const view::View& nodes, Span span,
+                   const Reader& reader) {
+    std::uint64_t open = 0, settled = 0;
+    for (const summary::Total& total : range.totals) (total.outcome == events::Outcome::none ? open : settled) += total.figure.count;
+    for (const auto& node : info.nodes)
         if (node.state != "up")
             report.summary.push_back(msg("The server %1 cannot be checked, so more transactions may be stuck there.", node.node.name()));
     if (open > 0 || report.summary.empty()) report.summary.insert(report.summary.begin(), stuck_text(open));
-    if (found.size() > open) report.summary.push_back(settled_text(found.size() - open));
-    if (listed->transactions.size() == transactions_most)
-        report.summary.push_back(msg("Only the newest %1 transactions are counted.", count_text(transactions_most)));
-    if (!listed->missing.empty()) report.summary.push_back(listed->missing);
-    report.tables = {transactions_table(found, span, reader),
-                     steps_table(steps_of_nodes(known.history.marks, span), known.nodes, span.until_hlc, reader),
-                     orders_table(known.orders, span.until_hlc, reader, true, true)};
-    add_reader(report, known.nodes, reader, false);
-    return report;
+    if (settled > 0) report.summary.push_back(settled_text(settled));
+    report.tables = {transactions_table(range.first, open + settled, span, reader), steps_table(range, nodes, span.until_hlc, reader),
+                     orders_table(range.actions, span.until_hlc, reader, true, true)};
 }
 
 }  // namespace indoubt::report

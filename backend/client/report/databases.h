@@ -3,12 +3,12 @@
 // stretch of time. Nobody pays there, so they speak of servers, and of who has settled what.
 #pragma once
 #include "client/report/payment.h"
-#include "client/report/waited.h"
 
 namespace indoubt::report {
 
 Report of_transaction(const KnownPayment& known, const view::Transaction& transaction, const Reader& reader);  // pure; any thread
-// What had been prepared before the stretch ended, and was not settled before it began. Asks the cluster; not for a GUI's thread.
-base::Result<Report> of_databases(client::OperatorClient& client, const Text& title, const AtOnce& known, Span span, const Reader& reader);
+// Adds what was prepared before the range ended, and not resolved before it began. `nodes`: what the servers are called.
+void add_databases(Report& report, const summary::RangeSummary& range, const client::ClusterInfo& info, const view::View& nodes, Span span,
+                   const Reader& reader);
 
 }  // namespace indoubt::report

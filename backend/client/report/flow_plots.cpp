@@ -4,22 +4,12 @@
 #include <algorithm>
 
 #include "base/duration_text.h"
-#include "view/export/flow_points.h"
 
 namespace indoubt::report {
 
 namespace {
 
 constexpr std::int64_t second_ns = 1'000'000'000, minute_s = 60, hour_s = 3600, day_s = 86'400;
-
-// As fine as a state tells the seconds before it (view/fold/flow_summary.cpp), and never so many bars that they run together.
-std::int64_t bucket_of_span(std::int64_t seconds) {
-    if (seconds <= 4'800) return seconds <= 120 ? 1 : seconds <= 1'200 ? 6 : 24;
-    constexpr std::int64_t most = 300;
-    for (const std::int64_t width : {10 * minute_s, 30 * minute_s, hour_s, 2 * hour_s, 6 * hour_s, day_s, 7 * day_s})
-        if (seconds / width <= most) return width;
-    return 30 * day_s;
-}
 
 // What a clock shows, with its date where the chart has several days.
 struct Clock {
@@ -51,24 +41,8 @@ std::vector<Plot::Mark> ticks_of(std::int64_t from_s, std::int64_t until_s, std:
     return ticks;
 }
 
-// Of all commits together: a second has samples of its payments, and each stands for as many as there were.
-double commits_ms(const std::vector<view::FlowBucket>& flow, double share) {
-    std::vector<std::pair<std::uint32_t, double>> samples;
-    double all = 0;
-    for (const auto& one : flow)
-        for (const std::uint32_t us : one.latency.us) {
-            const double weight = static_cast<double>(one.latency.count) / static_cast<double>(one.latency.us.size());
-            samples.emplace_back(us, weight);
-            all += weight;
-        }
-    std::sort(samples.begin(), samples.end());
-    double below = 0;
-    for (const auto& [us, weight] : samples)
-        if (below += weight; below >= share * all) return us / 1000.0;
-    return -1;
-}
-
-Text took(double ms) { return base::duration_text(static_cast<std::int64_t>(ms * 1e6)); }
+Text took(std::int64_t us) { return base::duration_text(us * 1000); }
+double plotted_ms(std::int64_t us) { return us < 0 ? -1 : static_cast<double>(us) / 1000; }
 
 Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, const std::vector<Trouble>& troubles, view::Zone zone) {
     Plot plot;
@@ -95,57 +69,44 @@ Text bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s)
                      : msg("Each bar stands for %1, the last one for %2.", each, base::duration_text(rest * second_ns));
 }
 
-Plot outcomes(Plot plot, const std::vector<view::FlowPoint>& points, std::int64_t until_s, const Clock& clock) {
+Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
     plot.title = msg("Payments by outcome");
     plot.series = {{msg("committed"), Series::Look::full, {}}, {msg("aborted"), Series::Look::hollow, {}}};
-    std::uint64_t committed = 0, aborted = 0;
-    for (const auto& point : points) {
-        plot.series[0].values.push_back(point.committed);
-        plot.series[1].values.push_back(point.aborted);
-        committed += point.committed;
-        aborted += point.aborted;
+    for (const summary::Bar& bar : flow.bars) {
+        plot.series[0].values.push_back(static_cast<double>(bar.committed));
+        plot.series[1].values.push_back(static_cast<double>(bar.aborted));
     }
-    plot.caption = {msg("Committed: %1, aborted: %2, from %3 until %4.", count_text(committed), count_text(aborted), clock(plot.from_s),
-                        clock(until_s)),
-                    bars_text(plot.from_s, until_s, plot.bucket_s)};
+    plot.caption = {msg("Committed: %1, aborted: %2, from %3 until %4.", count_text(flow.all.committed), count_text(flow.all.aborted),
+                        clock(flow.from_s), clock(flow.until_s)),
+                    bars_text(flow.from_s, flow.until_s, flow.bucket_s)};
+    // The tables count these as open.
+    if (flow.unbooked == 1) plot.caption.push_back(msg("1 of those committed is not booked everywhere yet."));
+    if (flow.unbooked > 1) plot.caption.push_back(msg("%1 of those committed are not booked everywhere yet.", count_text(flow.unbooked)));
     return plot;
 }
 
-Plot latencies(Plot plot, const std::vector<view::FlowPoint>& points, const std::vector<view::FlowBucket>& flow, const Clock& clock) {
+Plot latencies(Plot plot, const summary::Flow& flow, const Clock& clock) {
     plot.title = msg("How long commits took");
     plot.durations = true;
     plot.series = {{msg("half of them at most"), Series::Look::line, {}}, {msg("99 of 100 at most"), Series::Look::dashed, {}}};
-    for (const auto& point : points) {
-        plot.series[0].values.push_back(point.p50_ms);
-        plot.series[1].values.push_back(point.p99_ms);
+    for (const summary::Bar& bar : flow.bars) {
+        plot.series[0].values.push_back(plotted_ms(bar.p50_us));
+        plot.series[1].values.push_back(plotted_ms(bar.p99_us));
     }
-    std::int64_t worst_s = 0;
-    std::uint32_t worst_us = 0;
-    for (const auto& one : flow)
-        for (const std::uint32_t us : one.latency.us)
-            if (worst_s == 0 || us > worst_us) worst_s = one.second, worst_us = us;
-    if (worst_s == 0) return plot;
-    plot.caption = {
-        msg("Half of the commits took at most %1, 99 of 100 at most %2.", took(commits_ms(flow, 0.5)), took(commits_ms(flow, 0.99))),
-        msg("Those that ended everywhere at %1 took longest: up to %2.", clock(worst_s), took(worst_us / 1000.0))};
+    plot.caption = {msg("Half of the commits took at most %1, 99 of 100 at most %2.", took(flow.all.p50_us), took(flow.all.p99_us)),
+                    msg("Those that ended everywhere at %1 took longest: up to %2.", clock(flow.longest_at_s), took(flow.longest_us)),
+                    msg("Percentiles come from a histogram and are rounded up to two significant digits.")};
     return plot;
 }
 
 }  // namespace
 
-std::vector<Plot> flow_plots(std::vector<view::FlowBucket> flow, Span span, std::int64_t known_since_s,
-                             const std::vector<Trouble>& troubles, view::Zone zone) {
-    const std::int64_t until_s = (span.until_hlc + second_ns - 1) / second_ns;
-    const std::int64_t begin_s = std::max(span.from_hlc / second_ns, known_since_s), bucket_s = bucket_of_span(until_s - begin_s);
-    const std::int64_t from_s = begin_s / bucket_s * bucket_s;
-    std::erase_if(flow, [&](const auto& one) { return one.second < from_s || one.second >= until_s; });
-    if (until_s <= from_s || std::none_of(flow.begin(), flow.end(), [](const auto& one) { return one.committed + one.aborted > 0; }))
-        return {};
-    const auto points = view::flow_points(flow, from_s, until_s - 1, bucket_s);
-    const Plot empty = frame(from_s, until_s, bucket_s, troubles, zone);
-    const Clock clock{zone, until_s - from_s > day_s};
-    std::vector<Plot> plots{outcomes(empty, points, until_s, clock)};
-    if (Plot latency = latencies(empty, points, flow, clock); !latency.caption.empty()) plots.push_back(std::move(latency));
+std::vector<Plot> flow_plots(const summary::Flow& flow, const std::vector<Trouble>& troubles, view::Zone zone) {
+    if (flow.bars.empty() || flow.bucket_s <= 0) return {};
+    const Plot empty = frame(flow.from_s, flow.until_s, flow.bucket_s, troubles, zone);
+    const Clock clock{zone, flow.until_s - flow.from_s > day_s};
+    std::vector<Plot> plots{outcomes(empty, flow, clock)};
+    if (flow.longest_at_s != 0) plots.push_back(latencies(empty, flow, clock));
     return plots;
 }
 

@@ -3,84 +3,70 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
+#include <utility>
 
 #include "base/duration_text.h"
 #include "client/report/databases.h"
 #include "client/report/flow_plots.h"
-#include "client/report/forced.h"
-#include "client/report/pause.h"
-#include "client/report/rejections.h"
-#include "client/report/waited.h"
-#include "view/fold/damage.h"
-#include "view/fold/foreign.h"
+#include "view/fold/rejections.h"
+#include "view/summary/breaks.h"
 
 namespace indoubt::report {
 
 namespace {
 
-constexpr std::size_t payments_shown = 25, causes_shown = 30, actions_counted_most = 100'000;
+using summary::Figure;
+using summary::RangeSummary;
 
-struct Figure {
-    std::size_t count = 0;
-    events::Sums money;
-    void add(const view::Transaction& t) {
-        ++count;
-        if (t.payment) events::add(money, t.payment->amount);
-    }
-    Text sum() const { return money.empty() ? msg("an unknown amount") : verbatim(amounts_text(money)); }
-};
+constexpr std::size_t causes_shown = 30;
 
-Text money_cell(const events::Sums& money) { return verbatim(money.empty() ? "-" : amounts_text(money)); }
+Text sum_of(const Figure& figure) { return figure.money.empty() ? msg("an unknown amount") : verbatim(summary::sums_text(figure.money)); }
+
+Text money_cell(const Figure& figure) { return verbatim(figure.money.empty() ? "-" : summary::sums_text(figure.money)); }
 
 void add_row(Table& table, const Text& what, const Figure& figure) {
-    table.rows.push_back({what, verbatim(std::to_string(figure.count)), money_cell(figure.money)});
+    table.rows.push_back({what, verbatim(std::to_string(figure.count)), money_cell(figure)});
+}
+
+Figure all_waited(const RangeSummary& range) {
+    Figure all;
+    for (const summary::StateTotal& state : range.waited) all.add(state.figure);
+    return all;
 }
 
 Table figures_table(const Text& title) {
     return {title, {{msg("How they stand now")}, {msg("Payments"), Of::count}, {msg("Money"), Of::number}}, {}};
 }
 
-// Where there are too many, those for which most payments waited.
-std::vector<const PastCause*> weightiest(const std::vector<PastCause>& causes) {
-    std::vector<const PastCause*> all;
-    for (const PastCause& one : causes) all.push_back(&one);
-    if (all.size() <= causes_shown) return all;
-    std::stable_sort(all.begin(), all.end(), [](const auto* a, const auto* b) { return a->payments.size() > b->payments.size(); });
-    all.resize(causes_shown);
-    std::sort(all.begin(), all.end(), [](const auto* a, const auto* b) { return a < b; });  // as they began
-    return all;
-}
-
-Table causes_table(const Waited& waited, Span span, const Reader& reader) {
+Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
     Table table{msg("What was wrong"),
                 {{msg("Since"), Of::as_is}, {msg("Until")}, {msg("What")}, {msg("Payments"), Of::count}, {msg("Money"), Of::number}},
                 {}};
     bool longer = false;
-    for (const PastCause* one : weightiest(waited.causes)) {
-        longer = longer || one->since_hlc < span.from_hlc || (one->until_hlc > span.until_hlc);
-        table.rows.push_back({verbatim(time_beside(one->since_hlc, span.until_hlc, reader.zone)),
-                              one->until_hlc == 0 ? msg("it lasts") : verbatim(time_beside(one->until_hlc, span.until_hlc, reader.zone)),
-                              one->text, verbatim(std::to_string(one->payments.size())), money_cell(one->money)});
+    for (const summary::CauseTotal& one : summary::weightiest(range.causes, causes_shown)) {
+        longer = longer || one.since_hlc < span.from_hlc || (one.until_hlc > span.until_hlc);
+        table.rows.push_back({verbatim(time_beside(one.since_hlc, span.until_hlc, reader.zone)),
+                              one.until_hlc == 0 ? msg("it lasts") : verbatim(time_beside(one.until_hlc, span.until_hlc, reader.zone)),
+                              one.text, verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
     }
-    if (waited.causes.size() > table.rows.size())
-        table.remarks.push_back(msg("And %1 more, for which fewer payments waited.", count_text(waited.causes.size() - table.rows.size())));
-    if (waited.for_several == 1) table.remarks.push_back(msg("1 payment waited for more than one of these, and counts for each."));
-    if (waited.for_several > 1)
-        table.remarks.push_back(msg("%1 payments waited for more than one of these, and count for each.", count_text(waited.for_several)));
+    if (range.cause_count > table.rows.size())
+        table.remarks.push_back(msg("And %1 more, for which fewer payments waited.", count_text(range.cause_count - table.rows.size())));
+    if (range.for_several == 1) table.remarks.push_back(msg("1 payment waited for more than one of these, and counts for each."));
+    if (range.for_several > 1)
+        table.remarks.push_back(msg("%1 payments waited for more than one of these, and count for each.", count_text(range.for_several)));
     if (longer) table.remarks.push_back(msg("Some of it began earlier or went on later; only payments of this time are counted."));
     if (table.rows.empty()) table.remarks.push_back(msg("Nothing was wrong for more than two seconds, as far as the logs tell."));
     return table;
 }
 
-Table outcomes_table(const Waited& waited) {
-    std::map<Text, Figure> ends;
-    for (const auto& payment : waited.payments) ends[state_text(*payment)].add(*payment);
+Table outcomes_table(const RangeSummary& range) {
     Table table = figures_table(msg("Payments that had to wait"));
-    for (const auto& [end, figure] : ends) add_row(table, end, figure);
+    for (const summary::StateTotal& state : range.waited) add_row(table, state.state, state.figure);
     return table;
 }
 
-Table payments_table(const Waited& waited, Span span, const Reader& reader) {
+Table payments_table(const RangeSummary& range, Span span, const Reader& reader) {
     Table table{msg("One by one"),
                 {{msg("Payment"), Of::as_is},
                  {msg("From"), Of::as_is},
@@ -90,9 +76,7 @@ Table payments_table(const Waited& waited, Span span, const Reader& reader) {
                  {msg("Now")},
                  {msg("After")}},
                 {}};
-    for (const auto& payment : waited.payments) {
-        if (table.rows.size() == payments_shown) break;
-        const view::Transaction& t = *payment;
+    for (const view::Transaction& t : range.first) {
         static const events::Payment unknown;
         const events::Payment& paid = t.payment ? *t.payment : unknown;
         table.rows.push_back({verbatim(t.payment ? events::best_reference(paid) : t.xid.short_text()),
@@ -101,190 +85,130 @@ Table payments_table(const Waited& waited, Span span, const Reader& reader) {
                               verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }
-    if (waited.payments.size() > table.rows.size())
-        table.remarks.push_back(msg("And %1 more; those that were forced stand first, then those that are still open.",
-                                    count_text(waited.payments.size() - table.rows.size())));
+    if (const std::uint64_t all = all_waited(range).count; all > table.rows.size())
+        table.remarks.push_back(
+            msg("And %1 more; those that were forced stand first, then those that are still open.", count_text(all - table.rows.size())));
     return table;
 }
 
 // "312 payments of 41,200.00 EUR had to wait."
-Text waited_text(const Waited& waited) {
-    if (waited.payments.empty()) return msg("No payment had to wait.");
-    Figure all;
-    for (const auto& payment : waited.payments) all.add(*payment);
-    return all.count == 1 ? msg("1 payment of %1 had to wait.", all.sum())
-                          : msg("%1 payments of %2 had to wait.", count_text(all.count), all.sum());
+Text waited_text(const RangeSummary& range) {
+    const Figure all = all_waited(range);
+    if (all.count == 0) return msg("No payment had to wait.");
+    return all.count == 1 ? msg("1 payment of %1 had to wait.", sum_of(all))
+                          : msg("%1 payments of %2 had to wait.", count_text(all.count), sum_of(all));
 }
 
 // What people forced, and what came of it: the worst comes first.
-std::vector<Text> forced_sentences(const Waited& waited) {
-    Figure damaged, compensated, forced, unsure;
-    events::Sums at_stake;
-    for (const auto& payment : waited.payments) {
-        const view::Transaction& t = *payment;
-        if (!was_forced(t)) continue;
-        const bool decided = t.decision != events::Outcome::none && t.decision_durable;
-        // Also before the branch has heard the decision, and its node written the damage down.
-        const auto against = [&](const view::Branch& branch) { return decided && view::contradicts(t, branch); };
-        const bool contradicted = std::any_of(t.branches.begin(), t.branches.end(), against);
-        const bool made_good = !contradicted && view::compensated(t);
-        const bool damage = !made_good && (contradicted || t.damage);
-        (made_good ? compensated : damage ? damaged : decided ? forced : unsure).add(t);
-        if (!damage || !t.payment) continue;
-        events::Stake stake;
-        for (const auto& branch : t.branches)
-            if (branch.damage || against(branch)) stake.add_branch(*t.payment, branch.node);
-        for (const auto& [currency, minor] : stake.sums()) events::add(at_stake, currency, minor);
-    }
+std::vector<Text> forced_sentences(const RangeSummary& range) {
+    const auto& [damaged, compensated, unsure, forced, at_stake] = range.forced;
     std::vector<Text> sentences;
     if (damaged.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced against the decision: damage of %2.", damaged.sum(), amounts_text(at_stake)));
+        sentences.push_back(
+            msg("1 payment of %1 was forced against the decision: damage of %2.", sum_of(damaged), summary::sums_text(at_stake)));
     if (damaged.count > 1)
         sentences.push_back(msg("%1 payments of %2 were forced against the decision: damage of %3.", count_text(damaged.count),
-                                damaged.sum(), amounts_text(at_stake)));
+                                sum_of(damaged), summary::sums_text(at_stake)));
     if (compensated.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced against the decision, and that is compensated.", compensated.sum()));
+        sentences.push_back(msg("1 payment of %1 was forced against the decision, and that is compensated.", sum_of(compensated)));
     if (compensated.count > 1)
         sentences.push_back(msg("%1 payments of %2 were forced against the decision, and that is compensated.",
-                                count_text(compensated.count), compensated.sum()));
+                                count_text(compensated.count), sum_of(compensated)));
     if (unsure.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced, and whether that is damage is not known yet.", unsure.sum()));
+        sentences.push_back(msg("1 payment of %1 was forced, and whether that is damage is not known yet.", sum_of(unsure)));
     if (unsure.count > 1)
         sentences.push_back(
-            msg("%1 payments of %2 were forced, and whether that is damage is not known yet.", count_text(unsure.count), unsure.sum()));
-    if (forced.count == 1) sentences.push_back(msg("1 payment of %1 was forced, without damage.", forced.sum()));
+            msg("%1 payments of %2 were forced, and whether that is damage is not known yet.", count_text(unsure.count), sum_of(unsure)));
+    if (forced.count == 1) sentences.push_back(msg("1 payment of %1 was forced, without damage.", sum_of(forced)));
     if (forced.count > 1)
-        sentences.push_back(msg("%1 payments of %2 were forced, without damage.", count_text(forced.count), forced.sum()));
+        sentences.push_back(msg("%1 payments of %2 were forced, without damage.", count_text(forced.count), sum_of(forced)));
     return sentences;
 }
 
-std::ptrdiff_t lasting_at_end(const Waited& waited, Span span) {
-    return std::count_if(waited.causes.begin(), waited.causes.end(),
-                         [&](const auto& one) { return one.meets(span.until_hlc, span.until_hlc); });
-}
-
-Text end_text(std::ptrdiff_t lasting) {
+Text end_text(std::uint64_t lasting) {
     if (lasting == 0) return msg("nothing was wrong");
     return lasting == 1 ? msg("1 thing was still wrong") : msg("%1 things were still wrong", lasting);
 }
 
-void add_plots(Report& report, const Waited& waited, Span span, const Reader& reader) {
-    std::vector<Trouble> troubles;
-    for (const auto& cause : waited.causes) troubles.push_back({cause.since_hlc, cause.until_hlc});
-    report.plots = flow_plots(flow_of(waited.paid), span, waited.paid.since_hlc / 1'000'000'000, troubles, reader.zone);
-    if (report.plots.empty()) return;
-    std::size_t unbooked = 0;  // else they are committed here, and in doubt or blocked in the tables
-    for (const auto* some : {&waited.paid.begun, &waited.paid.before})
-        unbooked += static_cast<std::size_t>(std::count_if(some->begin(), some->end(), [&](const auto& payment) {
-            const std::int64_t hlc = committed_hlc(*payment);
-            return payment->open() && hlc >= span.from_hlc && hlc <= span.until_hlc;
-        }));
-    if (unbooked > 0)
-        report.plots.front().caption.push_back(unbooked == 1
-                                                   ? msg("1 of those committed is not booked everywhere yet.")
-                                                   : msg("%1 of those committed are not booked everywhere yet.", count_text(unbooked)));
-}
-
-client::OrderList orders_given(client::OperatorClient& client, Span span) {
-    client::OrderQuestion question;
-    question.limit = actions_counted_most;
-    question.from_hlc = span.from_hlc;
-    question.until_hlc = span.until_hlc + 1;
-    auto orders = client.orders(question);
-    client::OrderList none;
-    if (!orders) none.missing = msg("not known: %1", orders.error().message);
-    return orders ? std::move(*orders) : none;
-}
-
-std::vector<Step> steps_in(const client::HistorySpan& history, Span span) {
-    std::vector<Step> steps = steps_of_nodes(history.marks, span);
-    for (Step& step : rejected_in(history.marks, span).steps) steps.push_back(std::move(step));
-    return steps;
-}
-
-// Called as the cluster calls them now.
-view::View nodes_of(client::OperatorClient& client) {
-    view::View nodes;
-    const auto info = client.info();
-    if (!info) return nodes;
-    auto shape = std::make_shared<events::Record>();
-    shape->kind = events::RecordKind::shape;
-    shape->shape = std::make_shared<const events::ClusterShape>(info->shape);
-    events::Event event;
-    event.node = info->shape.coordinator;
-    event.kind = events::EventKind::append;
-    event.payload = events::RecordPtr(std::move(shape));
-    nodes.fold(event);
-    return nodes;
-}
-
-// What needs no look at payments.
-Report begun(const AtOnce& known, const Text& title, Span span, const Reader& reader) {
-    Report report = report_of(title, span, reader);
-    report.tables = {steps_table(steps_in(known.history, span), known.nodes, span.until_hlc, reader),
-                     orders_table(known.orders, span.until_hlc, reader, true)};
-    add_reader(report, known.nodes, reader);
-    return report;
+// Empty if no pause was worth mentioning.
+Text pause_text(const summary::Pause& pause, Span span, view::Zone zone) {
+    if (pause.no_commit) return msg("No decision to commit was made in this time.");
+    if (pause.length_ns == 0) return {};
+    return msg("Longest without a decision to commit: %1, from %2 on.", base::duration_text(pause.length_ns),
+               time_beside(pause.from_hlc, span.until_hlc, zone));
 }
 
 // How much was paid, and why the rest was not.
-void add_figures(const Waited& waited, Report& report) {
+Table totals_table(const RangeSummary& range) {
     std::map<Text, Figure> refusals;
     Figure committed, open;
-    for (const auto& payment : waited.paid.begun) {
-        const view::Transaction& t = *payment;
-        if (t.open())
-            open.add(t);
-        else if (t.state == view::PaymentState::committed)
-            committed.add(t);
+    for (const summary::Total& total : range.totals) {
+        if (total.outcome == events::Outcome::abort)
+            refusals[total.refusal == events::Refusal::none ? msg("not told") : base::term(events::word(total.refusal))].add(total.figure);
         else
-            refusals[t.refusal == events::Refusal::none ? msg("not told") : base::term(events::word(t.refusal))].add(t);
+            (total.outcome == events::Outcome::commit ? committed : open).add(total.figure);
     }
     Table table = figures_table(msg("Payments that began in this time"));
     add_row(table, msg("committed"), committed);
     for (const auto& [why, figure] : refusals) add_row(table, msg("not carried out: %1", why), figure);
     add_row(table, msg("open"), open);
-    if (!waited.paid.complete) table.remarks.push_back(msg("These counts and sums are lower bounds."));
-    report.tables.insert(report.tables.begin(), std::move(table));
+    if (!range.complete_until.exact()) table.remarks.push_back(msg("These counts and sums are lower bounds."));
+    return table;
 }
 
-base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool figures, Span span, const Reader& reader,
-                             const Reading& reading) {
-    auto history = client.history_span();
-    if (!history) return history.error();
-    const AtOnce known{std::move(*history), orders_given(client, span), nodes_of(client)};
-    const bool databases = known.nodes.shape() && view::has_databases(*known.nodes.shape());
-    if (databases) return of_databases(client, title, known, span, reader);
-    if (reading.begun) reading.begun(begun(known, title, span, reader));
-    const auto read = waited_in(client, known, span, reader, reading);
-    if (!read) return read.error();
-    const Waited& waited = *read;
+void add_payments(Report& report, const RangeSummary& range, const view::View& nodes, Span span, const Reader& reader) {
+    report.summary = forced_sentences(range);
+    report.summary.insert(report.summary.begin(), waited_text(range));
+    for (const summary::Count& rejected : range.rejected)
+        report.summary.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
+    if (Text pause = pause_text(range.pause, span, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
+    report.facts.push_back({msg("at its end"), end_text(range.lasting)});
+    std::vector<Trouble> troubles;
+    for (const summary::CauseTotal& cause : range.causes) troubles.push_back({cause.since_hlc, cause.until_hlc});
+    report.plots = flow_plots(range.flow, troubles, reader.zone);
+    report.tables = {causes_table(range, span, reader), steps_table(range, nodes, span.until_hlc, reader), outcomes_table(range),
+                     payments_table(range, span, reader), orders_table(range.actions, span.until_hlc, reader, true)};
+}
+
+base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool totals, Span span, const Reader& reader,
+                             const std::stop_token& stop) {
+    auto range = client.summarise({span}, stop);
+    if (!range) return range.error();
+    const auto info = client.info();
+    if (!info) return info.error();
+    const view::View nodes = summary::Cluster(info->shape, {}).nodes;
     Report report = report_of(title, span, reader);
-    report.summary = rejected_in(known.history.marks, span).sentences;
-    report.summary.insert(report.summary.begin(), waited_text(waited));
-    const std::vector<Text> forced = forced_sentences(waited);
-    report.summary.insert(report.summary.begin() + 1, forced.begin(), forced.end());
-    const std::ptrdiff_t lasting = lasting_at_end(waited, span);
-    if (Text pause = pause_text(waited.paid, span, lasting > 0, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
-    report.summary.insert(report.summary.end(), waited.missing.begin(), waited.missing.end());
-    report.facts.push_back({msg("at its end"), end_text(lasting)});
-    add_plots(report, waited, span, reader);
-    report.tables = {causes_table(waited, span, reader), steps_table(steps_in(known.history, span), known.nodes, span.until_hlc, reader),
-                     outcomes_table(waited), payments_table(waited, span, reader),
-                     orders_table(known.orders, span.until_hlc, reader, true)};
-    if (figures) add_figures(waited, report);
-    add_reader(report, known.nodes, reader);
+    if (range->databases)
+        add_databases(report, *range, *info, nodes, span, reader);
+    else
+        add_payments(report, *range, nodes, span, reader);
+    if (totals && !range->databases) report.tables.insert(report.tables.begin(), totals_table(*range));
+    if (!range->complete_until.exact())
+        report.summary.insert(report.summary.begin(), view::incomplete_text(range->complete_until, reader.zone));
+    add_reader(report, nodes, reader, !range->databases);
+    report.figures = std::make_shared<const Figures>(Figures{span, std::move(*range)});
     return report;
 }
 
 }  // namespace
 
-base::Result<Report> of_incident(client::OperatorClient& client, Span span, const Reader& reader, const Reading& reading) {
-    return of_span(client, msg("Incident"), false, span, reader, reading);
+base::Result<Report> of_incident(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop) {
+    return of_span(client, msg("Incident"), false, span, reader, stop);
 }
 
-base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const Reading& reading) {
-    return of_span(client, msg("Shift"), true, span, reader, reading);
+base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop) {
+    return of_span(client, msg("Shift"), true, span, reader, stop);
+}
+
+Text causes_text(const summary::Incident& incident) {
+    std::vector<Text> distinct;
+    for (const summary::CauseTotal& cause : incident.causes)
+        if (std::ranges::find(distinct, cause.text) == distinct.end()) distinct.push_back(cause.text);
+    if (incident.cause_count > incident.causes.size())
+        distinct.push_back(msg("and %1 more", incident.cause_count - incident.causes.size()));
+    Text text;
+    for (const Text& one : distinct) client::add_clause(text, one);
+    return text;
 }
 
 }  // namespace indoubt::report

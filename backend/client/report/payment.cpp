@@ -230,7 +230,7 @@ Report of_payment(const KnownPayment& known, const Transaction& t, const Reader&
     report.summary = known.missing;
     report.facts = facts_of(known, t, reader);
     report.tables = {steps_table(steps_of(known, t, reader), known.view, begun, reader), evidence_table(known.view, t, reader),
-                     money_table(known.view, t, reader), orders_table(known.orders, begun, reader, false)};
+                     money_table(known.view, t, reader), orders_table(known.orders, begun, reader)};
     add_reader(report, known.view, reader);
     return report;
 }
@@ -263,7 +263,7 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     if (auto orders = client.orders(question))
         known.orders = std::move(*orders);
     else
-        known.orders.missing = orders.error().message;
+        known.orders.complete_until = {0, view::CompleteUntil::Reason::other_service, 0, orders.error().message};
     return of_payment(known, *payment, reader);
 }
 

@@ -3,6 +3,7 @@
 // references may contain anything, and both formats keep them as plain text (base/shown_text.h). Pure functions; any thread.
 #pragma once
 #include <functional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,6 +12,8 @@
 #include "client/report/plot.h"
 
 namespace indoubt::report {
+
+struct Figures;  // incident.h
 
 // What a column holds: the program's text, data that is shown as it is, a number, the reason for an action, or a count.
 enum class Of : unsigned char { words, as_is, number, reason, count };
@@ -34,13 +37,14 @@ struct Table {
 };
 
 struct Report {
-    Text title;                    // "Payment"
-    std::string subject;           // "INV-2042, 120.00 EUR"; may be typed
-    std::vector<Text> summary;     // a sentence each
-    std::vector<Fact> facts;       // one without a text is left out
-    std::vector<Table> tables;     // one without rows and remark too
-    std::vector<Plot> plots = {};  // before the tables
-    std::string language = "en";   // as HTML names it
+    Text title;                                   // "Payment"
+    std::string subject;                          // "INV-2042, 120.00 EUR"; may be typed
+    std::vector<Text> summary;                    // a sentence each
+    std::vector<Fact> facts;                      // one without a text is left out
+    std::vector<Table> tables;                    // one without rows and remark too
+    std::vector<Plot> plots = {};                 // before the tables
+    std::string language = "en";                  // as HTML names it
+    std::shared_ptr<const Figures> figures = {};  // of a time range: the values behind the words
 };
 
 // Replaces each text that holds messages by its rendering. `reason` gets the other cells of Of::reason.

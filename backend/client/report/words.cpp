@@ -2,18 +2,12 @@
 #include "client/report/words.h"
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
-#include <map>
-#include <tuple>
 #include <utility>
 
 #include "base/wide_sum.h"
-#include "view/audit/bulk_actions.h"
-#include "view/audit/order_result.h"
-#include "view/filter/order_filter.h"
-#include "view/fold/damage.h"
-#include "view/fold/forced_outcomes.h"
+#include "view/summary/action_lines.h"
+#include "view/summary/steps.h"
+#include "view/summary/summarise.h"
 
 namespace indoubt::report {
 
@@ -60,15 +54,7 @@ std::string party_name(const events::Party& party, const Reader& reader) {
     return party.name.empty() ? account_text(party.account, reader) : party.name;
 }
 
-Text state_text(const view::Transaction& t) {
-    const Text state = t.contradictory()                         ? msg("ended both ways")
-                       : t.state == view::PaymentState::in_doubt ? msg("in doubt")
-                                                                 : base::term(view::word(t.state));
-    const Text harm = view::compensated(t) ? msg("damage compensated")
-                      : t.damage           ? msg("damage of %1", amounts_text(t.damages()))
-                                           : view::forced_text(t);
-    return harm.empty() ? state : msg("%1, %2", state, harm);
-}
+Text state_text(const view::Transaction& t) { return summary::state_text(t, amounts_text(t.damages())); }
 
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
     report.facts.push_back({msg("cluster"), view.shape() ? events::stored_name(view.shape()->name) : Text()});
@@ -106,48 +92,9 @@ Text name_in(const view::View& view, base::NodeId node) {
                                                                    : verbatim(node.name());
 }
 
-std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span span) {
-    std::vector<Step> steps;
-    std::vector<base::NodeId> away;                // a node's first start is no return
-    std::map<std::uint64_t, base::NodeId> faults;  // where each began: any node may tell of its end
-    for (const events::Event& mark : marks) {
-        const events::Note* note = mark.note();
-        const Text more = note ? note->text : Text();
-        base::NodeId where = mark.node;
-        Text text;
-        switch (mark.kind) {
-            case events::EventKind::crash:
-                away.push_back(mark.node);
-                text = more.empty() ? msg("went down") : msg("went down: %1", more);
-                break;
-            case events::EventKind::restart:
-                if (std::erase(away, mark.node) > 0) text = msg("is back");
-                break;
-            case events::EventKind::suspend:
-                text = msg("was suspended");
-                break;
-            case events::EventKind::resume:
-                text = msg("goes on");
-                break;
-            case events::EventKind::fault_on:
-                if (note) faults[note->count] = mark.node;
-                text = more.empty() ? msg("fault begins") : msg("fault begins: %1", more);
-                break;
-            case events::EventKind::fault_off:
-                if (const auto begun = note ? faults.find(note->count) : faults.end(); begun != faults.end()) where = begun->second;
-                text = more.empty() ? msg("fault ends") : msg("fault ends: %1", more);
-                break;
-            default:
-                break;
-        }
-        if (!text.empty() && mark.hlc >= span.from_hlc && mark.hlc <= span.until_hlc) steps.push_back({mark.hlc, where, text});
-    }
-    return steps;
-}
-
 void add_steps_of_nodes(std::vector<Step>& steps, const std::vector<events::Event>& marks, const view::Transaction& t,
                         const Reader& reader) {
-    const auto nodes = steps_of_nodes(marks, {t.begun_hlc, t.open() || t.ended_hlc == 0 ? reader.now_hlc : t.ended_hlc});
+    const auto nodes = summary::steps_of_nodes(marks, {t.begun_hlc, t.open() || t.ended_hlc == 0 ? reader.now_hlc : t.ended_hlc});
     steps.insert(steps.end(), nodes.begin(), nodes.end());
 }
 
@@ -163,94 +110,37 @@ Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t 
     return table;
 }
 
+Table steps_table(const summary::RangeSummary& range, const view::View& view, std::int64_t known_ns, const Reader& reader) {
+    Table table = steps_table(range.steps, view, known_ns, reader);
+    if (range.step_count > range.steps.size())
+        table.remarks.push_back(msg("The last %1 of %2 only.", count_text(range.steps.size()), count_text(range.step_count)));
+    return table;
+}
+
 namespace {
 
-constexpr std::size_t orders_shown = 100;
-
-// Who orders something for a payment orders it at each of its branches, and often for many payments at once: that is one thing done.
-struct Done {
-    const view::GivenOrder* order = nullptr;  // the first
-    std::size_t payments = 1;
-    std::map<Text, std::size_t> results = {};  // what became of so many of them
-    std::int64_t last_hlc = 0;
-};
-
 // "done", or "done: 20, without effect: 10".
-Text result_of(const Done& done) {
-    if (done.results.size() == 1) return done.results.begin()->first;
+Text results_text(const summary::ActionLine& line) {
+    if (line.results.size() == 1) return line.results.front().text;
     Text text;
-    for (const auto& [result, payments] : done.results) {
-        const Text one = msg("%1: %2", result, count_text(payments));
+    for (const summary::Count& result : line.results) {
+        const Text one = msg("%1: %2", result.text, count_text(result.count));
         text = text.empty() ? one : msg("%1, %2", text, one);
     }
     return text;
 }
 
-// No row says how a payment stands now, so that tells no two things apart. An older service does not say what was one press: there a pause
-// does. `found` is newest first, this oldest first.
-std::vector<Done> done_in(const std::vector<view::GivenOrder>& found, bool counted) {
-    constexpr std::int64_t pause_ns = 10'000'000'000;
-    constexpr std::size_t named_most = 5;
-    std::vector<Done> done;
-    std::vector<bool> taken(found.size());
-    for (const view::BulkAction& press : counted ? view::bulk_actions_in(found) : std::vector<view::BulkAction>()) {
-        if (press.payments <= named_most && press.all <= press.payments) continue;
-        done.push_back({&found[press.orders.back()], press.all, {press.results.begin(), press.results.end()}});
-        for (const std::uint32_t place : press.orders) taken[place] = true;
-    }
-    using Key = std::tuple<base::Xid, std::string, std::string, std::string, std::string>;
-    const auto key_of = [](const view::GivenOrder& order, const base::Xid& xid) {
-        return Key{xid, order.actor, order.action.english(), order.reason.english(), order.ticket};
-    };
-    std::vector<const view::GivenOrder*> orders;
-    std::map<Key, std::int64_t> known;
-    for (std::size_t i = found.size(); i-- > 0;) {
-        if (taken[i]) continue;
-        const view::GivenOrder& order = found[i];
-        const auto [before, is_new] = known.try_emplace(key_of(order, order.xid), order.hlc);
-        if (is_new || order.xid.empty() || order.hlc - before->second > pause_ns) orders.push_back(&order);
-        before->second = order.hlc;
-    }
-    std::vector<Done> groups;
-    std::vector<std::size_t> group_of;
-    std::map<Key, std::size_t> newest;
-    for (const auto* order : orders) {
-        const auto [group, is_new] = newest.try_emplace(key_of(*order, {}), groups.size());
-        if (is_new || !counted || order->xid.empty() || order->hlc - groups[group->second].last_hlc > pause_ns) {
-            group->second = groups.size();
-            groups.push_back({order, 0});
-        }
-        Done& all = groups[group->second];
-        ++all.payments;
-        ++all.results[view::shown_result(*order)];
-        all.last_hlc = order->hlc;
-        group_of.push_back(group->second);
-    }
-    for (std::size_t i = 0; i < orders.size(); ++i) {
-        const Done& group = groups[group_of[i]];
-        if (group.payments <= named_most)
-            done.push_back({orders[i], 1, {{view::shown_result(*orders[i]), 1}}});
-        else if (group.order == orders[i])
-            done.push_back(group);
-    }
-    std::stable_sort(done.begin(), done.end(), [](const Done& a, const Done& b) { return a.order->hlc < b.order->hlc; });
-    return done;
-}
-
 }  // namespace
 
-Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases) {
+Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases) {
     Table table{msg("Who did what"), {{msg("Time"), Of::as_is}, {msg("Who"), Of::as_is}, {msg("What")}}, {}};
     if (with_payment) table.columns.push_back({databases ? msg("Transaction") : msg("Payment"), Of::as_is});
     table.columns.push_back({msg("Why"), Of::reason});
     table.columns.push_back({msg("Ticket"), Of::as_is});
     table.columns.push_back({msg("What became of it")});
-    std::vector<Done> done = done_in(found.orders, with_payment);
-    const bool more = found.more || done.size() > orders_shown;
-    if (done.size() > orders_shown) done.erase(done.begin(), done.end() - orders_shown);
-    for (const Done& one : done) {
-        const view::GivenOrder& order = *one.order;
-        const bool many = one.payments > 1;
+    for (const summary::ActionLine& one : actions.lines) {
+        const view::GivenOrder& order = one.order;
+        const bool many = with_payment && one.payments > 1;
         auto& row = table.rows.emplace_back();
         row = {verbatim(time_beside(order.hlc, known_ns, reader.zone)), verbatim(order.actor),
                !many       ? order.action
@@ -261,12 +151,22 @@ Table orders_table(const client::OrderList& found, std::int64_t known_ns, const 
                                    : !order.payment.empty() ? order.payment
                                    : order.xid.empty()      ? account_text(order.account, reader)
                                                             : order.xid.short_text()));
-        row.insert(row.end(), {order.reason, verbatim(order.ticket), result_of(one)});
+        row.insert(row.end(), {order.reason, verbatim(order.ticket), results_text(one)});
     }
-    if (more) table.remarks.push_back(msg("The last %1 only: the audit has all.", done.size()));
-    if (found.more) table.remarks.push_back(msg("Only the newest %1 operator actions are counted.", count_text(found.orders.size())));
-    if (!found.missing.empty()) table.remarks.push_back(found.missing);
-    if (table.rows.empty() && table.remarks.empty()) table.remarks.push_back(msg("Nobody has ordered or noted anything."));
+    if (actions.more) table.remarks.push_back(msg("The last %1 only: the audit has all.", actions.lines.size()));
+    if (table.rows.empty()) table.remarks.push_back(msg("Nobody has ordered or noted anything."));
+    return table;
+}
+
+Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader) {
+    summary::ActionLines lines;
+    for (const view::GivenOrder& order : found.orders) lines.add(order);
+    summary::Actions actions = lines.result();
+    actions.more = actions.more || found.more;
+    Table table = orders_table(actions, known_ns, reader, false);
+    if (found.complete_until.exact()) return table;
+    if (table.rows.empty()) table.remarks.clear();
+    table.remarks.push_back(view::incomplete_text(found.complete_until, reader.zone));
     return table;
 }
 

@@ -23,10 +23,8 @@ struct Reader {
     bool unmasked = false;  // may read account numbers in full, and has had that recorded
 };
 
-struct Span {
-    std::int64_t from_hlc = 0, until_hlc = 0;
-};
-
+using summary::Span;
+using summary::Step;
 using view::time_text;
 // Without the day and the offset that it shares with a time which the reader has before them.
 std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone zone);
@@ -46,22 +44,15 @@ Text name_in(const view::View& view, base::NodeId node);                        
 // A sentence for each node that did not answer.
 std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone);
 
-// Something that happened, in a few words.
-struct Step {
-    std::int64_t hlc = 0;
-    base::NodeId node;
-    Text text;
-    std::uint64_t record = 0;  // of the node's log; 0: none
-};
-// Crashes, suspensions, returns and faults of that time, out of all that the history has (client::HistorySpan::marks).
-std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span span);
-// Appends those that happened while the transaction was open.
+// Appends the node changes and faults that happened while the transaction was open.
 void add_steps_of_nodes(std::vector<Step>& steps, const std::vector<events::Event>& marks, const view::Transaction& t,
                         const Reader& reader);
 // In their order. `known_ns`: time_beside, here and below.
 Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t known_ns, const Reader& reader);
+Table steps_table(const summary::RangeSummary& range, const view::View& view, std::int64_t known_ns, const Reader& reader);
 
 // Oldest first. `with_payment`: what each was about stands beside it; `databases`: that is no payment.
-Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases = false);
+Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases = false);
+Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader);  // of one payment
 
 }  // namespace indoubt::report

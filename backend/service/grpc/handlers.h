@@ -12,6 +12,7 @@
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/rules.pb.h"
 #include "indoubt/v1/settlement.pb.h"
+#include "indoubt/v1/summary.pb.h"
 #include "indoubt/v1/types.pb.h"
 #include "service/access/users.h"
 #include "service/alerts/alert_evaluator.h"
@@ -23,6 +24,9 @@ namespace indoubt::operators {
 grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply);
 grpc::Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::ListParkedReply& reply);
 Result<> withdraw_scheduled(Host& host, const v1::WithdrawParkedRequest& request, v1::WithdrawParkedReply& reply);
+
+grpc::Status get_summary(Host& host, const v1::GetSummaryRequest& request, v1::GetSummaryReply& reply,
+                         const std::function<bool()>& cancelled);
 
 grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply);
 grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply);

@@ -74,7 +74,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_settlement.stop();
         m_admission.stop();
         for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials,
-                               &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
+                               &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
         m_host.history().stop();
@@ -171,6 +171,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
     ServerUnaryReactor* GetHistorySpan(CallbackServerContext* context, const v1::GetHistorySpanRequest* request, v1::GetHistorySpanReply* reply) override {
         return on(m_past, context, request, [this, request, reply] { return get_history_span(m_host, m_host.history().keyframes(), *request, *reply); });
+    }
+    ServerUnaryReactor* GetSummary(CallbackServerContext* context, const v1::GetSummaryRequest* request, v1::GetSummaryReply* reply) override {
+        const auto given_up = [context] { return context->IsCancelled(); };
+        return query(m_reports, context, request, [this, request, reply, given_up] { return get_summary(m_host, *request, *reply, given_up); }, *reply->mutable_coverage());
     }
     ServerUnaryReactor* ListFaults(CallbackServerContext* context, const v1::ListFaultsRequest* request, v1::ListFaultsReply* reply) override {
         return on(m_queries, context, request, [this, reply] {
@@ -333,6 +337,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_records{"operator-log"};                  // waits for every node's disk to cut the logs
     Worker m_past{"operator-past"};                    // replays the logs; one job at a time, which owns m_last_fold
     Worker m_causes{"operator-why"};                   // waits for late events, and scans the whole view
+    Worker m_reports{"operator-report", 2};            // reads the history for seconds
     Worker m_trials{"operator-trial"};                 // replays the logs, perhaps for minutes
     Worker m_rule_calls{"operator-rule"};              // waits for a webhook; one job at a time orders the changes
     Worker m_settling{"operator-settle"};              // waits for payments to be decided

@@ -8,6 +8,7 @@
 #include "service/history/journal.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/rejections.h"
+#include "view/summary/breaks.h"
 
 namespace indoubt::operators {
 namespace {
@@ -140,24 +141,10 @@ static std::vector<events::Event> merged_rejections(const Journal& journal) {
     return merged;
 }
 
-// If the restart event of an incarnation was not kept, its record stands in for it.
 static std::vector<events::Event> marks_of(Journal& journal) {
-    std::set<std::pair<NodeId, base::Incarnation>> begun;
-    std::vector<events::Event> marks, all;
+    std::vector<events::Event> marks;
     journal.sync();
-    if (auto recorded = journal.node_events()) all = std::move(recorded).value();
-    for (const auto& mark : all)
-        if (mark.kind == events::EventKind::restart) begun.emplace(mark.node, mark.incarnation);
-    for (auto& mark : all) {
-        if (mark.kind == events::EventKind::elect || (mark.kind == events::EventKind::note && !view::daemon_outage(mark))) continue;
-        if (mark.topic() == events::NoteTopic::shutdown) continue;
-        if (mark.kind == events::EventKind::append) {
-            if (begun.contains({mark.node, mark.incarnation})) continue;
-            mark.kind = events::EventKind::restart;
-            mark.payload = std::make_shared<const events::Note>();
-        }
-        marks.push_back(std::move(mark));
-    }
+    if (auto recorded = journal.node_events()) marks = summary::marks_in(std::move(recorded).value());
     std::ranges::move(merged_rejections(journal), std::back_inserter(marks));
     std::ranges::stable_sort(marks, sooner);
     if (std::ssize(marks) > marks_max) marks.erase(marks.begin(), marks.end() - marks_max);

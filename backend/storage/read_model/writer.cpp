@@ -6,12 +6,14 @@
 #include <filesystem>
 #include <map>
 #include <mutex>
+#include <set>
 #include <system_error>
 #include <utility>
 
 #include "storage/read_model/actions.h"
 #include "storage/read_model/grams.h"
 #include "storage/read_model/schema.h"
+#include "storage/read_model/totals.h"
 
 namespace indoubt::read_model {
 
@@ -109,8 +111,8 @@ struct Writer::Parts {
             if (error) return base::unavailable(msg("cannot use %1: %2", path + suffix, base::verbatim(error.message())));
         }
         if (auto connected = connect(Connection::Mode::create); !connected) return connected;
-        const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + "INSERT INTO progress VALUES(" +
-                                     std::to_string(static_cast<std::int64_t>(cluster)) +
+        const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + minute_schema +
+                                     "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) +
                                      ", 0, x''); PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT");
         return created ? load() : created;
     }
@@ -204,6 +206,12 @@ struct Writer::Parts {
         std::map<std::int64_t, GramChange> changes;
         for (const PaymentRow& row : batch.payments)
             if (auto stored = store(row, changes); !stored) return stored;
+        std::set<std::int64_t> minutes;
+        for (const auto& [id, change] : changes) {
+            if (change.before) add_minute_of(*change.before, minutes);
+            add_minute_of(*change.after, minutes);
+        }
+        if (auto updated = update_minutes(file->connection, minutes, batch); !updated) return updated;
         if (auto written = write_actions(file->connection, batch.records); !written) return written;
         for (const LogPosition& log : batch.progress.logs)
             if (auto stored =

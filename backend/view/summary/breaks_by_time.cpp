@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/report/breaks_by_time.h"
+#include "view/summary/breaks_by_time.h"
 
 #include <algorithm>
 #include <bit>
 #include <limits>
 
-namespace indoubt::report {
+namespace indoubt::summary {
 
 BreaksByTime::BreaksByTime(const std::vector<PastCause>& breaks) {
     for (const PastCause& one : breaks)
@@ -34,4 +34,4 @@ bool BreaksByTime::each_of(std::size_t node, std::size_t first, std::size_t last
     return each_of(2 * node, first, last, from_hlc, take) && each_of(2 * node + 1, first + half, last, from_hlc, take);
 }
 
-}  // namespace indoubt::report
+}  // namespace indoubt::summary

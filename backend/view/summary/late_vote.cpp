@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/report/late_vote.h"
+#include "view/summary/late_vote.h"
 
 #include <algorithm>
 #include <limits>
 #include <map>
 
-namespace indoubt::report {
+namespace indoubt::summary {
 
 namespace {
 
@@ -49,4 +49,4 @@ std::optional<base::NodeId> decision_waited_for(const view::Transaction& payment
     return late == voted && voted > 1 ? decider : latest;
 }
 
-}  // namespace indoubt::report
+}  // namespace indoubt::summary

@@ -6,9 +6,9 @@
 #include <functional>
 #include <vector>
 
-#include "client/report/past_cause.h"
+#include "view/summary/past_cause.h"
 
-namespace indoubt::report {
+namespace indoubt::summary {
 
 class BreaksByTime {
   public:
@@ -28,4 +28,4 @@ class BreaksByTime {
     std::vector<std::int64_t> m_longest;  // a tree over them: the latest end of each half, and so on; the whole is its node 1
 };
 
-}  // namespace indoubt::report
+}  // namespace indoubt::summary

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/report/breaks.h"
+#include "view/summary/breaks.h"
 
 #include <algorithm>
+#include <memory>
+#include <set>
+#include <utility>
 
+#include "view/fold/history_gaps.h"
 #include "view/fold/rejections.h"
 #include "view/queries/waited.h"
 
-namespace indoubt::report {
+namespace indoubt::summary {
 
 namespace {
 
@@ -32,12 +36,34 @@ std::vector<view::Cause> broken_now(const view::View& view, std::int64_t hlc) {
     return causes;
 }
 
-}  // namespace
+PastCause cause_of_outage(const view::DaemonOutage& outage) {
+    PastCause one;
+    one.kind = outage.clean ? daemon_stopped : daemon_failed;
+    one.text = outage_text(outage);
+    one.cause.kind = view::Cause::Kind::node_down;
+    one.since_hlc = one.cause.since_hlc = outage.from_hlc;
+    one.until_hlc = outage.until_hlc;
+    return one;
+}
+
+view::View nodes_of(const events::ClusterShape& shape) {
+    auto record = std::make_shared<events::Record>();
+    record->kind = events::RecordKind::shape;
+    record->shape = std::make_shared<const events::ClusterShape>(shape);
+    events::Event event;
+    event.node = shape.coordinator;
+    event.kind = EventKind::append;
+    event.payload = events::RecordPtr(std::move(record));
+    view::View nodes;
+    nodes.fold(event);
+    return nodes;
+}
 
 std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::View view) {
     std::vector<PastCause> all;
     std::vector<std::size_t> lasting;  // in `all`
     for (const events::Event& mark : marks) {
+        if (const auto outage = view::daemon_outage(mark)) all.push_back(cause_of_outage(*outage));
         if (!breaks_or_repairs(mark.kind)) continue;
         view.fold(mark);
         std::vector<std::size_t> still;
@@ -47,7 +73,7 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
             const std::size_t place = known == lasting.end() ? all.size() : *known;
             Text text = view::text_at_the_door(view, cause);
             if (known == lasting.end())
-                all.push_back({cause, std::move(text), cause.since_hlc, 0, {}});
+                all.push_back({total_of(cause, std::move(text), 0), cause});
             else if (cause.both_ways != all[place].cause.both_ways || view::turns_payments_away(view, cause))
                 all[place].text = std::move(text), all[place].cause.both_ways = cause.both_ways;
             still.push_back(place);
@@ -59,6 +85,33 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
     return all;
 }
 
+}  // namespace
+
+Text outage_text(const view::DaemonOutage& outage) {
+    return outage.clean ? msg("the daemon was stopped") : msg("the daemon crashed or was killed");
+}
+
+std::vector<events::Event> marks_in(std::vector<events::Event> node_events) {
+    std::vector<events::Event> marks;
+    std::set<std::pair<base::NodeId, base::Incarnation>> restarts;
+    for (const events::Event& event : node_events)
+        if (event.kind == EventKind::restart) restarts.emplace(event.node, event.incarnation);
+    for (events::Event& event : node_events) {
+        if (event.kind == EventKind::elect || (event.kind == EventKind::note && !view::daemon_outage(event))) continue;
+        if (event.topic() == events::NoteTopic::shutdown) continue;  // the outage of the daemon stands for these crashes
+        if (event.kind == EventKind::append) {                       // an INCARNATION record stands in for a missing restart event
+            if (restarts.contains({event.node, event.incarnation})) continue;
+            event.kind = EventKind::restart;
+            event.payload = std::make_shared<const events::Note>();
+        }
+        marks.push_back(std::move(event));
+    }
+    return marks;
+}
+
+Cluster::Cluster(const events::ClusterShape& shape, std::vector<events::Event> node_events)
+    : nodes(nodes_of(shape)), marks(marks_in(std::move(node_events))), breaks(breaks_of(marks, nodes)) {}
+
 bool waited_for(const view::Transaction& payment, const PastCause& broken, std::int64_t now_hlc) {
     const view::Cause& cause = broken.cause;
     const auto tells = [&](base::NodeId node) { return node == payment.xid.coordinator || node == payment.decided_at; };
@@ -66,4 +119,4 @@ bool waited_for(const view::Transaction& payment, const PastCause& broken, std::
     return view::waited_for(payment, cause, broken.until_hlc, now_hlc, false);
 }
 
-}  // namespace indoubt::report
+}  // namespace indoubt::summary

@@ -7,10 +7,10 @@
 
 #include "view/fold/transaction.h"
 
-namespace indoubt::report {
+namespace indoubt::summary {
 
 base::NodeId decider_of(const view::Transaction& payment);
 // `events`: the payment's own. Nothing: no message is among them.
 std::optional<base::NodeId> decision_waited_for(const view::Transaction& payment, const std::vector<events::Event>& events);
 
-}  // namespace indoubt::report
+}  // namespace indoubt::summary

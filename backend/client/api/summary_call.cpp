@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <chrono>
+
+#include "client/api/convert.h"
+#include "client/api/past.h"
+#include "view/summary/fields.h"
+#include "wire/by_fields.h"
+
+namespace indoubt::client {
+
+Result<summary::RangeSummary> read_summary(Target& target, const summary::Request& request, const std::stop_token& stop) {
+    v1::GetSummaryRequest message;
+    message.set_from_hlc(request.span.from_hlc);
+    message.set_until_hlc(request.span.until_hlc);
+    message.set_incidents(request.incidents);
+    const auto reply = target.ask(&Stub::GetSummary, message, std::chrono::minutes(10), nullptr, stop);
+    if (!reply && reply.error().code == base::ErrorCode::unimplemented)
+        return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old for incident and shift reports; upgrade it")};
+    if (!reply) return reply.error();
+    summary::RangeSummary found;
+    wire::Failure failure;
+    if (!wire::from_generated(reply->summary(), found, failure))
+        return base::data_loss(msg("the summary cannot be read: %1 %2", failure.path, failure.what));
+    found.complete_until = from_message(reply->complete_until());
+    return found;
+}
+
+}  // namespace indoubt::client

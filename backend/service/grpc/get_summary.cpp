@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/convert/convert.h"
+#include "service/grpc/handlers.h"
+#include "service/history/range_source.h"
+#include "view/summary/fields.h"
+#include "wire/by_fields.h"
+
+namespace indoubt::operators {
+
+grpc::Status get_summary(Host& host, const v1::GetSummaryRequest& request, v1::GetSummaryReply& reply,
+                         const std::function<bool()>& cancelled) {
+    const auto found = summarise_history(host, {{request.from_hlc(), request.until_hlc()}, request.incidents()}, cancelled);
+    if (!found) return to_status(found.error());
+    wire::to_generated(*found, *reply.mutable_summary());
+    to_message(found->complete_until, *reply.mutable_complete_until());
+    return grpc::Status::OK;
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/history/range_source.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "service/history/audit.h"
+#include "service/history/journal.h"
+#include "service/host/host.h"
+#include "storage/read_model/totals.h"
+#include "view/summary/incidents.h"
+#include "view/summary/summarise.h"
+
+namespace indoubt::operators {
+namespace {
+
+class RangeSource final : public summary::Source {
+  public:
+    RangeSource(Host& host, HistoryReading& reading) : m_host(host), m_reading(reading) {}
+
+    Result<> notable(summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit) override {
+        for (const auto& payment : m_reading.live())
+            if (payment->begun_hlc >= begun.from_hlc && payment->begun_hlc <= begun.until_hlc) visit(payment);
+        return m_reading.file() ? read_model::scan_notable(*m_reading.file(), begun, active_hlc, visit) : base::Ok{};
+    }
+    Result<> ordinary(summary::Span begun, const summary::VisitPayment& visit) override {
+        return m_reading.file() ? read_model::scan_ordinary(*m_reading.file(), begun, visit) : base::Ok{};
+    }
+    Result<> tallies(summary::Span begun, const summary::VisitTally& visit) override {
+        return m_reading.file() ? read_model::scan_tallies(*m_reading.file(), begun, visit) : base::Ok{};
+    }
+    Result<> actions(summary::Span span, const std::function<void(view::GivenOrder)>& visit) override {
+        const auto read = read_audit(m_host, m_reading, {.range = {span.from_hlc, {span.until_hlc + 1, {}, 0, 0}}}, visit);
+        return read ? Result<>(base::Ok{}) : read.error();
+    }
+    Result<> alerts(const summary::VisitEvent& visit) override {
+        if (!m_reading.file()) return base::Ok{};
+        return read_model::scan_actions(*m_reading.file(), {.topic = read_model::ActionTopic::alert}, [&](const events::Event& event) {
+            visit(event);
+            return true;
+        });
+    }
+    Result<> rejections(summary::Span span, const summary::VisitEvent& visit) override {
+        return m_host.journal().rejections(span.from_hlc, span.until_hlc, visit);
+    }
+    // The hub may have the records of a node that is down, whose log cannot be read.
+    std::vector<events::Event> records_of(const Xid& xid) override {
+        std::map<events::Position, events::Event> all;
+        for (auto& event : m_host.hub().events_of(xid)) all.emplace(events::position(event), std::move(event));
+        for (auto& event : m_host.past_payment(xid, true).events) all.emplace(events::position(event), std::move(event));
+        std::vector<events::Event> records;
+        records.reserve(all.size());
+        for (auto& [position, event] : all) records.push_back(std::move(event));
+        return records;
+    }
+    std::vector<events::Event> trace_of(const Xid& xid) override {
+        m_host.keep_trace(xid);
+        m_host.hub().catch_up();
+        return m_host.hub().events_of(xid);
+    }
+
+  private:
+    Host& m_host;
+    HistoryReading& m_reading;
+};
+
+view::CompleteUntil journal_bound(const Journal& journal, std::int64_t from_hlc) {
+    Text missing = journal.missing(from_hlc);
+    if (missing.empty()) return {};
+    return {0, view::CompleteUntil::Reason::unreadable_log, 0, std::move(missing)};
+}
+
+}  // namespace
+
+Result<summary::RangeSummary> summarise_history(Host& host, const summary::Request& request, const read_model::Cancelled& cancelled) {
+    constexpr std::int64_t latest_hlc = std::int64_t{1} << 62;  // leaves room for arithmetic on times
+    const summary::Span span{std::clamp<std::int64_t>(request.span.from_hlc, 0, latest_hlc), std::min(request.span.until_hlc, latest_hlc)};
+    if (span.until_hlc < span.from_hlc) return base::invalid_argument(msg("the time range ends before it starts"));
+    host.journal().sync();
+    auto node_events = host.journal().node_events();
+    if (!node_events) return node_events.error();
+    const summary::Cluster cluster(host.facts().shape, std::move(*node_events));
+    if (request.incidents) {
+        summary::RangeSummary listed = summary::list_incidents(cluster, span);
+        listed.complete_until = journal_bound(host.journal(), span.from_hlc);
+        return listed;
+    }
+    auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
+    if (!reading) return reading.error();
+    RangeSource source(host, *reading);
+    auto found = summary::summarise(source, cluster, span, reading->now_hlc());
+    if (found) found->complete_until = view::earlier_of(reading->complete_until(), journal_bound(host.journal(), span.from_hlc));
+    return found;
+}
+
+}  // namespace indoubt::operators

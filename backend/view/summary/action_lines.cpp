@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/summary/action_lines.h"
+
+#include <algorithm>
+
+#include "view/audit/order_result.h"
+
+namespace indoubt::summary {
+
+namespace {
+
+constexpr std::size_t lines_shown = 100;
+constexpr std::size_t named_most = 5;  // an action on more payments is one line
+
+}  // namespace
+
+void ActionLines::add(const view::GivenOrder& order) {
+    constexpr std::int64_t pause_ns = 10'000'000'000;  // without the key of a bulk action, a pause separates two actions
+    ++m_records;
+    const bool bulk = !order.press.empty();
+    const Key key{order.press, order.action.english(), order.actor, bulk ? "" : order.reason.english(), order.ticket};
+    const auto current = m_current.find(key);
+    Group* group = current == m_current.end() ? nullptr : current->second;
+    if (!group || (!bulk && (order.xid.empty() || group->first.xid.empty() || group->first.hlc - order.hlc > pause_ns))) {
+        m_more = m_more || m_groups.size() == lines_shown;
+        if (m_more) return;
+        group = m_current[key] = &m_groups.emplace_back();
+    }
+    group->first = order;
+    if (order.facts.rejection.bulk) group->rejected = std::max<std::uint64_t>(group->rejected, order.facts.rejection.number);
+    if (group->payments.insert(order.xid).second) ++group->results[view::shown_result(order)];
+    if (group->payments.size() <= named_most) group->named[order.xid] = order;
+}
+
+Actions ActionLines::result() const {
+    Actions actions{{}, m_more, m_records};
+    for (auto group = m_groups.rbegin(); group != m_groups.rend(); ++group) {
+        if (group->payments.size() <= named_most && group->rejected <= group->payments.size()) {
+            for (const auto& [xid, order] : group->named) actions.lines.push_back({order, 1, {{view::shown_result(order), 1}}});
+            continue;
+        }
+        actions.lines.push_back({group->first, std::max<std::uint64_t>(group->payments.size(), group->rejected)});
+        for (const auto& [text, payments] : group->results) actions.lines.back().results.push_back({text, payments});
+    }
+    std::ranges::stable_sort(actions.lines, {}, [](const ActionLine& line) { return line.order.hlc; });
+    if (actions.lines.size() > lines_shown) {
+        actions.lines.erase(actions.lines.begin(), actions.lines.end() - lines_shown);
+        actions.more = true;
+    }
+    return actions;
+}
+
+}  // namespace indoubt::summary

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Forced outcomes: their consequences, and from when until when they stood, according to the payments' own records.
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+#include "view/summary/past_cause.h"
+#include "view/summary/runs.h"
+
+namespace indoubt::summary {
+
+bool was_forced(const view::Transaction& payment);  // whatever became of it
+void add_forced(Forced& forced, const view::Transaction& payment);
+
+class ForcedCauses {
+  public:
+    // True if a forced outcome of the payment stood during the range.
+    bool add(const view::Transaction& payment, std::vector<events::Event> records, Span span, std::int64_t now_hlc);
+    std::vector<CauseTotal> causes(const view::View& nodes) const;  // `nodes`: what they are called
+
+  private:
+    struct Standing {
+        view::Cause cause;
+        Figure counted = {};
+        void merge(const Standing& later) { counted.add(later.counted); }
+    };
+    std::map<std::string, Runs<Standing>> m_places;
+};
+
+}  // namespace indoubt::summary

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A node that was unavailable, a link that was cut, or a time in which the daemon did not run.
+#pragma once
+#include <utility>
+
+#include "view/fold/view.h"
+#include "view/summary/range_summary.h"
+
+namespace indoubt::summary {
+
+struct PastCause : CauseTotal {
+    view::Cause cause = {};  // an outage of the daemon is a node_down without a node
+};
+
+inline CauseTotal total_of(const view::Cause& cause, Text text, std::int64_t until_hlc) {
+    return {std::string(view::word(cause.kind)), cause.node, cause.peer, std::move(text), cause.since_hlc, until_hlc};
+}
+
+}  // namespace indoubt::summary

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/summary/range_summary.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace indoubt::summary {
+
+void add(Sums& sums, base::Currency currency, base::WideSum minor) {
+    auto place = std::ranges::find_if(sums, [&](const Sum& sum) { return !(sum.currency < currency); });
+    if (place == sums.end() || place->currency != currency) place = sums.insert(place, Sum{currency, 0});
+    place->minor += minor;
+}
+
+std::string sums_text(const Sums& sums) {
+    std::string text;
+    for (const Sum& sum : sums) text += (text.empty() ? "" : " + ") + base::wide_sum_text(sum.minor, sum.currency);
+    return text;
+}
+
+void Figure::add(const view::Transaction& payment) {
+    ++count;
+    if (payment.payment && !payment.payment->amount.currency.empty())
+        summary::add(money, payment.payment->amount.currency, payment.payment->amount.minor);
+}
+
+void Figure::add(const Figure& other) {
+    count += other.count;
+    for (const Sum& sum : other.money) summary::add(money, sum.currency, sum.minor);
+}
+
+std::vector<CauseTotal> weightiest(std::vector<CauseTotal> causes, std::size_t most) {
+    if (causes.size() > most) {
+        const auto weight = [](const CauseTotal& cause) {
+            return std::pair(cause.kind == daemon_stopped || cause.kind == daemon_failed, cause.waited.count);
+        };
+        std::ranges::stable_sort(causes, [&](const CauseTotal& a, const CauseTotal& b) { return weight(a) > weight(b); });
+        causes.resize(most);
+    }
+    std::ranges::stable_sort(causes, {}, &CauseTotal::since_hlc);
+    return causes;
+}
+
+}  // namespace indoubt::summary

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/summary/summarise.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "base/limits.h"
+#include "view/fold/damage.h"
+#include "view/fold/forced_outcomes.h"
+#include "view/fold/foreign.h"
+#include "view/queries/waited.h"
+#include "view/summary/action_lines.h"
+#include "view/summary/alerts.h"
+#include "view/summary/breaks_by_time.h"
+#include "view/summary/flow.h"
+#include "view/summary/forced.h"
+#include "view/summary/steps.h"
+#include "view/summary/wait_reasons.h"
+
+namespace indoubt::summary {
+
+namespace {
+
+constexpr std::int64_t ordinary_ns = base::limits::stuck_after_ms * 1'000'000;  // the longest that an ordinary payment takes
+constexpr std::int64_t around_ns = 60 * ns_per_second;                          // read first on each side of the range
+constexpr std::int64_t goes_on_ns = 30 * ns_per_second;    // a cause this close to the edge of what was read may continue beyond it
+constexpr std::int64_t made_good_ns = 60 * ns_per_second;  // after a repair; a longer wait has another cause as well
+constexpr int around_most = 7;                             // each step reads twice as much: two hours
+constexpr std::size_t payments_listed = 25, transactions_listed = 100, causes_listed = 1000;
+
+// Keeps the first `most` payments: open damage, other forced ones, open ones, then by begin.
+void keep_first(std::vector<view::Transaction>& first, const view::Transaction& payment, std::size_t most) {
+    const auto rank = [](const view::Transaction& t) {
+        return std::tuple(!t.damage_open(), !was_forced(t), !t.open(), t.begun_hlc, t.xid);
+    };
+    if (first.size() == most && rank(first.back()) < rank(payment)) return;
+    first.insert(std::ranges::upper_bound(first, rank(payment), {}, rank), payment);
+    if (first.size() > most) first.pop_back();
+}
+
+void add_totals(std::vector<Total>& totals, const Tally& tally) {
+    for (const Total& total : tally.totals) figure_in(totals, total.outcome, total.refusal).add(total.figure);
+}
+
+class PaymentPass {
+  public:
+    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, RangeSummary& result)
+        : m_source(source),
+          m_nodes(cluster.nodes),
+          m_span(span),
+          m_now_hlc(now_hlc),
+          m_result(result),
+          m_breaks(cluster.breaks),
+          m_by_time(m_breaks),
+          m_flow(span) {}
+
+    base::Result<> run() {
+        const VisitPayment each = [this](const view::TransactionPtr& payment) { take(payment); };
+        const auto each_tally = [this](std::int64_t from_hlc, const Tally& tally) {
+            m_flow.close_before(from_hlc);
+            m_flow.add(tally);
+            add_totals(m_result.totals, tally);
+        };
+        if (auto read = m_source.notable({0, m_span.until_hlc}, m_span.from_hlc, each); !read) return read;
+        if (auto read = m_source.ordinary({m_span.from_hlc - ordinary_ns, m_span.from_hlc - 1}, each); !read) return read;
+        if (auto read = m_source.tallies(m_span, each_tally); !read) return read;
+        if (auto read = look_around(); !read) return read;
+        auto alerts = alerts_in(m_source, m_span);
+        if (!alerts) return alerts.error();
+        add_causes(std::move(*alerts));
+        for (const auto& [key, state] : m_states)
+            m_result.waited.push_back({state_text(*state.sample, sums_text(state.damage)), state.figure});
+        m_result.flow = m_flow.flow();
+        m_result.flow.unbooked = m_unbooked;
+        m_result.pause = m_flow.pause(m_result.lasting > 0);
+        return base::Ok{};
+    }
+
+  private:
+    struct State {
+        view::TransactionPtr sample;
+        Figure figure;
+        Sums damage;
+    };
+
+    // It began in the range, or was open at its start.
+    bool in_range(const view::Transaction& payment) const {
+        return payment.begun_hlc <= m_span.until_hlc && (payment.begun_hlc >= m_span.from_hlc || end_of(payment) > m_span.from_hlc);
+    }
+
+    void take(const view::TransactionPtr& pointer) {
+        const view::Transaction& payment = *pointer;
+        const bool may_stand = was_forced(payment) && (payment.forced_open() || in_range(payment) || payment.last_hlc >= m_span.from_hlc);
+        const bool forced = may_stand && m_forced.add(payment, m_source.records_of(payment.xid), m_span, m_now_hlc);
+        const bool waited = view::had_to_wait(payment, m_span.from_hlc, m_span.until_hlc, m_now_hlc);
+        if (forced || waited) add_waited(pointer);
+        if (!in_range(payment)) return;
+
+        Tally tally;
+        tally.add(payment);
+        m_flow.add(tally);
+        if (payment.begun_hlc >= m_span.from_hlc) add_totals(m_result.totals, tally);
+        const std::int64_t commit = committed_hlc(payment);
+        if (payment.open() && commit != 0 && commit >= m_span.from_hlc && commit <= m_span.until_hlc) ++m_unbooked;
+
+        const std::vector<std::size_t> outages = waited ? held_up_by(payment) : std::vector<std::size_t>();
+        for (const std::size_t place : outages) m_breaks[place].waited.add(payment);
+        if (outages.size() > 1) ++m_result.for_several;
+        if (unexplained(payment)) m_kept.add(pointer, m_now_hlc, waited, outages.size() == 1);
+    }
+
+    void add_waited(const view::TransactionPtr& payment) {
+        State& state = m_states[state_text(*payment, {})];
+        state.sample = payment;
+        state.figure.add(*payment);
+        if (payment->damage)
+            for (const auto& [currency, minor] : payment->damages()) add(state.damage, currency, minor);
+        if (was_forced(*payment)) add_forced(m_result.forced, *payment);
+        keep_first(m_result.first, *payment, payments_listed);
+    }
+
+    // It had to wait for something that left no mark in the journal.
+    bool unexplained(const view::Transaction& payment) const {
+        return view::had_to_wait(payment, 0, unending, m_now_hlc) && !explained(payment);
+    }
+
+    bool explained(const view::Transaction& payment) const {
+        const std::int64_t end = payment.begun_hlc + payment.age_ns(m_now_hlc);
+        const std::int64_t late_hlc = late_since(payment, m_now_hlc);
+        return !m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
+            const PastCause& one = m_breaks[place];
+            return one.since_hlc >= late_hlc || (one.until_hlc != 0 && end - one.until_hlc > made_good_ns) ||
+                   !waited_for(payment, one, m_now_hlc);
+        });
+    }
+
+    // Each outage of the range that it waited for, by its place in m_breaks.
+    std::vector<std::size_t> held_up_by(const view::Transaction& payment) const {
+        const std::int64_t end = payment.begun_hlc + payment.age_ns(m_now_hlc);
+        std::vector<std::size_t> places;
+        m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
+            const PastCause& one = m_breaks[place];
+            // It ended before the repair or within a minute of it, so nothing else delayed it.
+            const bool made_good = one.until_hlc == 0 || end - one.until_hlc <= made_good_ns;
+            const bool meets = one.since_hlc <= m_span.until_hlc && (made_good ? end : one.until_hlc) >= m_span.from_hlc;
+            if (meets && waited_for(payment, one, m_now_hlc)) places.push_back(place);
+            return true;
+        });
+        return places;
+    }
+
+    // A cause that only payments reveal may have begun before the range or continued after it. The payments around the range show that.
+    base::Result<> look_around() {
+        const VisitPayment each = [this](const view::TransactionPtr& payment) {
+            if (!in_range(*payment) && unexplained(*payment)) m_kept.add(payment, m_now_hlc, false, false);
+        };
+        std::int64_t from = m_span.from_hlc, until = m_span.until_hlc, step = around_ns;
+        bool before = true, after = until < m_now_hlc;
+        for (int i = 0; i < around_most && (before || after); ++i, step *= 2) {
+            if (before) {
+                if (auto read = m_source.notable({from - step, from - 1}, 0, each); !read) return read;
+                from -= step;
+            }
+            if (after) {
+                if (auto read = m_source.notable({until + 1, until + step}, 0, each); !read) return read;
+                until += step;
+            }
+            const std::vector<KeptWaiting::Found> found = m_kept.causes(m_nodes);
+            const auto any = [&](const auto& reaches) {
+                return std::ranges::any_of(
+                    found, [&](const auto& one) { return one.cause.meets(m_span.from_hlc, m_span.until_hlc) && reaches(one.cause); });
+            };
+            before = before && any([&](const CauseTotal& one) { return one.since_hlc - from < goes_on_ns; });
+            after = after && until < m_now_hlc &&
+                    any([&](const CauseTotal& one) { return one.until_hlc == 0 || until - one.until_hlc < goes_on_ns; });
+        }
+        return base::Ok{};
+    }
+
+    void add_causes(std::vector<CauseTotal> alerts) {
+        std::vector<CauseTotal> causes(m_breaks.begin(), m_breaks.end());
+        m_kept.ask_who_was_slow([this](const base::Xid& xid) { return m_source.trace_of(xid); });
+        for (KeptWaiting::Found& one : m_kept.causes(m_nodes)) {
+            if (one.cause.since_hlc > m_span.until_hlc) continue;
+            m_result.for_several += one.with_one_outage;
+            causes.push_back(std::move(one.cause));
+        }
+        for (CauseTotal& one : m_forced.causes(m_nodes)) causes.push_back(std::move(one));
+        for (CauseTotal& one : alerts) causes.push_back(std::move(one));
+        // Waiting payments are retried a few seconds after a repair, so a time range that begins then still reports the cause.
+        std::erase_if(causes,
+                      [&](const CauseTotal& one) { return one.waited.count == 0 && !one.meets(m_span.from_hlc, m_span.until_hlc); });
+        m_result.cause_count = causes.size();
+        for (const CauseTotal& one : causes) m_result.lasting += one.meets(m_span.until_hlc, m_span.until_hlc) ? 1 : 0;
+        m_result.causes = weightiest(std::move(causes), causes_listed);
+    }
+
+    Source& m_source;
+    const view::View& m_nodes;
+    const Span m_span;
+    const std::int64_t m_now_hlc;
+    RangeSummary& m_result;
+    std::vector<PastCause> m_breaks;
+    BreaksByTime m_by_time;
+    FlowCounter m_flow;
+    std::uint64_t m_unbooked = 0;
+    std::map<Text, State> m_states;  // by their text without an amount
+    KeptWaiting m_kept;
+    ForcedCauses m_forced;
+};
+
+// The XA transactions that were prepared before the range ended, and not resolved before it began.
+base::Result<> add_transactions(RangeSummary& result, Source& source, const Cluster& cluster, Span span) {
+    Tally tally;
+    const VisitPayment each = [&](const view::TransactionPtr& transaction) {
+        if (end_of(*transaction) < span.from_hlc) return;
+        tally.add(*transaction);
+        tally.seconds.clear();
+        keep_first(result.first, *transaction, transactions_listed);
+    };
+    if (auto read = source.notable({0, span.until_hlc}, span.from_hlc - 1, each); !read) return read;
+    if (auto read = source.ordinary({span.from_hlc - ordinary_ns, span.until_hlc}, each); !read) return read;
+    result.totals = std::move(tally.totals);
+    std::vector<CauseTotal> outages(cluster.breaks.begin(), cluster.breaks.end());
+    std::erase_if(outages, [&](const CauseTotal& one) { return !one.meets(span.from_hlc, span.until_hlc); });
+    result.cause_count = outages.size();
+    result.causes = weightiest(std::move(outages), causes_listed);
+    return base::Ok{};
+}
+
+}  // namespace
+
+base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc) {
+    RangeSummary result;
+    result.databases = cluster.nodes.shape() && view::has_databases(*cluster.nodes.shape());
+    const auto counted =
+        result.databases ? add_transactions(result, source, cluster, span) : PaymentPass(source, cluster, span, now_hlc, result).run();
+    if (!counted) return counted.error();
+    if (auto read = add_steps(result, source, cluster.marks, span); !read) return read.error();
+    ActionLines lines;
+    if (auto read = source.actions(span, [&](const view::GivenOrder& order) { lines.add(order); }); !read) return read.error();
+    result.actions = lines.result();
+    return result;
+}
+
+Text state_text(const view::Transaction& payment, const std::string& damage) {
+    const Text state = payment.contradictory()                         ? msg("ended both ways")
+                       : payment.state == view::PaymentState::in_doubt ? msg("in doubt")
+                                                                       : base::term(view::word(payment.state));
+    const Text harm = view::compensated(payment) ? msg("damage compensated")
+                      : payment.damage           ? msg("damage of %1", damage)
+                                                 : view::forced_text(payment);
+    return harm.empty() ? state : msg("%1, %2", state, harm);
+}
+
+}  // namespace indoubt::summary

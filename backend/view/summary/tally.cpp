@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/summary/tally.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace indoubt::summary {
+
+namespace {
+
+std::int64_t decided_hlc(const view::Transaction& t) {
+    return t.decided_hlc != 0 ? t.decided_hlc : t.ended_hlc != 0 ? t.ended_hlc : t.last_hlc;
+}
+
+// The entry with this key in a sorted list, which is added if it is missing.
+template <class Entry>
+Entry& entry_at(std::vector<Entry>& entries, std::int64_t Entry::*member, std::int64_t key) {
+    const auto place = std::ranges::lower_bound(entries, key, {}, member);
+    return place != entries.end() && (*place).*member == key ? *place : *entries.insert(place, Entry{key});
+}
+
+std::int64_t two_digits_up(std::int64_t value) {
+    std::int64_t unit = 1;
+    while (value >= 100 * unit) unit *= 10;
+    return (value + unit - 1) / unit * unit;
+}
+
+}  // namespace
+
+std::int64_t committed_hlc(const view::Transaction& payment) {
+    return payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed ? decided_hlc(payment) : 0;
+}
+
+std::int64_t end_of(const view::Transaction& payment) {
+    if (payment.open()) return std::numeric_limits<std::int64_t>::max();
+    return std::max(payment.begun_hlc, payment.ended_hlc != 0 ? payment.ended_hlc : payment.last_hlc);
+}
+
+Figure& figure_in(std::vector<Total>& totals, events::Outcome outcome, events::Refusal refusal) {
+    const auto key_of = [](const Total& total) { return std::pair(total.outcome, total.refusal); };
+    auto place = std::ranges::lower_bound(totals, std::pair(outcome, refusal), {}, key_of);
+    if (place == totals.end() || key_of(*place) != std::pair(outcome, refusal)) place = totals.insert(place, Total{outcome, refusal});
+    return place->figure;
+}
+
+void Tally::add(const view::Transaction& payment) {
+    using events::Outcome;
+    const Outcome outcome = payment.open()                                   ? Outcome::none
+                            : payment.state == view::PaymentState::committed ? Outcome::commit
+                                                                             : Outcome::abort;
+    first_begun_hlc = totals.empty() ? payment.begun_hlc : std::min(first_begun_hlc, payment.begun_hlc);
+    last_ended_hlc = std::max(last_ended_hlc, end_of(payment));
+    figure_in(totals, outcome, outcome == Outcome::abort ? payment.refusal : events::Refusal::none).add(payment);
+
+    const std::int64_t commit = committed_hlc(payment);
+    if (commit == 0 && payment.decision != Outcome::abort && payment.open()) return;
+    Second& decided = entry_at(seconds, &Second::second, decided_hlc(payment) / ns_per_second);
+    if (commit == 0) {
+        ++decided.aborted;
+        return;
+    }
+    decided.first_commit_hlc = ++decided.committed == 1 ? commit : std::min(decided.first_commit_hlc, commit);
+    decided.last_commit_hlc = std::max(decided.last_commit_hlc, commit);
+
+    if (payment.open() || payment.begun_hlc == 0) return;
+    Second& ended = entry_at(seconds, &Second::second, end_of(payment) / ns_per_second);
+    const std::int64_t us = payment.age_ns(0) / 1000;
+    ended.longest_us = std::max(ended.longest_us, us);
+    ++entry_at(ended.latency, &Bin::us, two_digits_up(us)).count;
+}
+
+}  // namespace indoubt::summary

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The totals of a set of payments, and their decisions and latencies by second. Its size does not depend on the number of payments.
+#pragma once
+#include <cstdint>
+#include <vector>
+
+#include "view/summary/range_summary.h"
+
+namespace indoubt::summary {
+
+inline constexpr std::int64_t ns_per_second = 1'000'000'000;
+
+struct Bin {
+    std::int64_t us = 0;  // its upper bound, with two significant digits
+    std::uint64_t count = 0;
+};
+
+struct Second {
+    std::int64_t second = 0;  // since 1970
+    std::uint64_t committed = 0, aborted = 0;
+    std::int64_t first_commit_hlc = 0, last_commit_hlc = 0;
+    std::int64_t longest_us = 0;  // of the commits that ended everywhere in this second
+    std::vector<Bin> latency = {};
+};
+
+struct Tally {
+    std::vector<Total> totals;
+    std::vector<Second> seconds;                           // ascending
+    std::int64_t first_begun_hlc = 0, last_ended_hlc = 0;  // an open payment ends at the largest time
+
+    void add(const view::Transaction& payment);
+};
+
+Figure& figure_in(std::vector<Total>& totals, events::Outcome outcome, events::Refusal refusal);
+std::int64_t committed_hlc(const view::Transaction& payment);  // when that was decided; 0: it was not, or not yet
+std::int64_t end_of(const view::Transaction& payment);         // the largest time while it is open
+
+}  // namespace indoubt::summary

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// For what a payment waited, as far as it tells itself: a log keeps no message, lock or slow disk, but records have their times, and an
+// abort has its reason. What payments tell of one node, one after the other, is one cause.
+#pragma once
+#include <functional>
+#include <map>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "view/summary/past_cause.h"
+#include "view/summary/runs.h"
+
+namespace indoubt::summary {
+
+struct Kept {
+    view::Cause::Kind kind = view::Cause::Kind::not_known;
+    base::NodeId node;                          // empty: nobody knows who
+    Text reason;                                // of an abort, in its own words
+    std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it waits still
+    bool votes_on_disk = false;                 // all of them, and no record tells why the decision did not come
+};
+Kept kept_waiting(const view::Transaction& payment, std::int64_t now_hlc);
+// When a live view called it stuck for that. What broke later was not the first to hold it up.
+std::int64_t late_since(const view::Transaction& payment, std::int64_t now_hlc);
+
+class KeptWaiting {
+  public:
+    // Each payment once, in any order. `counted`: it had to wait in the range of the report; the others only show how long a cause lasted.
+    // `one_outage`: it is also counted for exactly one outage.
+    void add(const view::TransactionPtr& payment, std::int64_t now_hlc, bool counted, bool one_outage);
+    // Where records do not tell who was slow, the events of a few payments may, for all that were alike.
+    using EventsOf = std::function<std::vector<events::Event>(const base::Xid& xid)>;
+    void ask_who_was_slow(const EventsOf& events_of);
+
+    struct Found {
+        CauseTotal cause;
+        std::uint64_t with_one_outage = 0;
+    };
+    // `nodes`: what they are called.
+    std::vector<Found> causes(const view::View& nodes) const;
+
+  private:
+    struct Waits {
+        Kept kept;  // the start, kind and node of the first payment, and the end of the last
+        std::int64_t last_since_hlc = 0, last_over_hlc = 0;
+        bool lost = false;  // a decision took too long to be only slow
+        Figure counted = {};
+        std::uint64_t with_one_outage = 0;
+        std::vector<view::TransactionPtr> samples = {};  // at most three
+        void merge(const Waits& later);
+    };
+    void put(Waits waits);
+
+    std::map<std::tuple<view::Cause::Kind, base::NodeId, Text>, Runs<Waits>> m_all;  // by who, and by what an abort says
+    std::map<std::vector<base::NodeId>, Runs<Waits>> m_unsure;                       // with all votes on disk, by the routes of the votes
+};
+
+}  // namespace indoubt::summary
