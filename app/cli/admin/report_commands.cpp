@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // report: what a colleague, a ticket or a file gets of one payment, of an incident or of a shift.
+#include "base/duration_text.h"
 #include "cli/common/render.h"
 #include "client/report/incident.h"
 #include "client/report/payment.h"
 
+#include <limits>
+
+#include "cli/admin/summary_json.h"
+#include "cli/common/completeness.h"
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/report_file.h"
@@ -45,8 +50,10 @@ Json report_json(const report::Report& report) {
                          {"unit", plot.durations ? "ms" : "payments"},
                          {"series", series}});
     }
-    return {{"title", report.title}, {"subject", report.subject}, {"summary", report.summary}, {"facts", facts},
-            {"plots", plots},        {"tables", tables}};
+    Json all{{"title", report.title}, {"subject", report.subject}, {"summary", report.summary}, {"facts", facts},
+             {"plots", plots},        {"tables", tables}};
+    if (report.figures) all.update(summary_json(report.figures->span, report.figures->range));
+    return all;
 }
 
 report::Reader reader_of(const Context& context, client::OperatorClient& client) {
@@ -68,7 +75,12 @@ void write_report(Context& context, const ReportOptions& options, Make&& make) {
     const std::string text = html ? report::html(*report) : report::plain_text(*report);
     if (!file->wanted()) return context.json ? context.print(report_json(*report)) : say("{}", Lines{text});
     if (const auto written = file->write(text); !written) return context.fail(written.error());
-    if (context.json) return context.print({{"file", file->name()}});
+    Json saved{{"file", file->name()}};
+    if (report->figures) {
+        warn_if_incomplete(context, report->figures->range.complete_until);
+        saved["complete_until"] = to_json(report->figures->range.complete_until);
+    }
+    if (context.json) return context.print(saved);
     say("report: {}\n", file->name());
 }
 
@@ -86,6 +98,33 @@ void report_incident(Context& context, const ReportOptions& options) {
         const report::Reader reader = reader_of(context, client);
         return report::of_incident(client, {*from, *until == 0 ? reader.now_hlc : *until}, reader);
     });
+}
+
+void print_incidents(const summary::RangeSummary& found) {
+    Table table({{"SINCE"}, {"UNTIL"}, {"DURATION", Align::right}, {"CAUSES", Align::left, 0}});
+    for (auto one = found.incidents.rbegin(); one != found.incidents.rend(); ++one) {
+        const bool lasts = one->until_hlc == 0;
+        table.row({local_time(one->from_hlc), lasts ? std::string("ongoing") : local_time(one->until_hlc),
+                   lasts ? std::string() : base::duration_text(one->until_hlc - one->from_hlc).english(),
+                   report::causes_text(*one).english()});
+    }
+    if (table.empty()) return say("No incidents.\n");
+    table.print();
+    if (found.incident_count > found.incidents.size())
+        say("The newest {} of {}. Use --until for older ones.\n", count_text(found.incidents.size()), count_text(found.incident_count));
+}
+
+void list_past_incidents(Context& context, const ReportOptions& options) {
+    auto from = time_given("--since", options.since, Meant::begin), until = time_given("--until", options.until);
+    if (!context.take(from) || !context.take(until)) return;
+    if (*until != 0 && *until <= *from) return context.fail(base::invalid_argument("--since is not before --until"));
+    auto* client = context.client();
+    if (!client) return;
+    auto found = client->summarise({{*from, *until == 0 ? std::numeric_limits<std::int64_t>::max() : *until}, true}, {});
+    if (!context.take(found)) return;
+    warn_if_incomplete(context, found->complete_until);
+    if (context.json) return context.print(incidents_json(*found));
+    print_incidents(*found);
 }
 
 }  // namespace
@@ -111,6 +150,11 @@ void add_report_commands(CLI::App& app, Context& context) {
     incident->add_option("--until", options->until, "its end (default: now)")->type_name("TIME");
     add_form(incident, options);
     incident->callback([&context, options] { report_incident(context, *options); });
+
+    auto* list = report->add_subcommand("list", "past incidents, newest first: outages and faults that overlap or nearly touch");
+    list->add_option("--since", options->since, "only incidents that ended after this time")->type_name("TIME");
+    list->add_option("--until", options->until, "only incidents that began before this time")->type_name("TIME");
+    list->callback([&context, options] { list_past_incidents(context, *options); });
 
     auto* shift = report->add_subcommand("shift", "the same of the last hours, and how much was paid and refused");
     shift->add_option("--hours", options->hours, "so many")->check(CLI::Range(0.01, 10'000.0))->capture_default_str();

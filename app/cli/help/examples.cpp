@@ -70,6 +70,7 @@ const std::map<std::string, std::string>& examples() {
         {"ready", "ready --participants 5 --ready 0.9"},
         {"report", "report payment INV-2042 --output INV-2042.html"},
         {"report incident", "report incident --since 00:00 --output incident.html"},
+        {"report list", "report list --since 00:00"},
         {"report payment", "report payment INV-2042 --output INV-2042.html"},
         {"report shift", "report shift --hours 8"},
         {"restore", "restore /srv/backup/monday --data /srv/indoubt-copy"},

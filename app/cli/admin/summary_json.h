@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The figures of an incident or shift report, and the list of incidents, as typed JSON.
+#pragma once
+#include "cli/common/context.h"
+#include "view/summary/range_summary.h"
+
+namespace indoubt::cli {
+
+Json summary_json(summary::Span span, const summary::RangeSummary& range);
+Json incidents_json(const summary::RangeSummary& found);
+
+}  // namespace indoubt::cli
