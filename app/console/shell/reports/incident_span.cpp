@@ -9,6 +9,7 @@
 #include "events/notes.h"
 #include "view/fold/obstacles.h"
 #include "view/queries/waited.h"
+#include "view/summary/incidents.h"
 
 namespace indoubt::console::shell {
 
@@ -18,7 +19,7 @@ using events::Event;
 using events::EventKind;
 
 constexpr std::int64_t second_ns = 1'000'000'000;
-constexpr std::int64_t quiet_ns = 15 * second_ns;  // with less between them one thing led to the other
+constexpr std::int64_t quiet_ns = summary::incident_gap_ns;
 constexpr std::int64_t long_wait = 10 * second_ns, an_hour = 3600 * second_ns;
 constexpr std::int64_t late = base::limits::stuck_after_ms * 1'000'000, between_late = 5 * second_ns;
 constexpr std::int64_t rules_look_back = 600 * second_ns;

@@ -43,6 +43,11 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
     add("report.payment", tr("Report of the selected payment"), tr("to read, print, save or send"), payment, selected);
     add("report.incident", tr("Report of an incident"), tr("a stretch of time, proposed by the alert"), incident, live);
     add("report.shift", tr("Report of the shift"), tr("what was paid, what was wrong, who did what"), shift, live);
+    const auto list = [this, incident] {
+        incident();
+        m_report->offerIncidents();
+    };
+    add("report.list", tr("Past incidents"), tr("choose one to open its report"), list, live);
     connect(context.navigator, &feed::Navigator::reportRequested, this, &ReportCommands::ofPayment);
     connect(bar, &TimeBarLink::spanChosen, this, [this](std::int64_t from, std::int64_t until) {
         if (m_report) m_report->showSpan(m_of, {from, until});
@@ -85,6 +90,7 @@ ReportWindow* ReportCommands::show() {
     if (!m_report || !m_report->isVisible()) {  // one that was closed goes with the next turn of the event loop
         m_report = new ReportWindow(m_context, m_window);
         connect(m_report, &ReportWindow::spanTyped, m_bar, &TimeBarLink::showSpan);
+        connect(m_report, &ReportWindow::incidentChosen, this, &ReportCommands::ofPastIncident);
         connect(m_report, &QDialog::finished, m_bar, &TimeBarLink::endSpan);
     }
     m_report->show();
@@ -97,6 +103,14 @@ void ReportCommands::ofPayment(const base::Xid& xid) {
     if (xid.empty()) return;
     m_bar->endSpan();
     show()->showPayment(xid);
+}
+
+void ReportCommands::ofPastIncident(std::int64_t fromHlc, std::int64_t untilHlc) {
+    const feed::Feed& feed = *m_context.feed;
+    const std::int64_t now = feed.liveHlc();
+    const report::Span span =
+        untilSettled({fromHlc, untilHlc == 0 ? now : untilHlc}, feed.newest(), resolvedAlerts(feed.newestRows(), fromHlc), now);
+    ofSpan(ReportOf::Incident, {span.from_hlc - around_it, std::min(now, span.until_hlc + around_it)});
 }
 
 void ReportCommands::ofSpan(ReportOf of, report::Span span) {

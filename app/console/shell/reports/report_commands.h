@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where reports begin: "report.payment", "report.incident" and "report.shift" in the palette, the buttons called Report, and the stretch on
-// the time bar. There is one window for all.
+// Where reports begin: "report.payment", "report.incident", "report.list" and "report.shift" in the palette, the buttons called Report, and
+// the stretch on the time bar. There is one window for all.
 #pragma once
 #include <QObject>
 #include <QPointer>
@@ -25,6 +25,7 @@ class ReportCommands : public QObject {
   private:
     ReportWindow* show();
     void ofPayment(const base::Xid& xid);
+    void ofPastIncident(std::int64_t fromHlc, std::int64_t untilHlc);
     void ofSpan(ReportOf of, report::Span span);
     feed::Context m_context;
     TimeBarLink* m_bar;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/reports/report_window.h"
 
+#include <QComboBox>
 #include <QDir>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -10,7 +11,9 @@
 #include <QPrinter>
 #include <QPushButton>
 #include <QVBoxLayout>
-#include <mutex>
+#include <algorithm>
+#include <limits>
+#include <utility>
 
 #include "client/report/payment.h"
 #include "feed/actions/reports.h"
@@ -26,12 +29,6 @@
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::shell {
-
-struct ReportWindow::Progress {
-    std::mutex mutex;
-    std::optional<report::Report> begun;  // taken once
-    std::size_t looks = 0, all = 0;
-};
 
 ReportWindow::~ReportWindow() {
     m_stop.request_stop();
@@ -70,6 +67,7 @@ QWidget* ReportWindow::makeSpan() {
         edit->setObjectName(QLatin1String(name));
         edit->setAccessibleName(words);
         edit->setMaximumWidth(180);
+        edit->setToolTip(tr("Both ends can be dragged on the time bar, too."));
         label->setBuddy(edit);
         line->addWidget(label);
         line->addWidget(edit, 1);
@@ -78,8 +76,16 @@ QWidget* ReportWindow::makeSpan() {
     };
     m_from = field("reportFrom", tr("From", "a time"));
     m_until = field("reportUntil", tr("until", "a time"));
-    line->addWidget(
-        new widgets::TextLabel(tr("Both ends can be dragged on the time bar, too."), theme::TextRole::Small, widgets::Ink::Muted, row), 2);
+    m_incidentList = new QComboBox(row);
+    m_incidentList->setObjectName(QStringLiteral("reportIncidents"));
+    m_incidentList->setAccessibleName(tr("Past incidents"));
+    m_incidentList->setPlaceholderText(tr("Past incidents"));
+    m_incidentList->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    line->addWidget(m_incidentList, 2);
+    connect(m_incidentList, &QComboBox::activated, this, [this](int index) {
+        const summary::Incident chosen = m_incidents.at(static_cast<std::size_t>(index));
+        emit incidentChosen(chosen.from_hlc, chosen.until_hlc);
+    });
     return row;
 }
 
@@ -94,8 +100,9 @@ QWidget* ReportWindow::makeReading() {
     m_stopButton->setAutoDefault(false);
     line->addWidget(m_stopButton);
     connect(m_stopButton, &QPushButton::clicked, this, &ReportWindow::stopOrGoOn);
-    m_follow.setInterval(100);
-    connect(&m_follow, &QTimer::timeout, this, &ReportWindow::follow);
+    m_slow.setInterval(100);
+    m_slow.setSingleShot(true);
+    connect(&m_slow, &QTimer::timeout, this, [this] { showReading(tr("What was wrong is being read."), tr("Stop")); });
     row->hide();
     return row;
 }
@@ -137,6 +144,38 @@ void ReportWindow::showSpan(ReportOf of, report::Span span) {
     m_of = of;
     m_span = span;
     make();
+    loadIncidents();
+}
+
+void ReportWindow::offerIncidents() { m_offerIncidents = true; }
+
+void ReportWindow::loadIncidents() {
+    const auto call = [](client::OperatorClient& client) {
+        return client.summarise({{0, std::numeric_limits<std::int64_t>::max()}, true}, {});
+    };
+    m_context.executor->run(this, {}, call, [this](const base::Result<summary::RangeSummary>& found) { showIncidents(found); });
+}
+
+void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& found) {
+    const std::int64_t now = m_context.feed->liveHlc();
+    const auto shown = [&](std::int64_t hlc) { return feed::momentText(hlc, now, m_context.session->zone()); };
+    m_incidents.clear();
+    m_incidentList->clear();
+    if (found) m_incidents.assign(found->incidents.rbegin(), found->incidents.rend());
+    int current = -1;  // the oldest one that begins in the range of the report
+    for (const summary::Incident& incident : m_incidents) {
+        if (m_of == ReportOf::Incident && incident.from_hlc >= m_span.from_hlc && incident.from_hlc <= m_span.until_hlc)
+            current = m_incidentList->count();
+        const QString until = incident.until_hlc == 0 ? tr("ongoing") : shown(incident.until_hlc);
+        m_incidentList->addItem(tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::orderText(report::causes_text(incident))));
+    }
+    m_incidentList->setPlaceholderText(!found                ? tr("Past incidents are unknown")
+                                       : m_incidents.empty() ? tr("No past incidents")
+                                                             : tr("Past incidents"));
+    m_incidentList->setCurrentIndex(current);
+    if (!std::exchange(m_offerIncidents, false) || m_incidents.empty()) return;
+    m_incidentList->setFocus(Qt::OtherFocusReason);
+    m_incidentList->showPopup();
 }
 
 void ReportWindow::readSpan() {
@@ -165,11 +204,10 @@ void ReportWindow::keyPressEvent(QKeyEvent* event) {
 // In place of the report.
 void ReportWindow::wait(const QString& words) {
     m_report.reset();
-    m_begun.reset();
     m_making = false;
     ++m_asked;
     m_stop.request_stop();  // whoever drags an end asks again and again: the cluster answers the last question only
-    m_follow.stop();
+    m_slow.stop();
     showReading({});
     for (auto* button : std::as_const(m_uses)) button->setEnabled(false);
     m_page->setWords(words);
@@ -187,25 +225,12 @@ void ReportWindow::make() {
     report::Reader reader = feed::readerOf(m_context);
     reader.now_hlc = m_context.feed->liveHlc();
     m_stop = std::stop_source();
-    m_progress = std::make_shared<Progress>();
-    report::Reading reading;
-    reading.stop = m_stop.get_token();
-    reading.begun = [progress = m_progress](report::Report begun) {
-        feed::sayReport(begun);
-        std::lock_guard lock(progress->mutex);
-        progress->begun = std::move(begun);
-    };
-    reading.step = [progress = m_progress](std::size_t looks, std::size_t all) {
-        std::lock_guard lock(progress->mutex);
-        progress->looks = looks;
-        progress->all = all;
-    };
-    if (m_of != ReportOf::Payment) m_follow.start();
+    if (m_of != ReportOf::Payment) m_slow.start();
     const auto call = [of = m_of, xid = m_xid, span = m_span, reader,
-                       reading](client::OperatorClient& client) -> base::Result<report::Report> {
+                       stop = m_stop.get_token()](client::OperatorClient& client) -> base::Result<report::Report> {
         auto made = of == ReportOf::Payment    ? report::of_payment(client, xid, reader)
-                    : of == ReportOf::Incident ? report::of_incident(client, span, reader, reading)
-                                               : report::of_shift(client, span, reader, reading);
+                    : of == ReportOf::Incident ? report::of_incident(client, span, reader, stop)
+                                               : report::of_shift(client, span, reader, stop);
         if (made) feed::sayReport(*made);
         return made;
     };
@@ -214,36 +239,9 @@ void ReportWindow::make() {
     });
 }
 
-// What is known at once, as soon as it is, and how far the rest is.
-void ReportWindow::follow() {
-    std::optional<report::Report> begun;
-    std::size_t looks = 0, all = 0;
-    {
-        std::lock_guard lock(m_progress->mutex);
-        begun.swap(m_progress->begun);
-        looks = m_progress->looks;
-        all = m_progress->all;
-    }
-    if (begun) {
-        m_begun = std::move(begun);
-        showPage(*m_begun);
-    }
-    showReading(all == 0 ? tr("What was wrong is being read.")
-                         : tr("What was wrong is being read: look %1 of %2 into the logs.").arg(looks + 1).arg(all),
-                tr("Stop"));
-}
-
 void ReportWindow::stopOrGoOn() {
     if (!m_making) return make();
-    auto begun = std::move(m_begun);
     wait(tr("The reading was stopped."));
-    if (begun) {
-        const QString stopped = tr("The reading was stopped: what was wrong, and which payments had to wait, is not in this report.");
-        begun->summary.insert(begun->summary.begin(), base::verbatim(stopped.toStdString()));
-        m_report = std::move(begun);
-        showPage(*m_report);
-        for (auto* button : std::as_const(m_uses)) button->setEnabled(true);
-    }
     showReading(tr("The reading was stopped."), tr("Read it all"));
 }
 
@@ -262,7 +260,7 @@ void ReportWindow::showPage(const report::Report& report) {
 
 void ReportWindow::take(const base::Result<report::Report>& made) {
     m_making = false;
-    m_follow.stop();
+    m_slow.stop();
     showReading({});
     if (made)
         m_report = *made;

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A report as people will read it, on white paper in every colouring: to save as PDF or HTML, to print, or to copy for a ticket. Of a
 // payment, or of a stretch of time, an incident or a shift, whose ends can be typed here and dragged on the time bar. The cluster is asked
-// anew for each. While it looks into its logs the page has what is known at once, and the reading can be stopped.
+// anew for each. A list offers the past incidents.
 #pragma once
 #include <QDialog>
 #include <QTimer>
-#include <memory>
 #include <optional>
 #include <stop_token>
+#include <vector>
 
 #include "client/report/incident.h"
 #include "feed/stream/place.h"
 
+class QComboBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -32,24 +33,26 @@ class ReportWindow : public QDialog {
     ~ReportWindow() override;
     void showPayment(const base::Xid& xid);
     void showSpan(ReportOf of, report::Span span);
+    void offerIncidents();                                                    // opens their list as soon as it is loaded
     const std::optional<report::Report>& report() const { return m_report; }  // nothing: it is being made, or could not be
     void saveAs(const QString& path);                                         // by its ending: pdf or html
 
   signals:
     void spanTyped(std::int64_t fromHlc, std::int64_t untilHlc);
+    void incidentChosen(std::int64_t fromHlc, std::int64_t untilHlc);  // until 0: it lasts
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;
 
   private:
-    struct Progress;  // as the thread that makes the report tells it
     QWidget* makeSpan();
     QWidget* makeReading();
     QWidget* makeFoot();
     void make();
     void take(const base::Result<report::Report>& made);
     void wait(const QString& words);
-    void follow();
+    void loadIncidents();
+    void showIncidents(const base::Result<summary::RangeSummary>& found);
     void stopOrGoOn();
     void showPage(const report::Report& report);
     void showReading(const QString& words, const QString& button = {});
@@ -63,10 +66,11 @@ class ReportWindow : public QDialog {
     std::optional<report::Report> m_report;
     int m_asked = 0;  // questions; only the last answer counts
     bool m_making = false;
-    std::shared_ptr<Progress> m_progress;
-    std::optional<report::Report> m_begun;  // what was known at once
     std::stop_source m_stop;
-    QTimer m_follow;
+    QTimer m_slow;                               // a report that takes a while can be stopped
+    std::vector<summary::Incident> m_incidents;  // as the list shows them
+    QComboBox* m_incidentList = nullptr;
+    bool m_offerIncidents = false;
     QWidget *m_spanRow = nullptr, *m_reading = nullptr;
     QLabel* m_looks = nullptr;
     QPushButton* m_stopButton = nullptr;
