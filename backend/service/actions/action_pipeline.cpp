@@ -127,11 +127,11 @@ class ActionPipeline::Job {
         return base::Ok{};
     }
 
-    // The read model also follows the logs of nodes that are down. It is used only if it has every record that is on disk.
+    // The read model also follows the logs of nodes that are down. It is used only if it has every readable record.
     view::TransactionPtr stored_payment() const {
         auto reading = m_host.history().read(PaymentHistory::Needs::actions);
-        if (!reading || !reading->file() || !reading->complete_until().exact()) return nullptr;
-        auto found = reading->file()->find(m_xid);
+        if (!reading || !reading->file() || !reading->caught_up()) return nullptr;
+        auto found = reading->checked(reading->file()->find(m_xid));
         return found ? *found : nullptr;
     }
 

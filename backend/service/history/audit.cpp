@@ -33,7 +33,7 @@ Result<std::set<ActionPlace>> imports_with_quoted_rows(HistoryReading& reading, 
         return true;
     };
     if (auto read = read_model::scan_actions(*reading.file(), {.topic = read_model::ActionTopic::file_import}, keep); !read)
-        return read.error();
+        return reading.checked(read).error();
     const auto match = [&](view::TransactionPtr row) {
         const auto named = row->payment ? imports.find({row->payment->by, row->payment->refs.file}) : imports.end();
         if (named == imports.end()) return true;
@@ -135,7 +135,7 @@ Result<std::optional<events::Position>> read_audit(Host& host, HistoryReading& r
         if (action) visit(std::move(*action));
         return true;
     });
-    if (!read) return read.error();
+    if (!reading.checked(read)) return read.error();
     if (reader.error()) return *reader.error();
     return paused;
 }

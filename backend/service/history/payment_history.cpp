@@ -205,6 +205,7 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
         m_complete_until = lag_of(status, watermark_hlc);
     else if (needs_actions && (!m_file || status.read_hlc < m_now_hlc - 1))
         m_complete_until = lag_of(status, status.read_hlc);
+    m_caught_up = m_complete_until.exact();
     if (!status.unreadable.exact()) m_complete_until = view::earlier_of(m_complete_until, status.unreadable);
     return base::Ok{};
 }

@@ -24,6 +24,7 @@ class HistoryReading {
     const view::View& view() const { return m_view; }
     std::int64_t now_hlc() const { return m_now_hlc; }  // the hub's watermark; ages are measured against it
     const view::CompleteUntil& complete_until() const { return m_complete_until; }
+    bool caught_up() const { return m_caught_up; }  // it lacks only what cannot be read from the logs
 
     // Each matching payment once, in the order of the query. `query.context` must refer to view().
     base::Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit);
@@ -50,6 +51,7 @@ class HistoryReading {
     view::View m_view;
     std::int64_t m_now_hlc = 0;
     view::CompleteUntil m_complete_until;
+    bool m_caught_up = false;
     std::vector<view::TransactionPtr> m_live;
     std::optional<read_model::Snapshot> m_file;
 };
