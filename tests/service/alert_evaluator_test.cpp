@@ -105,6 +105,7 @@ class AlertEvaluatorTest : public QObject {
     void failed_scheduled_payments_are_reported_every_two_seconds_until_acknowledged() {
         const QTemporaryDir directory;
         SteppedAlertHost host(directory.path());
+        tests::FollowedHistory history(host);
         AlertEvaluator evaluator(host);
         const QString alert = "T alert: rule " + QString::fromStdString(events::schedule_alert_rule);
         host.feed(expired_scheduled_payment("RENT", host.now_ns()));
@@ -126,6 +127,7 @@ class AlertEvaluatorTest : public QObject {
     void an_acknowledged_failure_does_not_fire_again_after_a_restart() {
         const QTemporaryDir directory;
         SteppedAlertHost host(directory.path());
+        tests::FollowedHistory history(host);
         {
             AlertEvaluator evaluator(host);
             host.feed(expired_scheduled_payment("RENT", host.now_ns()));
@@ -135,12 +137,38 @@ class AlertEvaluatorTest : public QObject {
         }
         const QStringList before = host.written();
         QCOMPARE(before.size(), 3);  // The alert, its acknowledgement and its end.
+        history.catch_up();
         AlertEvaluator restarted(host);
         host.advance(10s);
         QCOMPARE(host.written(), before);
         host.feed(expired_scheduled_payment("WAGES", host.now_ns()));
         host.evaluate();
         QCOMPARE(host.written().mid(3), QStringList{before.first()});
+    }
+
+    void rules_fire_while_the_history_is_rebuilt_and_earlier_alerts_resume_afterwards() {
+        const QTemporaryDir directory;
+        SteppedAlertHost host(directory.path());
+        const auto since_ns = [](AlertEvaluator& evaluator, std::size_t rule) { return evaluator.list()->rules.at(rule).since_ns; };
+        std::int64_t first_since_ns = 0;
+        {
+            AlertEvaluator evaluator(host);
+            QVERIFY(evaluator.set({"a", "ref:INV-1", "count>0", 10, {}}, by_mara).ok());
+            QVERIFY(evaluator.set({"b", "ref:INV-2", "count>0", 10, {}}, by_mara).ok());
+            host.pay(1);
+            host.evaluate();
+            first_since_ns = since_ns(evaluator, 0);
+            QVERIFY(first_since_ns != 0);
+        }
+        AlertEvaluator evaluator(host);
+        host.pay(2);
+        host.evaluate();
+        const std::int64_t second_since_ns = since_ns(evaluator, 1);
+        QVERIFY(second_since_ns != 0);
+        QCOMPARE(since_ns(evaluator, 0), std::int64_t{0});
+        const tests::FollowedHistory history(host);
+        QTRY_COMPARE_WITH_TIMEOUT((host.evaluate(), since_ns(evaluator, 0)), first_since_ns, patience);
+        QCOMPARE(since_ns(evaluator, 1), second_since_ns);
     }
 
     void while_no_node_is_up_every_alert_reaches_people() {
@@ -209,6 +237,7 @@ class AlertEvaluatorTest : public QObject {
         const QTemporaryDir directory;
         Mailbox mailbox;
         AlertHost host(directory.path());
+        tests::FollowedHistory history(host);
         mailbox.close();
         {
             AlertEvaluator evaluator(host);

@@ -7,14 +7,13 @@
 #include <QTemporaryDir>
 #include <algorithm>
 #include <set>
-#include <tuple>
 
 #include "events/notes.h"
-#include "service/fake_host.h"
+#include "service/recorded_host.h"
 
 namespace indoubt::tests {
 
-class AlertHost : public FakeHost {
+class AlertHost : public RecordedHost {
   public:
     explicit AlertHost(const QString& directory) : m_alert_facts(FakeHost::facts()) {
         m_alert_facts.data_directory = directory.toStdString();
@@ -40,7 +39,8 @@ class AlertHost : public FakeHost {
                     operators::AnswerCallback answer) override {
         {
             std::lock_guard lock(m_logs);
-            m_notes.emplace_back(node, note, now_ns());
+            m_notes.emplace_back(node, note);
+            write(note_record(node, {}, note));
             if (m_hangs.contains(node)) {
                 m_unanswered.push_back(std::move(answer));
                 return base::Ok{};
@@ -49,30 +49,11 @@ class AlertHost : public FakeHost {
         answer({});
         return base::Ok{};
     }
-    Orders orders(const events::Position&, std::int64_t, std::size_t) override {
-        std::lock_guard lock(m_logs);
-        Orders all;
-        for (const auto& [node, note, written_ns] : m_notes) {
-            auto record = std::make_shared<events::Record>();
-            record->kind = events::RecordKind::order;
-            record->order = note;
-            events::Event event;
-            event.node = node;
-            event.incarnation = 1;
-            event.seq = event.lsn = all.events.size() + 1;
-            event.hlc = event.at_ns = written_ns + static_cast<std::int64_t>(event.lsn);
-            event.kind = events::EventKind::append;
-            event.payload = events::RecordPtr(std::move(record));
-            all.events.insert(all.events.begin(), std::move(event));
-        }
-        return all;
-    }
     // "A alert: rule one", in the order in which they came to the nodes.
     QStringList written() const {
         std::lock_guard lock(m_logs);
         QStringList all;
-        for (const auto& [node, note, written_ns] : m_notes)
-            all << QString::fromStdString(node.name() + " " + note->action + ": " + note->actor);
+        for (const auto& [node, note] : m_notes) all << QString::fromStdString(node.name() + " " + note->action + ": " + note->actor);
         return all;
     }
     // A payment is over, and so is the second in which it ended.
@@ -84,7 +65,7 @@ class AlertHost : public FakeHost {
   private:
     operators::ClusterFacts m_alert_facts;
     mutable std::mutex m_logs;
-    std::vector<std::tuple<NodeId, std::shared_ptr<const events::OperatorNote>, std::int64_t>> m_notes;
+    std::vector<std::pair<NodeId, std::shared_ptr<const events::OperatorNote>>> m_notes;
     std::set<NodeId> m_hangs;
     std::vector<operators::AnswerCallback> m_unanswered;
     bool m_all_down = false;

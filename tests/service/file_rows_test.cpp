@@ -2,10 +2,8 @@
 // Whoever quotes a row of a payment file is told who handed it in, and of no other file with the same name.
 #include <grpc/grpc.h>
 
-#include <thread>
-
-#include "service/fake_host.h"
 #include "service/grpc/handlers.h"
+#include "service/recorded_host.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -13,58 +11,30 @@ using base::NodeId;
 
 namespace {
 
-constexpr std::int64_t month = 30 * 86'400 * 1'000'000'000LL, first_month = 1'600'000'000'000'000'000;
+constexpr std::int64_t month = 30 * 86'400 * 1'000'000'000LL, first_month = 1'700'000'000'000'000'000;
 
 // Cem pays salaries.csv every month. Each has one row.
-class Salaries : public tests::FakeHost {
+class Salaries : public tests::RecordedHost {
   public:
-    explicit Salaries(std::int64_t months) {
-        for (std::int64_t i = 0; i < months; ++i) {
-            const std::int64_t hlc = first_month + i * month;
-            m_given.insert(m_given.begin(), given(hlc));
-            const auto number = static_cast<std::uint64_t>(i + 1);
-            auto& row = past[{NodeId::of("T"), 1, number}] = tests::committed(number, "PAY-" + std::to_string(number));
-            for (auto& event : row) event.hlc = event.at_ns = hlc + 1;
+    explicit Salaries(std::uint64_t months) {
+        auto note = std::make_shared<events::OperatorNote>();
+        note->actor = "cem";
+        note->action = "pay file";
+        note->facts = {.kind = events::NoteKind::action, .action_kind = events::ActionKind::pay_file};
+        note->reason = "salaries.csv";
+        for (std::uint64_t number = 1; number <= months; ++number) {
+            write(tests::note_record(NodeId::of("T"), {}, note));
+            auto row = tests::committed(number, "PAY-" + std::to_string(number));
             auto record = *row.front().record();
             auto payment = *record.payment;
             payment.refs.file = "salaries.csv";
             payment.by = "cem";
             record.payment = std::make_shared<const events::Payment>(std::move(payment));
             row.front().payload = events::RecordPtr(std::make_shared<events::Record>(std::move(record)));
+            for (const auto& event : row) write(event);
+            pass(month);
         }
     }
-    Orders orders(const events::Position& before, std::int64_t from_hlc, std::size_t most) override {
-        std::this_thread::sleep_for(takes);
-        Orders found;
-        for (const auto& event : m_given) {
-            if (!(events::position(event) < before) || event.hlc < from_hlc) continue;
-            found.more = found.events.size() == most;
-            if (found.more) break;
-            found.events.push_back(event);
-        }
-        return found;
-    }
-
-    std::chrono::milliseconds takes{0};
-
-  private:
-    static events::Event given(std::int64_t hlc) {
-        auto note = std::make_shared<events::OperatorNote>();
-        note->actor = "cem";
-        note->action = "pay file";
-        note->facts = {.kind = events::NoteKind::action, .action_kind = events::ActionKind::pay_file};
-        note->reason = "salaries.csv";
-        auto record = std::make_shared<events::Record>();
-        record->kind = events::RecordKind::order;
-        record->order = std::move(note);
-        events::Event event;
-        event.node = NodeId::of("T");
-        event.hlc = event.at_ns = hlc;
-        event.kind = events::EventKind::append;
-        event.payload = events::RecordPtr(std::move(record));
-        return event;
-    }
-    std::vector<events::Event> m_given;  // newest first
 };
 
 // When the orders were given that the pages name, in months.
@@ -97,6 +67,7 @@ class FileRowsTest : public QObject {
     void a_row_names_the_order_that_paid_it_on_whatever_page() {
         QFETCH(int, of_a_page);
         Salaries host(5);
+        const tests::FollowedHistory history(host);
         const auto page = static_cast<std::uint64_t>(of_a_page);
         QCOMPARE(months_of(host, "PAY-5", page), std::vector<std::int64_t>{4});
         QCOMPARE(months_of(host, "PAY-2", page), std::vector<std::int64_t>{1});
@@ -106,14 +77,28 @@ class FileRowsTest : public QObject {
 
     void an_order_that_is_not_asked_for_leaves_its_rows_to_no_other() {
         Salaries host(5);
+        const tests::FollowedHistory history(host);
         QCOMPARE(months_of(host, "PAY-5", 100, first_month + 4 * month), std::vector<std::int64_t>{});
         QCOMPARE(months_of(host, "PAY-4", 100, first_month + 4 * month), std::vector<std::int64_t>{3});
     }
 
-    void logs_that_answer_late_are_listed_all_the_same() {
-        Salaries host(2);
-        host.takes = std::chrono::milliseconds(1600);  // longer than a page may take
-        QCOMPARE(months_of(host, "by:cem", 100), (std::vector<std::int64_t>{1, 0}));
+    void an_action_that_the_managers_replicate_is_listed_once() {
+        Salaries host(0);
+        auto record = std::make_shared<events::Record>();
+        record->kind = events::RecordKind::scheduled_over;
+        record->idempotency_key = "RENT";
+        record->proof_lsn = 7;
+        record->parking = std::make_shared<const events::Parking>(events::Parking{"dated", "2023-11-04", events::ParkedEnd::withdrawn, {}});
+        record->order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ana", "paid in cash", "", "withdraw", "", 0});
+        for (const char* node : {"B", "T", "A"}) {
+            events::Event event;
+            event.node = NodeId::of(node);
+            event.payload = events::RecordPtr(record);
+            host.write(event);
+            host.pass(month);
+        }
+        const tests::FollowedHistory history(host);
+        QCOMPARE(months_of(host, "by:ana", 1), std::vector<std::int64_t>{0});
     }
 };
 

@@ -5,6 +5,7 @@
 
 #include "service/alerts/rule_trial.h"
 #include "service/endless_logs.h"
+#include "service/recorded_host.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -24,11 +25,12 @@ class RuleTrialBenchTest : public QObject {
         rule.within_s = 300;
         for (const std::uint64_t payments : {100'000, 200'000, 400'000}) {
             tests::EndlessLogs host(payments);
-            const operators::Keyframes keyframes(host, {});  // they follow the logs meanwhile, as in a cluster that has just begun
+            host.pass(host.now_ns() - host.FakeHost::now_ns());  // the hub's clock
+            const tests::FollowedHistory history(host);
             QElapsedTimer clock;
             clock.start();
             const auto trial = operators::try_rule(
-                host, keyframes, rules::valid(rule).value(), {}, [](double) {}, std::atomic<bool>(false));
+                host, rules::valid(rule).value(), {}, [](double) {}, std::atomic<bool>(false));
             const double seconds = static_cast<double>(clock.elapsed()) / 1000;
             QVERIFY(trial.ok() && trial->missing.empty());
             QCOMPARE(trial->payments, payments);
