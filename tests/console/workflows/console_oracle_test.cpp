@@ -17,7 +17,6 @@
 #include <vector>
 
 #include "feed/actions/csv_file.h"
-#include "feed/filter/filter_language.h"
 #include "places/desk/queue_model.h"
 #include "places/watch/payments_file.h"
 #include "places/watch/payments_model.h"
@@ -205,7 +204,7 @@ class ConsoleOracleTest : public QObject {
     void compareDesk(const Question& question) {
         const std::vector<Entry> expected = newestFirst(question);
         console::desk::QueueModel queue(m_parts->context, nullptr);
-        queue.setFilter(console::feed::compilePaymentFilter(question.text, m_parts->context).matches, question.text);
+        queue.setFilter(question.text);
         queue.showTo(10'000);
         QTRY_VERIFY_WITH_TIMEOUT(queue.settled(), patienceMs);
         const auto listed = [&] {
