@@ -282,7 +282,7 @@ class PaymentTableTest : public QObject {
         const view::View empty_view;
         int selective = 0;
         for (int round = 0; round < filters; ++round) {
-            const std::string text = round == 0 ? "inv-2026" : random.filter(table.payments, round % 4);
+            const std::string text = round == 0 ? "key- de89" : random.filter(table.payments, round % 4);
             const auto filter = view::Filter::parse(text);
             if (!filter) continue;
             const view::FilterContext context{&empty_view, now_ns, random.one_in(3) ? nullptr : berlin, "Ana Lee", &watched};
