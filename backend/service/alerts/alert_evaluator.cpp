@@ -243,7 +243,7 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
     auto reading = m_host.history().read(
         PaymentHistory::Needs::actions, [this] { return m_task.stopping(); }, patience);
     read_model::Snapshot* file = reading ? reading->file() : nullptr;
-    const bool complete = file && (reading->caught_up() || file->progress().watermark_hlc >= m_started_ns) &&
+    const bool complete = file && (reading->caught_up() || reading->file_hlc() >= m_started_ns) &&
                           reading->checked(read_model::scan_actions(*file, {.topic = read_model::ActionTopic::alert}, take)).ok();
     m_host.hub().catch_up();
     const auto known = m_host.hub().with_view([](const view::View& view) {

@@ -190,6 +190,7 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
         m_file = std::move(*file);
     }
     const std::int64_t watermark_hlc = m_file ? status.watermark_hlc : 0;
+    m_file_hlc = m_file ? status.read_hlc : 0;
     auto live = live_set(m_view, file(), watermark_hlc);
     if (!live) return live.error();
     m_live = std::move(live->payments);
@@ -203,8 +204,8 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     const std::int64_t needed_hlc = std::max({m_run ? m_run->started_hlc : 0, m_view.omitted_hlc(), live->fragment_hlc});
     if (watermark_hlc < std::min(needed_hlc, m_now_hlc - 1))
         m_complete_until = lag_of(status, watermark_hlc);
-    else if (needs_actions && (!m_file || status.read_hlc < m_now_hlc - 1))
-        m_complete_until = lag_of(status, status.read_hlc);
+    else if (needs_actions && m_file_hlc < m_now_hlc - 1)
+        m_complete_until = lag_of(status, m_file_hlc);
     m_caught_up = m_complete_until.exact();
     if (!status.unreadable.exact()) m_complete_until = view::earlier_of(m_complete_until, status.unreadable);
     return base::Ok{};

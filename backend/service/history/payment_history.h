@@ -34,6 +34,7 @@ class HistoryReading {
     // For totals and operator actions. The snapshot excludes the live set, and is null while there is no readable file.
     const std::vector<view::TransactionPtr>& live() const { return m_live; }
     read_model::Snapshot* file() { return m_file ? &*m_file : nullptr; }
+    std::int64_t file_hlc() const { return m_file_hlc; }  // file() has every readable record that was on disk at this time
     // Pass the results of queries on file() through this, so that a damaged file is rebuilt.
     template <class T>
     base::Result<T> checked(base::Result<T> result) const {
@@ -49,7 +50,7 @@ class HistoryReading {
     std::shared_ptr<HistoryRun> m_run;  // null: the follower was never started
     std::uint64_t m_generation = 0;
     view::View m_view;
-    std::int64_t m_now_hlc = 0;
+    std::int64_t m_now_hlc = 0, m_file_hlc = 0;
     view::CompleteUntil m_complete_until;
     bool m_caught_up = false;
     std::vector<view::TransactionPtr> m_live;

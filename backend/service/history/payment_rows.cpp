@@ -67,7 +67,7 @@ void PaymentRecords::add(events::Event record) {
         if (record.lsn != 0) *place = std::move(record);  // it reached the disk after all
         return;
     }
-    const events::RecordKind kind = record.record()->kind;
+    const events::RecordKind kind = record.record() ? record.record()->kind : events::RecordKind::decision;
     const NodeId node = record.node;
     m_records.insert(place, std::move(record));
     if (!is_ballot_record(kind)) return;
@@ -112,7 +112,7 @@ std::optional<PaymentRecords::Sources> PaymentRecords::parse(std::string_view so
     }
     if (sources.empty()) return std::nullopt;
     auto lost = wire::decode_events(sources.substr(1), wire::Origin::own);
-    if (!lost || !std::ranges::all_of(*lost, [](const events::Event& one) { return one.record() != nullptr; })) return std::nullopt;
+    if (!lost) return std::nullopt;
     parsed.lost = std::move(*lost);
     return parsed;
 }
@@ -182,7 +182,7 @@ view::TransactionPtr RowFold::fold(const Xid& xid, const PaymentRecords& records
         for (const events::Event& event : merged) alone.fold(event);
         folded = alone.find(xid);
     }
-    if (!folded) return nullptr;
+    if (!folded || folded->first_record_hlc == 0) return nullptr;
     // Nothing would ever finish an undecided payment that no log has, except the restart of its only manager.
     const bool in_no_log = std::ranges::all_of(all, [](const events::Event& one) { return one.lsn == 0; });
     if (in_no_log && folded->open() && !is_only_manager(m_context.shape(), xid.coordinator)) return nullptr;

@@ -2,6 +2,7 @@
 // Computes the read model's rows. A row is the view's fold over the records of one XID, in the order of time, so it does not depend on how
 // the records were divided into batches. One thread.
 #pragma once
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -13,7 +14,7 @@
 
 namespace indoubt::operators {
 
-// The records of one payment. A record with LSN 0 is in no log: a crash lost it, and the journal has kept it.
+// The records of one payment. An event with LSN 0 is in no log, and comes from the journal (Hub::take_lost_records).
 class PaymentRecords {
   public:
     void add(events::Event record);  // ignores a record that is already here

@@ -77,6 +77,9 @@ Result<> RowFollower::load() {
         for (const events::Event& record : *context)
             if (record.record()) state.context.add(record);
     }
+    // A journal that was replaced numbers its entries from the start. Reading an entry twice is harmless.
+    if (m_host.journal().faulted_after(state.faulted_sequence - 1, 1).empty()) state.faulted_sequence = 0;
+    if (m_host.journal().lost_after(state.lost_sequence - 1, 1).empty()) state.lost_sequence = 0;
     m_status.watermark_hlc = std::max(m_status.watermark_hlc, progress.watermark_hlc);
     m_status.rebuilding = !state.built;
     m_state = std::move(state);

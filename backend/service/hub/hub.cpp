@@ -37,10 +37,14 @@ void split(std::vector<events::Event>&& events, std::int64_t edge, std::vector<e
     for (auto& event : events) (event.hlc < edge ? ready : later).push_back(std::move(event));
 }
 
-// A forced ABORT does not count before it is on disk.
 bool is_begin_or_abort(const events::Record& record) {
     const bool aborts = record.kind == events::RecordKind::decision && record.coordinator && record.outcome == events::Outcome::abort;
-    return record.kind == events::RecordKind::begin || (aborts && !record.forced);
+    return record.kind == events::RecordKind::begin || aborts;
+}
+
+// A branch that terminates a payment logs the ABORT, but not its reason.
+bool is_termination(const events::Event& event) {
+    return event.kind == events::EventKind::decide && event.note() && event.note()->refusal == events::Refusal::terminated;
 }
 
 events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
@@ -224,6 +228,7 @@ void Hub::fold(const events::Event& event) {
     if (event.fault != 0 && !event.xid.empty() && m_node_events.size() < node_events_max)
         if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
     m_view.fold(event);
+    if (is_termination(event) && m_lost_records.size() < node_events_max) m_lost_records.push_back(event);
     if (event.kind == events::EventKind::crash && event.topic() != events::NoteTopic::shutdown && event.topic() != events::NoteTopic::start_failed)
         for (auto& lost : m_view.unsynced(event.node))
             if (is_begin_or_abort(*lost.record()) && m_lost_records.size() < node_events_max) m_lost_records.push_back(std::move(lost));

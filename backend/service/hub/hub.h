@@ -85,7 +85,7 @@ class Hub {
     std::vector<view::TransactionPtr> take_payments_rejected();
 
     // The unsynced BEGIN and ABORT records of managers that have crashed since the last call. Their payments may have been acknowledged as
-    // aborted, and be in no log. One reader.
+    // aborted, and be in no log. Also the `decide` events of terminations. One reader.
     std::vector<events::Event> take_lost_records();
 
     // Payments that something has happened to since the last call, as they stand now; the first time, all that the view has. One reader.

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The read model follows the logs: its rows equal the live view and a rebuilt file, and a query says how far it is complete.
+#include "service/history/payment_history.h"
+
+#include <QDir>
+#include <QFile>
+#include <QTemporaryDir>
+#include <algorithm>
+#include <atomic>
+#include <cstdlib>
+#include <map>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "engine/commit/machine.h"
+#include "service/history/row_follower.h"
+#include "service/log_host.h"
+#include "support/test_main.h"
+#include "verify/simulation/seed.h"
+
+using namespace indoubt;
+
+namespace payment_history_test {
+
+using base::NodeId;
+using events::Event;
+using operators::PaymentHistory;
+using operators::RowFollower;
+using Reason = view::CompleteUntil::Reason;
+using Rows = std::map<base::Xid, view::TransactionPtr>;
+
+constexpr std::chrono::minutes patience{2};  // only ends a run that hangs
+
+std::vector<Event> simulated(std::uint64_t seed, const std::string& protocol = "2pc-pa") {
+    simulation::SeedOptions options;
+    options.keep_trace = true;
+    options.protocol = protocol;
+    auto trace = simulation::run_seed(seed, options).trace;
+    std::ranges::stable_sort(trace, operators::sooner);
+    return trace;
+}
+
+// False: the file cannot be written.
+bool follow(RowFollower& follower, std::uint64_t batch = 6000) {
+    for (;;) {
+        const RowFollower::Step step = follower.follow(batch);
+        if (step == RowFollower::Step::stale) follower.reset();
+        if (step == RowFollower::Step::done || step == RowFollower::Step::failed) return step == RowFollower::Step::done;
+    }
+}
+
+Rows rows_of(const std::string& path) {
+    Rows rows;
+    const view::View none;
+    const auto keep = [&](view::TransactionPtr row) { return rows.emplace(row->xid, row).second; };
+    read_model::Snapshot::open(path, {}).value().scan({{}, {&none, 0, nullptr, {}}}, read_model::no_limit, keep).value();
+    return rows;
+}
+
+Rows rebuilt(tests::LogHost& host) {
+    const QTemporaryDir directory;
+    const std::string path = directory.filePath("rebuilt").toStdString();
+    RowFollower follower(host, path);
+    return follow(follower) ? rows_of(path) : Rows();
+}
+
+// Whether a branch blocks depends on events that no log has; `with_end` is for comparisons between files.
+std::string facts_of(const view::Transaction& payment, std::int64_t begun_hlc, bool with_end) {
+    const auto number = [](auto value) { return " " + std::to_string(value); };
+    std::string line = payment.xid.short_text() + " " + std::string(payment.open() && !with_end ? "open" : view::word(payment.state));
+    line += number(payment.payment ? payment.payment->amount.minor : 0) + number(begun_hlc) + number(static_cast<int>(payment.heuristic));
+    line += number(payment.damage) + number(payment.faulted) + " by " + payment.claimed_by + number(payment.look_again_ns);
+    line += " " + std::string(events::word(payment.refusal)) + ": " + payment.reason.english();
+    if (with_end) line += number(payment.ended_hlc) + number(payment.decided_hlc) + number(payment.branches.size());
+    return line;
+}
+
+QStringList lines_of(const Rows& rows) {
+    QStringList lines;
+    for (const auto& [xid, row] : rows) lines << QString::fromStdString(facts_of(*row, row->begun_hlc, true));
+    return lines;
+}
+
+// A host whose hub keeps two finished payments, and whose logs can be held up.
+class Ledger : public tests::FakeHost {
+  public:
+    Ledger() : FakeHost({.payments = 2}) {}
+    ~Ledger() override {
+        stall(false);
+        history().stop();
+    }
+
+    void write(std::vector<Event> records) {
+        std::vector<Event> stream;
+        for (Event& record : records) {
+            const std::lock_guard lock(m_mutex);
+            auto& log = m_logs[record.node];
+            record.incarnation = 1;
+            record.seq = record.lsn = log.size() + 1;
+            record.hlc = record.at_ns = now_ns() + std::ssize(stream) + 1;
+            log.push_back(record);
+            stream.push_back(record);
+            record.kind = events::EventKind::sync;
+            record.xid = {};
+            record.payload = {};
+            ++record.hlc;
+            stream.push_back(record);
+        }
+        pass(std::ssize(stream) + 1);
+        tell(std::move(stream));
+    }
+    void pay(std::uint64_t first, std::uint64_t last) {
+        for (std::uint64_t number = first; number <= last; ++number) write(tests::committed(number, "INV-" + std::to_string(number)));
+    }
+    void claim(std::uint64_t number) {
+        auto note = std::make_shared<events::OperatorNote>();
+        note->actor = "ana";
+        note->facts.kind = events::NoteKind::claim;
+        auto record = std::make_shared<events::Record>();
+        record->xid = {NodeId::of("T"), 1, number};
+        record->order = note;
+        Event event;
+        event.node = NodeId::of("A");
+        event.kind = events::EventKind::append;
+        event.xid = record->xid;
+        event.payload = events::RecordPtr(record);
+        write({event});
+    }
+    void stall(bool stalled) {
+        m_stalled = stalled;
+        m_stalled.notify_all();
+    }
+
+    base::Result<Records> records(NodeId node, std::uint64_t from_lsn, std::size_t most) override {
+        m_stalled.wait(true);
+        const std::lock_guard lock(m_mutex);
+        const auto& log = m_logs[node];
+        Records read{{}, log.size()};
+        for (std::uint64_t lsn = from_lsn; lsn <= log.size() && read.events.size() < most; ++lsn) read.events.push_back(log[lsn - 1]);
+        return read;
+    }
+
+  private:
+    std::mutex m_mutex;
+    std::map<NodeId, std::vector<Event>> m_logs;
+    std::atomic<bool> m_stalled{false};
+};
+
+// The numbers of all payments, newest first, each with its claim.
+QString listed(operators::HistoryReading& reading) {
+    QStringList numbers;
+    const auto add = [&](const view::TransactionPtr& payment) {
+        numbers << QString::number(payment->xid.counter) + QString::fromStdString(payment->claimed_by);
+        return true;
+    };
+    const view::FilterContext context{&reading.view(), reading.now_hlc(), nullptr, {}};
+    reading.scan({{}, context}, read_model::no_limit, add).value();
+    return numbers.join(' ') + " = " + QString::number(reading.count({}, context).value());
+}
+
+}  // namespace payment_history_test
+
+class PaymentHistoryTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void rows_equal_the_live_view_and_a_rebuilt_file_data() {
+        QTest::addColumn<QString>("protocol");
+        for (const auto& protocol : commit::protocols())
+            if (protocol.payments) QTest::newRow(std::string(protocol.name).c_str()) << QString::fromStdString(std::string(protocol.name));
+    }
+    void rows_equal_the_live_view_and_a_rebuilt_file() {
+        using namespace payment_history_test;
+        QFETCH(QString, protocol);
+        constexpr std::int64_t same_step_ns = 1'000'000;  // a trace event precedes the record that it announces
+        QStringList wrong;
+        std::size_t aborted = 0, committed = 0;
+        for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+            const std::vector<Event> trace = simulated(seed, protocol.toStdString());
+            tests::LogHost host(trace);
+            const std::int64_t end = trace.back().hlc + 1;
+            const QTemporaryDir directory;
+            const std::string path = directory.filePath("followed").toStdString();
+            // The follower is restarted several times, and commits every few records.
+            for (std::size_t part = 0, parts = 4; part < parts; ++part) {
+                const std::size_t from = trace.size() * part / parts, to = trace.size() * (part + 1) / parts;
+                host.tell({trace.begin() + std::ptrdiff_t(from), trace.begin() + std::ptrdiff_t(to)});
+                host.now = to == trace.size() ? end : trace[to].hlc - 1;
+                RowFollower follower(host, path);
+                QVERIFY(follow(follower, 7));
+                QCOMPARE(follower.status().watermark_hlc, host.now.load());
+            }
+            Rows rows = rows_of(path);
+            QCOMPARE(lines_of(rebuilt(host)), lines_of(rows));
+
+            view::View live;
+            for (const Event& event : trace) live.fold(event);
+            for (std::size_t i = 0; i < live.size(); ++i) {
+                const view::Transaction& payment = live.at(i);
+                const auto row = rows.extract(payment.xid);
+                aborted += payment.state == view::PaymentState::aborted ? 1 : 0;
+                committed += payment.state == view::PaymentState::committed ? 1 : 0;
+                if (!row && (payment.open() || payment.first_record_hlc == 0)) continue;  // it has left nothing on any disk
+                const std::string expected = facts_of(payment, payment.first_record_hlc, false);
+                const std::string stored = row ? facts_of(*row.mapped(), row.mapped()->begun_hlc, false) : "no row";
+                const std::int64_t late_ns = row ? row.mapped()->ended_hlc - payment.ended_hlc : 0;
+                if (stored != expected || std::abs(late_ns) > same_step_ns)
+                    wrong << QString("seed %1, ends %2 ns later\nlive: %3\nrow:  %4")
+                                 .arg(seed)
+                                 .arg(late_ns)
+                                 .arg(expected.c_str(), stored.c_str());
+            }
+            QCOMPARE(lines_of(rows), QStringList());
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(QString("%1 differ:\n").arg(wrong.size()) + wrong.mid(0, 4).join('\n')));
+        QVERIFY(aborted > 0 && committed > 0);
+    }
+
+    void a_deleted_damaged_or_stale_file_is_rebuilt() {
+        using namespace payment_history_test;
+        tests::LogHost host(simulated(5));
+        const QTemporaryDir directory;
+        QFile file(directory.filePath("payments"));
+        const std::string path = file.fileName().toStdString();
+        const QStringList expected = lines_of(rebuilt(host));
+        QVERIFY(expected.size() > 10);
+        {
+            RowFollower follower(host, path);
+            QCOMPARE(follower.follow(10), RowFollower::Step::more);
+            QVERIFY(follower.status().rebuilding && follower.status().records_read < follower.status().records_written);
+            QVERIFY(follow(follower) && !follower.status().rebuilding);
+            QVERIFY(file.remove());
+            QVERIFY(follow(follower));
+            QCOMPARE(lines_of(rows_of(path)), expected);
+        }
+        QVERIFY(file.open(QFile::ReadWrite) && file.write(QByteArray(5000, 'x')) == 5000);
+        file.close();
+        RowFollower follower(host, path);
+        QVERIFY(follow(follower));
+        QCOMPARE(lines_of(rows_of(path)), expected);
+
+        const auto written = std::ranges::count(host.records_of_all, NodeId::of("A"), &Event::node);
+        host.lose(NodeId::of("A"), static_cast<std::size_t>(written) / 2);
+        QVERIFY(follow(follower));
+        QVERIFY(lines_of(rows_of(path)) != expected);
+        QCOMPARE(lines_of(rows_of(path)), lines_of(rebuilt(host)));
+    }
+
+    void a_damaged_record_is_reported_until_it_is_repaired() {
+        using namespace payment_history_test;
+        tests::LogHost host(simulated(5));
+        const QStringList expected = lines_of(rebuilt(host));
+        const Event damaged = host.records_of_all[host.records_of_all.size() / 2];
+        host.damage(damaged.node, damaged.lsn);
+        const QTemporaryDir directory;
+        const std::string path = directory.filePath("payments").toStdString();
+        for (const bool repaired : {false, false, true}) {
+            if (repaired) host.make_good();
+            RowFollower follower(host, path);
+            QVERIFY(follow(follower));
+            QCOMPARE(follower.status().unreadable.reason, repaired ? Reason::none : Reason::unreadable_log);
+            QVERIFY(follower.status().unreadable.hlc < damaged.hlc);
+        }
+        QCOMPARE(lines_of(rows_of(path)), expected);
+    }
+
+    void a_file_that_cannot_be_written_is_retried() {
+        using namespace payment_history_test;
+        tests::LogHost host(simulated(5));
+        const QTemporaryDir directory;
+        const std::string path = directory.filePath("later/payments").toStdString();
+        RowFollower follower(host, path);
+        QVERIFY(!follow(follower) && !follower.status().unwritable.empty());
+        QVERIFY(QDir(directory.path()).mkdir("later"));
+        QVERIFY(follow(follower) && follower.status().unwritable.empty());
+        QCOMPARE(lines_of(rows_of(path)), lines_of(rebuilt(host)));
+    }
+
+    void a_stalled_follower_matters_only_for_evicted_payments() {
+        using namespace payment_history_test;
+        Ledger host;
+        const auto read = [&](std::chrono::milliseconds wait) {
+            return host.history().read(PaymentHistory::Needs::payments, {}, wait).value();
+        };
+        host.pay(1, 2);
+        auto reading = read(patience);  // not started
+        QCOMPARE(listed(reading), "2 1 = 2");
+        QVERIFY(reading.complete_until().exact());
+
+        host.history().start();
+        host.pay(3, 5);
+        reading = host.history().read(PaymentHistory::Needs::actions, {}, patience).value();
+        QCOMPARE(listed(reading), "5 4 3 2 1 = 5");
+        QVERIFY(reading.complete_until().exact());
+
+        host.stall(true);
+        host.pay(6, 6);
+        host.write(tests::in_doubt(7, "INV-7"));
+        reading = read(patience);
+        QCOMPARE(listed(reading), "7 6 5 4 3 2 1 = 7");
+        QVERIFY(reading.complete_until().exact());
+
+        const std::int64_t before_claim = host.now_ns();
+        host.claim(1);  // the hub has only this fragment of it
+        reading = read(std::chrono::milliseconds(1));
+        QCOMPARE(listed(reading), "7 6 5 4 3 2 1 = 7");
+        QCOMPARE(reading.complete_until().reason, Reason::behind);
+        QVERIFY(reading.complete_until().hlc < before_claim);
+
+        host.pay(8, 10);
+        reading = read(std::chrono::milliseconds(1));
+        QCOMPARE(listed(reading), "10 9 7 5 4 3 2 1 = 8");
+        QCOMPARE(reading.complete_until().reason, Reason::behind);
+
+        host.stall(false);
+        reading = read(patience);
+        QCOMPARE(listed(reading), "10 9 8 7 6 5 4 3 2 1ana = 10");
+        QVERIFY(reading.complete_until().exact());
+    }
+};
+
+INDOUBT_TEST(PaymentHistoryTest);
+#include "payment_history_test.moc"
