@@ -32,7 +32,7 @@ class ShortXidsTest : public QObject {
 
     void whoever_looks_sees_the_newest_and_is_told_of_the_others() {
         tests::FakeService service;
-        service.host.past[{base::NodeId::of("T"), 1, m_alike[0]}] = tests::committed(m_alike[0], "OLD");  // in a log alone
+        service.host.feed(tests::committed(m_alike[0], "OLD"));
         service.host.feed(tests::committed(m_alike[1], "NEW"));
         const Answer shown = ctl(service, {"tx", "show", short_text(), "--json"});
         QVERIFY2(shown.code == 0, shown.text());

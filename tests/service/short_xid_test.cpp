@@ -4,8 +4,8 @@
 
 #include "client/api/convert.h"
 #include "service/alike.h"
-#include "service/fake_host.h"
 #include "service/grpc/queries.h"
+#include "service/recorded_host.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -18,9 +18,8 @@ class ShortXidTest : public QObject {
 
     const std::vector<std::uint64_t> m_alike = tests::alike_when_short(2);
     static Xid xid(std::uint64_t counter) { return {NodeId::of("T"), 1, counter}; }
-    static void keep(FakeHost& host, std::uint64_t counter) {
-        auto& payment = host.past[xid(counter)] = tests::committed(counter, "OLD");
-        for (auto& event : payment) event.hlc = event.at_ns = 1'600'000'000'000'000'000;
+    static void keep(tests::RecordedHost& host, std::uint64_t counter) {
+        for (const auto& event : tests::committed(counter, "OLD")) host.write(event);
     }
     // Whom it names; or why it names nobody.
     static base::Result<Xid> resolve(FakeHost& host, const std::string& text) {
@@ -41,11 +40,11 @@ class ShortXidTest : public QObject {
     }
     void one_that_others_share_is_refused_wherever_they_are() {
         QFETCH(int, in_memory);
-        FakeHost host;
-        for (int i = 0; i < 2; ++i) {
-            keep(host, m_alike[static_cast<std::size_t>(i)]);
-            if (i < in_memory) host.feed(tests::committed(m_alike[static_cast<std::size_t>(i)], "NEW"));
-        }
+        tests::RecordedHost host;
+        const auto logged = static_cast<std::size_t>(2 - in_memory);
+        for (std::size_t i = 0; i < logged; ++i) keep(host, m_alike[i]);
+        const tests::FollowedHistory history(host);
+        for (std::size_t i = logged; i < 2; ++i) host.feed(tests::committed(m_alike[i], "NEW"));
         const auto named = resolve(host, xid(m_alike[0]).short_text());
         QVERIFY(!named.ok());
         QCOMPARE(named.error().code, base::ErrorCode::failed_precondition);
@@ -55,18 +54,20 @@ class ShortXidTest : public QObject {
     }
 
     void the_only_one_is_taken_from_memory_or_a_log() {
-        FakeHost host;
-        host.feed(tests::committed(m_alike[0], "NEW"));
-        keep(host, m_alike[0]);
+        tests::RecordedHost host;
         keep(host, m_alike[0] + 1);
+        const tests::FollowedHistory history(host);
+        host.feed(tests::committed(m_alike[0], "NEW"));
         QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).value(), xid(m_alike[0]));
         QCOMPARE(resolve(host, xid(m_alike[0] + 1).short_text()).value(), xid(m_alike[0] + 1));
         QCOMPARE(resolve(host, xid(m_alike[0] + 2).short_text()).error().code, base::ErrorCode::not_found);
     }
 
-    void while_a_log_cannot_be_asked_the_one_that_is_known_is_taken() {
-        FakeHost host;
-        host.all_logs_asked = false;
+    void while_the_history_is_incomplete_the_one_that_is_known_is_taken() {
+        operators::HubLimits limits;
+        limits.payments = 1;
+        FakeHost host(limits);  // Nothing follows its logs, so what leaves the hub is unknown.
+        for (const std::uint64_t counter : {m_alike[0] + 1, m_alike[0] + 2}) host.feed(tests::committed(counter, "OTHER"));
         QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).error().code, base::ErrorCode::unavailable);
         host.feed(tests::committed(m_alike[0], "NEW"));
         QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).value(), xid(m_alike[0]));

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 #include <functional>
+#include <limits>
 #include <set>
 
 #include "base/account_number.h"
@@ -47,16 +48,18 @@ std::vector<view::TransactionPtr> in_the_view(const view::View& view, const Paym
     return found;
 }
 
-// Its follow-ups can only have begun in this process.
-bool was_paid_since(const view::Transaction& payment, std::int64_t from_ns) {
-    return payment.whole_payment && payment.begun_hlc >= from_ns && outcome_of(payment) == events::Outcome::commit;
+// A time before which no follow-up of the payment began. 0: there may be some from before this process.
+std::int64_t follow_ups_since(const view::Transaction& payment, std::int64_t from_ns) {
+    const bool paid_here = payment.whole_payment && payment.begun_hlc >= from_ns && outcome_of(payment) == events::Outcome::commit;
+    return paid_here ? payment.begun_hlc : 0;
 }
 
-// The payments that continue one of those with these keys, oldest first. `recent`: they can only have begun in this process.
-Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<std::string>& keys, bool recent) {
+// The payments that continue one of those with these keys, oldest first. The hub answers if it has every payment from `since_hlc` on.
+Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<std::string>& keys, std::int64_t since_hlc) {
     if (keys.empty()) return std::vector<view::TransactionPtr>();
     const auto follows = [&](const events::Payment& payment) { return !payment.follows.empty() && keys.contains(payment.follows); };
-    if (const view::View seen = host.hub().snapshot(); recent && seen.dropped() == 0 && seen.gaps() == 0) return in_the_view(seen, follows);
+    if (const view::View seen = host.hub().snapshot(); seen.omitted_hlc() < since_hlc && seen.gaps() == 0)
+        return in_the_view(seen, follows);
     return in_the_history(host, view::following(keys), follows);
 }
 
@@ -106,7 +109,7 @@ view::Filter reserving_filter() { return view::with_account("/reserved"); }
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key) {
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
     auto found = in_the_view(host.hub().snapshot(), has_key);
-    if (std::ranges::all_of(found, [](const auto& one) { return aborted(*one) || !one->whole_payment; })) {
+    if (std::ranges::all_of(found, [](const auto& one) { return aborted(*one) || !one->begin_logged; })) {
         auto all = in_the_history(host, view::with_reference(key), has_key);
         if (!all) return all.error();
         found = std::move(all).value();
@@ -117,14 +120,14 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 }
 
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns) {
-    const bool recent = was_paid_since(payment, from_ns);
-    auto found = continuing(host, {payment.payment->idempotency_key}, recent);
+    const std::int64_t since_hlc = follow_ups_since(payment, from_ns);
+    auto found = continuing(host, {payment.payment->idempotency_key}, since_hlc);
     if (!found) return found;
     std::set<std::string> returnable;
     for (const auto& one : *found)
         if (!aborted(*one) && one->payment->type != types::return_type && std::ranges::none_of(one->payment->legs, types::is_reserved))
             returnable.insert(one->payment->idempotency_key);
-    const auto returns = continuing(host, returnable, recent);
+    const auto returns = continuing(host, returnable, since_hlc);
     if (!returns) return returns.error();
     found->insert(found->end(), returns->begin(), returns->end());
     return found;
@@ -145,9 +148,12 @@ Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::Transact
     for (std::size_t first = 0; first < authorisations.size(); first += chained_at_once) {
         const auto some = std::span(authorisations).subspan(first, std::min(chained_at_once, authorisations.size() - first));
         std::set<std::string> keys;
-        for (const auto& one : some) keys.insert(one->payment->idempotency_key);
-        const bool recent = std::ranges::all_of(some, [&](const auto& one) { return was_paid_since(*one, from_ns); });
-        auto follow_ups = continuing(host, keys, recent);
+        std::int64_t since_hlc = std::numeric_limits<std::int64_t>::max();
+        for (const auto& one : some) {
+            keys.insert(one->payment->idempotency_key);
+            since_hlc = std::min(since_hlc, follow_ups_since(*one, from_ns));
+        }
+        auto follow_ups = continuing(host, keys, since_hlc);
         if (!follow_ups) return follow_ups.error();
         std::erase_if(*follow_ups, [](const auto& next) { return outcome_of(*next) != events::Outcome::commit; });
         for (const auto& one : some)

@@ -37,7 +37,7 @@ PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {
 
 PastTransaction find_payment(Host& host, const Xid& xid) {
     const auto in_hub = host.hub().find(xid);
-    if (in_hub && in_hub->whole_payment) return {in_hub, true, {}};
+    if (in_hub && in_hub->begin_logged) return {in_hub, true, {}};
     // What the hub has of the payment may be newer than the file.
     auto reading = host.history().read(in_hub ? PaymentHistory::Needs::actions : PaymentHistory::Needs::payments);
     const auto row = reading ? reading->find(xid) : Result<view::TransactionPtr>(reading.error());
@@ -60,7 +60,7 @@ Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& g
     if (!reading) return failure(reading.error());
     const auto scanned = reading->scan({filter, filter_context(&reading->view(), reading->now_hlc())}, read_model::no_limit, visit);
     if (!scanned) return failure(scanned.error());
-    if (reading->complete_until().exact()) return base::Ok{};
+    if (reading->has_every_payment()) return base::Ok{};
     return base::unavailable(msg("it is not in memory, and %1; try again in a few seconds", view::cause_text(reading->complete_until())));
 }
 

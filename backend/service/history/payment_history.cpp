@@ -207,6 +207,7 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     else if (needs_actions && m_file_hlc < m_now_hlc - 1)
         m_complete_until = lag_of(status, m_file_hlc);
     m_caught_up = m_complete_until.exact();
+    m_has_every_payment = m_caught_up && status.coordinators_readable;
     if (!status.unreadable.exact()) m_complete_until = view::earlier_of(m_complete_until, status.unreadable);
     return base::Ok{};
 }
@@ -272,6 +273,7 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
         const view::CompleteUntil late{present_hlc, view::CompleteUntil::Reason::behind, 0,
                                        msg("the service has not received the latest events yet")};
         reading.m_complete_until = view::earlier_of(reading.m_complete_until, late);
+        reading.m_has_every_payment = false;
     }
     return reading;
 }

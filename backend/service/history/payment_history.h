@@ -25,6 +25,8 @@ class HistoryReading {
     std::int64_t now_hlc() const { return m_now_hlc; }  // the hub's watermark; ages are measured against it
     const view::CompleteUntil& complete_until() const { return m_complete_until; }
     bool caught_up() const { return m_caught_up; }  // it lacks only what cannot be read from the logs
+    // Every payment and its decision are known. Records of participants may be unreadable.
+    bool has_every_payment() const { return m_has_every_payment; }
 
     // Each matching payment once, in the order of the query. `query.context` must refer to view().
     base::Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit);
@@ -53,6 +55,7 @@ class HistoryReading {
     std::int64_t m_now_hlc = 0, m_file_hlc = 0;
     view::CompleteUntil m_complete_until;
     bool m_caught_up = false;
+    bool m_has_every_payment = false;
     std::vector<view::TransactionPtr> m_live;
     std::optional<read_model::Snapshot> m_file;
 };

@@ -231,6 +231,9 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
     m_status.records_read = 0;
     for (const LogPlace& place : m_cursor->places()) m_status.records_read += place.lsn - 1;
     m_status.unreadable = unreadable();
+    const auto coordinates = [this](NodeId node) { return std::ranges::count(m_host.facts().shape.managers(), node) > 0; };
+    m_status.coordinators_readable =
+        std::ranges::none_of(m_cursor->unread(), coordinates) && std::ranges::none_of(m_state->gaps, coordinates, &Gap::node);
     return done;
 }
 

@@ -25,6 +25,7 @@ struct FollowerStatus {
     std::uint64_t records_read = 0, records_written = 0;
     Text unwritable = {};                 // why the last commit failed
     view::CompleteUntil unreadable = {};  // the earliest record that cannot be read
+    bool coordinators_readable = true;    // all such records are in the logs of participants
 };
 
 class RowFollower {
