@@ -110,7 +110,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     addWhose();
 
-    connect(context.session, &feed::Session::watchedChanged, this, m_model, &QueueModel::refresh);
+    connect(context.session, &feed::Session::watchedChanged, m_model, &QueueModel::refresh);
 
     m_table = new widgets::DataTable("queueTable", tr("Payments of the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"

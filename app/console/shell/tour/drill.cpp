@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/tour/drill.h"
 
+#include <algorithm>
+
 #include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
 #include "shell/tour/story.h"
-#include <algorithm>
 
 namespace indoubt::console::shell {
 
