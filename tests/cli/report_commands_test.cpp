@@ -145,6 +145,18 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(paid.at(0).toArray().at(1).toString(), QString("2"));
         QCOMPARE(paid.at(0).toArray().at(2).toString(), QString("240.00 EUR"));
 
+        QCOMPARE(shift.json().value("totals").toArray(),
+                 (QJsonArray{QJsonObject{
+                     {"outcome", "committed"}, {"reason", QJsonValue()}, {"payments", 2}, {"amounts", QJsonObject{{"EUR", "240.00"}}}}}));
+        QCOMPARE(shift.json().value("rejected").toInt(), 1);
+
+        const Answer listed = daemon.json({"report", "list"});
+        const QJsonArray incidents = listed.json().value("incidents").toArray();
+        QVERIFY2(incidents.size() == 1, listed.text());
+        const QJsonObject outage = report.json().value("causes").toArray().at(0).toObject();
+        QCOMPARE(incidents.at(0).toObject().value("until"), outage.value("until"));
+        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("Coordinator T does not answer"), listed.text());
+
         const Answer wrong = daemon.ctl({"report", "incident", "--since", "2020-01-02", "--until", "2020-01-01"});
         QVERIFY2(wrong.code == 2 && wrong.err.contains("--since is not before --until"), wrong.text());
     }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/report/breaks_by_time.h"
+#include "view/summary/breaks_by_time.h"
 
 #include "base/prng.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
-using report::BreaksByTime;
-using report::PastCause;
+using summary::BreaksByTime;
+using summary::PastCause;
 
 class BreaksByTimeTest : public QObject {
     Q_OBJECT

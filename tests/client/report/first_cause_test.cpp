@@ -3,8 +3,8 @@
 // began after the time of the report.
 #include <array>
 
-#include "client/fake_cluster.h"
 #include "client/report/incident.h"
+#include "client/report/recorded_cluster.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 
@@ -14,26 +14,7 @@ namespace {
 
 constexpr std::int64_t sec = 1'000'000'000, msec = 1'000'000, at_noon = 1'763'640'000 * sec;  // 2025-11-20T12:00:00Z
 
-class MarkedHistory : public tests::FakeCluster {
-  public:
-    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
-        const auto dots = filter.find("..");
-        client::TransactionList found;
-        for (const auto& payment : m_payments) {
-            const std::string begun = view::utc_text(payment->begun_hlc);
-            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2)) found.transactions.push_back(payment);
-        }
-        return found;
-    }
-    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override { return client::PointInTime(); }
-    base::Result<client::HistorySpan> history_span() override {
-        client::HistorySpan span;
-        span.first_hlc = at_noon;
-        span.marks = m_marks;
-        return span;
-    }
-    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
-
+class MarkedHistory : public tests::RecordedCluster {
   protected:
     void mark(int second, events::EventKind kind, const char* node) {
         events::Event event;
@@ -41,12 +22,12 @@ class MarkedHistory : public tests::FakeCluster {
         event.incarnation = 1;
         event.hlc = event.at_ns = at_noon + second * sec;
         event.kind = kind;
-        m_marks.push_back(std::move(event));
+        marks.push_back(std::move(event));
     }
     std::shared_ptr<view::Transaction> pay(int second, const char* from, const char* to) {
         auto one = std::make_shared<view::Transaction>();
-        one->xid = {base::NodeId::of("T"), 1, m_payments.size() + 1};
-        one->payment = tests::transfer("INV-" + std::to_string(m_payments.size()), from, "1", to, "2", 100);
+        one->xid = {base::NodeId::of("T"), 1, payments.size() + 1};
+        one->payment = tests::transfer("INV-" + std::to_string(payments.size()), from, "1", to, "2", 100);
         one->begun_hlc = at_noon + second * sec;
         one->decided_at = one->xid.coordinator;
         one->decision = events::Outcome::commit;
@@ -64,13 +45,9 @@ class MarkedHistory : public tests::FakeCluster {
             branch.decided_hlc = (lost ? at_noon + 180 * sec : one->decided_hlc) + 5 * msec;
             one->ended_hlc = one->last_hlc = std::max(one->ended_hlc, branch.decided_hlc);
         }
-        m_payments.push_back(one);
+        payments.push_back(one);
         return one;
     }
-
-  private:
-    std::vector<view::TransactionPtr> m_payments;
-    std::vector<events::Event> m_marks;
 };
 
 // COMMIT does not get to A from 56 s to 180 s, B stands still from 69 s to 100 s, and T is down from 120 s to 130 s. Three payments begin

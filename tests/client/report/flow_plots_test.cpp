@@ -6,6 +6,7 @@
 
 #include "client/report/report.h"
 #include "support/test_main.h"
+#include "view/summary/flow.h"
 
 using namespace indoubt;
 
@@ -13,19 +14,28 @@ namespace {
 
 constexpr std::int64_t at_s = 1'763'626'500, second = 1'000'000'000;  // 2025-11-20T08:15:00Z
 
-// So many commits of 2 ms in each second, a pause of 20 seconds, then one that took 20 s, and an abort.
-std::vector<view::FlowBucket> paused_flow() {
-    std::vector<view::FlowBucket> flow;
-    for (std::int64_t i = 0; i < 60; ++i) {
-        if (i >= 10 && i < 30) continue;
-        view::FlowBucket one;
-        one.second = at_s + i;
-        one.committed = 5;
-        one.latency = {5, {2000, 2000, 2000}};
-        if (i == 30) one.latency.us.back() = 20'000'000, one.aborted = 1;
-        flow.push_back(one);
-    }
-    return flow;
+void add_ended(summary::Tally& tally, std::int64_t after_s, std::int64_t took_us,
+               view::PaymentState state = view::PaymentState::committed) {
+    view::Transaction payment;
+    payment.state = state;
+    payment.decided_hlc = payment.ended_hlc = (at_s + after_s) * second + second / 2;
+    payment.begun_hlc = payment.ended_hlc - took_us * 1000;
+    tally.add(payment);
+}
+
+// Five commits of 2 ms in each second, a pause of 20 seconds, then one that took 20 s, and an abort.
+summary::Tally paused_flow() {
+    summary::Tally tally;
+    for (std::int64_t i = 0; i < 60; ++i)
+        for (int nth = 0; nth < 5 && (i < 10 || i >= 30); ++nth) add_ended(tally, i, i == 30 && nth == 0 ? 20'000'000 : 2000);
+    add_ended(tally, 30, 2000, view::PaymentState::aborted);
+    return tally;
+}
+
+std::vector<report::Plot> plots_of(const summary::Tally& tally, report::Span span, const std::vector<report::Trouble>& troubles) {
+    summary::FlowCounter counter(span);
+    counter.add(tally);
+    return report::flow_plots(counter.flow(), troubles, nullptr);
 }
 
 QString words(const report::Plot& plot) { return QString::fromStdString(report::joined({plot.caption.begin(), plot.caption.end()}, " ")); }
@@ -36,8 +46,7 @@ class FlowPlotsTest : public QObject {
     Q_OBJECT
   private slots:
     void a_pause_is_drawn() {
-        const auto plots = report::flow_plots(paused_flow(), {at_s * second, (at_s + 60) * second}, 0,
-                                              {{(at_s + 10) * second, (at_s + 30) * second}}, nullptr);
+        const auto plots = plots_of(paused_flow(), {at_s * second, (at_s + 60) * second}, {{(at_s + 10) * second, (at_s + 30) * second}});
         QCOMPARE(plots.size(), std::size_t{2});
         const report::Plot& outcomes = plots[0];
         QCOMPARE(outcomes.series[0].values.size(), std::size_t{60});
@@ -54,43 +63,44 @@ class FlowPlotsTest : public QObject {
     // Its caption says the same length as the list of payments, whatever the bars are.
     void what_took_longest_is_said_exactly() {
         auto flow = paused_flow();
-        for (int i = 0; i < 500; ++i) flow.back().latency.us.push_back(2000);
-        flow.back().latency.us[3] = 25'300'000;
-        const auto plots = report::flow_plots(flow, {(at_s - 3000) * second, (at_s + 60) * second}, 0, {}, nullptr);
+        for (int i = 0; i < 500; ++i) add_ended(flow, 59, 2000);
+        add_ended(flow, 59, 25'300'000);
+        const auto plots = plots_of(flow, {(at_s - 3000) * second, (at_s + 60) * second}, {});
         QVERIFY2(words(plots[1]).contains("Those that ended everywhere at 08:15:59 took longest: up to 25 s."),
                  qPrintable(words(plots[1])));
     }
 
     void what_was_wrong_before_and_after_is_not_drawn() {
-        const auto plots =
-            report::flow_plots(paused_flow(), {at_s * second, (at_s + 60) * second}, 0,
-                               {{(at_s - 100) * second, (at_s + 5) * second}, {(at_s + 50) * second, (at_s + 500) * second}}, nullptr);
+        const auto plots = plots_of(paused_flow(), {at_s * second, (at_s + 60) * second},
+                                    {{(at_s - 100) * second, (at_s + 5) * second}, {(at_s + 50) * second, (at_s + 500) * second}});
         QCOMPARE(plots[0].troubles, (std::vector<std::pair<double, double>>{{0, 5}, {50, 60}}));
     }
 
     void an_hour_has_wider_bars_and_the_same_sum() {
-        const auto plots = report::flow_plots(paused_flow(), {(at_s - 3000) * second, (at_s + 60) * second}, 0, {}, nullptr);
+        const auto plots = plots_of(paused_flow(), {(at_s - 3000) * second, (at_s + 60) * second}, {});
         QVERIFY2(words(plots.at(0)).startsWith("Committed: 200, aborted: 1, ") && words(plots.at(0)).contains("Each bar stands for 24 s"),
                  qPrintable(words(plots.at(0))));
     }
 
     void a_month_has_bars_that_do_not_run_together() {
-        const auto plots = report::flow_plots(paused_flow(), {(at_s - 30 * 86'400) * second, (at_s + 60) * second}, 0, {}, nullptr);
+        const auto plots = plots_of(paused_flow(), {(at_s - 30 * 86'400) * second, (at_s + 60) * second}, {});
         QVERIFY2(plots.at(0).series[0].values.size() <= 400, qPrintable(QString::number(plots.at(0).series[0].values.size())));
         QVERIFY2(words(plots.at(0)).startsWith("Committed: 200, aborted: 1, "), qPrintable(words(plots.at(0))));
     }
 
-    // A line at 0 would say that nothing was paid.
-    void what_is_not_known_is_not_drawn() {
-        const auto plots = report::flow_plots(paused_flow(), {at_s * second, (at_s + 60) * second}, at_s + 30, {}, nullptr);
-        QCOMPARE(plots.at(0).series[0].values.size(), std::size_t{30});
-        QVERIFY2(words(plots.at(0)).startsWith("Committed: 150, aborted: 1, from 08:15:30 "), qPrintable(words(plots.at(0))));
-        QVERIFY(report::flow_plots({}, {at_s * second, (at_s + 60) * second}, 0, {}, nullptr).empty());
+    void percentiles_are_rounded_up_and_the_caption_says_so() {
+        summary::Tally tally;
+        for (std::int64_t i = 1; i <= 1000; ++i) add_ended(tally, 0, 123 * i);
+        const auto plots = plots_of(tally, {at_s * second, (at_s + 1) * second}, {});
+        QCOMPARE(plots.at(1).series[0].values, std::vector<double>{62});   // 61.5 ms
+        QCOMPARE(plots.at(1).series[1].values, std::vector<double>{123});  // 121.77 ms, and no more than the maximum
+        QVERIFY2(words(plots[1]).contains("Percentiles come from a histogram"), qPrintable(words(plots[1])));
+        QVERIFY(plots_of({}, {at_s * second, (at_s + 60) * second}, {}).empty());
     }
 
     void a_page_holds_the_charts_and_loads_nothing() {
         report::Report report{"Incident", {}, {}, {}, {}};
-        report.plots = report::flow_plots(paused_flow(), {at_s * second, (at_s + 60) * second}, 0, {{at_s * second, 0}}, nullptr);
+        report.plots = plots_of(paused_flow(), {at_s * second, (at_s + 60) * second}, {{at_s * second, 0}});
         report.plots[0].series[0].name = "<script>x()</script>";
         for (const auto& plot : report.plots) {
             QXmlStreamReader picture(QString::fromStdString(report::svg(plot)));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who kept decisions waiting though every vote was on a disk: the report names whom the alert has named.
-#include "client/fake_cluster.h"
 #include "client/report/incident.h"
+#include "client/report/recorded_cluster.h"
 #include "events/message.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -13,9 +13,8 @@ namespace {
 constexpr std::int64_t ms = 1'000'000, midday = 1'763'640'000'000 * ms;  // 2025-11-20T12:00:00Z
 
 // Payments between two banks each, decided 3.5 s after their votes were on disk. Of some it still has the messages.
-class SlowVotes : public tests::FakeCluster {
+class SlowVotes : public tests::RecordedCluster {
   public:
-    std::vector<view::TransactionPtr> payments;
     std::string slow = "B";  // its votes are long on their way; T: they come in time
     bool messages = true;
     std::uint64_t forgotten = 0;  // the first so many payments have none any more
@@ -42,14 +41,6 @@ class SlowVotes : public tests::FakeCluster {
         payments.push_back(std::move(one));
     }
 
-    base::Result<client::TransactionList> list(const std::string&, std::size_t) override {
-        client::TransactionList found;
-        found.transactions = payments;
-        return found;
-    }
-    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override { return client::PointInTime(); }
-    base::Result<client::HistorySpan> history_span() override { return client::HistorySpan(); }
-    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
     base::Result<std::vector<events::Event>> timeline(const base::Xid& xid, client::Coverages*) override {
         ++asked;
         std::vector<events::Event> events;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // For how long nothing was committed: from commit to commit, and only while somebody paid.
-#include "client/report/pause.h"
-
+#include "client/report/incident.h"
+#include "client/report/recorded_cluster.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -21,7 +21,14 @@ view::TransactionPtr committed(std::int64_t begun_s, std::int64_t took_s) {
 
 QString said(const std::vector<view::TransactionPtr>& payments, bool lasts = false) {
     const report::Span span{one_o_clock, one_o_clock + 600 * a_second};
-    return QString::fromStdString(report::pause_text({payments, {}, span.from_hlc, true, {}}, span, lasts, nullptr));
+    tests::RecordedCluster cluster;
+    cluster.payments = payments;
+    cluster.now_hlc = span.until_hlc;
+    if (lasts) cluster.log_alert(one_o_clock, {"stuck", one_o_clock, true, "it fires", {}});
+    const auto made = report::of_incident(cluster, span, report::Reader{span.until_hlc});
+    for (const Text& sentence : made->summary)
+        if (sentence.find("decision to commit") != std::string::npos) return QString::fromStdString(sentence);
+    return {};
 }
 
 }  // namespace

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two people report the same incident and choose other ends: what was wrong began and ended at the same times in both, and none of it is
 // missing in one of them.
-#include "client/fake_cluster.h"
 #include "client/report/incident.h"
+#include "client/report/recorded_cluster.h"
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -15,7 +15,7 @@ constexpr std::int64_t of_second = 1'000'000'000, twelve = 1'763'640'000 * of_se
 constexpr std::int64_t now_s = 3600;
 
 // A bad hour: C stands still, the link from T to A is cut, B is slow and later misses decisions, and a rule rings.
-class BadHour : public tests::FakeCluster {
+class BadHour : public tests::RecordedCluster {
   public:
     BadHour() {
         mark(100, events::EventKind::suspend, "C");
@@ -26,79 +26,9 @@ class BadHour : public tests::FakeCluster {
             const bool waits = after >= 100 && after < 300, slow = after >= 500 && after < 600, lost = after >= 800 && after < 950;
             pay(after, waits ? 300 - after : slow ? 5 : 0, lost ? 950 - after : 0);
         }
-        for (const bool firing : {true, false}) {
-            const auto note = events::note_of(events::Alert{"many refusals", twelve + 880 * of_second, firing, "63 % were refused", {}});
-            view::GivenOrder order;
-            order.node = base::NodeId::of("T");
-            order.hlc = twelve + (firing ? 880 : 1000) * of_second;
-            order.action = note.action;
-            order.actor = note.actor;
-            order.reason = note.reason;
-            order.facts = note.facts;
-            m_orders.insert(m_orders.begin(), std::move(order));
-        }
-    }
-
-    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
-        const auto dots = filter.find("..");
-        client::TransactionList found;
-        for (const auto& payment : m_payments) {
-            const std::string begun = view::utc_text(payment->begun_hlc);
-            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2)) found.transactions.push_back(payment);
-        }
-        return found;
-    }
-    base::Result<view::TransactionPtr> show(const base::Xid& xid, client::Coverages*) override { return m_payments.at(xid.counter - 1); }
-    // Of the payments that were open then, as its records have them.
-    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
-        client::PointInTime moment;
-        for (const auto& payment : m_payments) {
-            if (payment->begun_hlc >= at || payment->ended_hlc <= at) continue;
-            auto record = std::make_shared<events::Record>();
-            record->kind = events::RecordKind::begin;
-            record->coordinator = true;
-            record->xid = payment->xid;
-            record->payment = payment->payment;
-            record->enrolled = {{base::NodeId::of("A"), true, 1}, {base::NodeId::of("B"), true, 1}, {base::NodeId::of("C"), true, 1}};
-            record->protocol = {"2pc-pa", false};
-            events::Event event;
-            event.node = payment->xid.coordinator;
-            event.incarnation = 1;
-            event.hlc = event.at_ns = payment->begun_hlc;
-            event.kind = events::EventKind::append;
-            event.lsn = event.seq = payment->xid.counter;
-            event.xid = payment->xid;
-            event.payload = events::RecordPtr(std::move(record));
-            moment.state.push_back(std::move(event));
-        }
-        if (at >= twelve + 880 * of_second && at < twelve + 1000 * of_second) {
-            auto record = std::make_shared<events::Record>();
-            record->kind = events::RecordKind::order;
-            record->order = std::make_shared<const events::OperatorNote>(
-                events::note_of(events::Alert{"many refusals", twelve + 880 * of_second, true, "63 % were refused", {}}));
-            events::Event event;
-            event.node = base::NodeId::of("T");
-            event.incarnation = 1;
-            event.hlc = event.at_ns = twelve + 880 * of_second;
-            event.kind = events::EventKind::append;
-            event.lsn = event.seq = 10'000;
-            event.payload = events::RecordPtr(std::move(record));
-            moment.state.push_back(std::move(event));
-        }
-        return moment;
-    }
-    base::Result<client::HistorySpan> history_span() override {
-        client::HistorySpan span;
-        span.first_hlc = twelve;
-        span.marks = m_marks;
-        return span;
-    }
-    base::Result<client::OrderList> orders(const client::OrderQuestion& question) override {
-        client::OrderList found;
-        for (const auto& order : m_orders)
-            if (order.hlc >= question.from_hlc && (question.until_hlc == 0 || order.hlc < question.until_hlc))
-                found.orders.push_back(order);
-        return found;
+        for (const bool firing : {true, false})
+            log_alert(twelve + (firing ? 880 : 1000) * of_second,
+                      {"many refusals", twelve + 880 * of_second, firing, "63 % were refused", {}});
     }
 
   private:
@@ -114,13 +44,13 @@ class BadHour : public tests::FakeCluster {
             note->text = rule;
             event.payload = std::shared_ptr<const events::Note>(std::move(note));
         }
-        m_marks.push_back(std::move(event));
+        marks.push_back(std::move(event));
     }
 
     // `vote_s`, `delivered_s`: how late B votes, and hears the decision.
     void pay(int after, int vote_s, int delivered_s) {
         auto one = std::make_shared<view::Transaction>();
-        one->xid = {base::NodeId::of("T"), 1, m_payments.size() + 1};
+        one->xid = {base::NodeId::of("T"), 1, payments.size() + 1};
         one->payment = tests::transfer("INV-" + std::to_string(after), "A", "A-1", "B", "B-1", 100);
         one->begun_hlc = twelve + after * of_second;
         one->decided_hlc = one->begun_hlc + vote_s * of_second + 5'000'000;
@@ -137,12 +67,8 @@ class BadHour : public tests::FakeCluster {
         one->ended_hlc = one->last_hlc = one->branches[1].decided_hlc;
         one->decision = events::Outcome::commit;
         one->state = view::PaymentState::committed;
-        m_payments.push_back(std::move(one));
+        payments.push_back(std::move(one));
     }
-
-    std::vector<view::TransactionPtr> m_payments;
-    std::vector<events::Event> m_marks;
-    std::vector<view::GivenOrder> m_orders;
 };
 
 struct Fact {

@@ -2,13 +2,17 @@
 // Reports of a stretch of time: they count every payment, and a longer stretch never has fewer.
 #include <algorithm>
 
-#include "client/fake_cluster.h"
 #include "client/report/incident.h"
+#include "client/report/recorded_cluster.h"
 #include "events/alert_names.h"
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/rejections.h"
+#include "view/summary/fields.h"
+#include "wire/decoder.h"
+#include "wire/encoder.h"
 
 using namespace indoubt;
 
@@ -25,15 +29,8 @@ events::Event event_at(const char* node, std::int64_t hlc, events::EventKind kin
     return event;
 }
 
-// Its logs know payments, who did what and what befell the nodes. A state in the past has the payments that were open then.
-class Remembering : public tests::FakeCluster {
+class Remembering : public tests::RecordedCluster {
   public:
-    std::vector<view::TransactionPtr> payments;
-    std::vector<events::Event> marks, state;
-    client::OrderList given;
-    std::int64_t away_hlc = 0, back_hlc = 0;  // T stood still, and no log has a mark of it
-    bool shifts = false;                      // a state tells the last two minutes only
-
     void pay(std::int64_t begun_hlc, std::int64_t took_ns, events::Outcome outcome) {
         auto one = std::make_shared<view::Transaction>();
         one->xid = {base::NodeId::of("T"), 1, payments.size() + 1};
@@ -44,29 +41,6 @@ class Remembering : public tests::FakeCluster {
         one->state = outcome == events::Outcome::commit ? view::PaymentState::committed : view::PaymentState::aborted;
         payments.push_back(std::move(one));
     }
-
-    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
-        const auto dots = filter.find("..");
-        client::TransactionList found;
-        for (const auto& payment : payments) {
-            const std::string begun = view::utc_text(payment->begun_hlc);
-            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2)) found.transactions.push_back(payment);
-        }
-        return found;
-    }
-    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
-        client::PointInTime moment;
-        moment.state = state;
-        const std::int64_t since = shifts ? std::max(away_hlc, at - 120 * at_second) : away_hlc;
-        if (at >= away_hlc && at < back_hlc) moment.state.push_back(event_at("T", since, events::EventKind::suspend));
-        return moment;
-    }
-    base::Result<client::HistorySpan> history_span() override {
-        client::HistorySpan span;
-        span.marks = marks;
-        return span;
-    }
-    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return given; }
 };
 
 events::Event fault(const char* node, std::int64_t hlc, events::EventKind kind) {
@@ -125,12 +99,10 @@ class SpanReportsTest : public QObject {
         QCOMPARE(before, 300);
     }
 
-    // The looks into a long time lie far apart. The payments tell where to look between them.
     void a_short_outage_is_found_in_a_long_time_with_all_its_payments() {
         Remembering cluster;
-        cluster.away_hlc = noon + 400 * at_second, cluster.back_hlc = noon + 420 * at_second;
-        for (int i = 0; i < 20; ++i)
-            cluster.pay(cluster.away_hlc + i * at_second / 2, 20 * at_second - i * at_second / 2, events::Outcome::commit);
+        const std::int64_t away_hlc = noon + 400 * at_second;
+        for (int i = 0; i < 20; ++i) cluster.pay(away_hlc + i * at_second / 2, 20 * at_second - i * at_second / 2, events::Outcome::commit);
         for (const int wider : {10, 100, 2000}) {
             const auto report = incident(cluster, 400 - wider, 420 + wider);
             const auto* causes = table(report, "What was wrong");
@@ -204,7 +176,7 @@ class SpanReportsTest : public QObject {
             one.action = action;
             one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(payment)};
             one.payment = "INV-" + std::to_string(payment);
-            cluster.given.orders.insert(cluster.given.orders.begin(), one);  // newest first
+            cluster.given.insert(cluster.given.begin(), one);  // newest first
         };
         for (int payment = 1; payment <= 57; ++payment)
             for (int branch = 0; branch < 3; ++branch) order(payment, "deliver COMMIT", 10);
@@ -233,7 +205,7 @@ class SpanReportsTest : public QObject {
                 one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(payment)};
                 one.outcome = payment % 2 == 0 ? "committed" : payment % 3 == 0 ? "aborted" : "committing";
                 one.result = payment <= 10 ? "without effect" : "done";
-                cluster.given.orders.insert(cluster.given.orders.begin(), one);
+                cluster.given.insert(cluster.given.begin(), one);
             }
         };
         press("", 10);
@@ -258,7 +230,7 @@ class SpanReportsTest : public QObject {
                 one.actor = "Ana Ruiz";
                 one.action = "deliver COMMIT";
                 one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(second == 100 ? 7 : 100 * second + payment)};
-                cluster.given.orders.insert(cluster.given.orders.begin(), one);
+                cluster.given.insert(cluster.given.begin(), one);
             }
         const report::Report report = incident(cluster, 0, 600);
         const auto* orders = table(report, "Who did what");
@@ -268,13 +240,10 @@ class SpanReportsTest : public QObject {
         QCOMPARE(orders->rows[2][2], std::string("deliver COMMIT"));
     }
 
-    // What a later look takes for the begin may be another moment than what an earlier one did.
     void a_cause_that_lasts_is_one_row() {
         Remembering cluster;
-        cluster.away_hlc = noon + 100 * at_second, cluster.back_hlc = noon + 300 * at_second;
-        cluster.shifts = true;
-        for (int i = 0; i < 20; ++i)
-            cluster.pay(cluster.away_hlc + i * at_second, 200 * at_second - i * at_second, events::Outcome::commit);
+        const std::int64_t away_hlc = noon + 100 * at_second;
+        for (int i = 0; i < 20; ++i) cluster.pay(away_hlc + i * at_second, 200 * at_second - i * at_second, events::Outcome::commit);
         const report::Report report = incident(cluster, 0, 600);
         const auto* causes = table(report, "What was wrong");
         QVERIFY2(causes, report.title.c_str());
@@ -355,18 +324,98 @@ class SpanReportsTest : public QObject {
         QCOMPARE(report.summary[1], text);
     }
 
+    void a_killed_daemon_is_one_outage_with_its_time_span() {
+        Remembering cluster;
+        const std::int64_t killed = noon + 10 * at_second, started = noon + 40 * at_second;
+        cluster.marks.push_back(view::outage_event(base::NodeId::of("T"), {killed, started, false}));
+        for (const char* node : {"T", "A"})
+            cluster.marks.push_back(
+                view::synthetic_event(events::EventKind::crash, base::NodeId::of(node), killed, {}, events::NoteTopic::shutdown));
+        for (const char* node : {"T", "A"}) cluster.marks.push_back(event_at(node, started, events::EventKind::restart));
+        for (int i = 1; i <= 3; ++i) cluster.pay(killed - i, 31 * at_second, events::Outcome::abort);
+        const report::Report report = incident(cluster, 0, 60);
+        using Rows = std::vector<std::vector<Text>>;
+        QCOMPARE(table(report, "What was wrong")->rows,
+                 (Rows{{"12:00:10.000", "12:00:40.000", "the daemon crashed or was killed", "3", "3.00 EUR"}}));
+        QCOMPARE(table(report, "What happened")->rows,
+                 (Rows{{"12:00:10.000", "", "the daemon crashed or was killed"}, {"12:00:40.000", "", "the daemon was started"}}));
+    }
+
+    void outages_and_faults_that_nearly_touch_are_one_incident() {
+        using events::EventKind;
+        Remembering cluster;
+        const auto at = [](int second) { return noon + second * at_second; };
+        cluster.marks = {event_at("B", at(10), EventKind::crash),
+                         event_at("B", at(20), EventKind::restart),
+                         fault("T", at(35), EventKind::fault_on),
+                         fault("T", at(50), EventKind::fault_off),
+                         view::outage_event(base::NodeId::of("T"), {at(66), at(70), true}),
+                         event_at("C", at(300), EventKind::suspend)};
+        const auto listed = [&](int from_s) {
+            QStringList lines;
+            const auto found = cluster.summarise({{at(from_s), at(3600)}, true}, {});
+            for (const summary::Incident& one : found->incidents)
+                lines << QStringLiteral("%1-%2 %3")
+                             .arg((one.from_hlc - noon) / at_second)
+                             .arg(one.until_hlc == 0 ? -1 : (one.until_hlc - noon) / at_second)
+                             .arg(QString::fromStdString(report::causes_text(one)));
+            return lines;
+        };
+        const QStringList all{"10-50 Banque du Lac does not answer; fault: drop COMMIT always", "66-70 the daemon was stopped",
+                              "300--1 Kestrel Pay is suspended"};
+        QCOMPARE(listed(0), all);
+        QCOMPARE(listed(45), all);
+        QCOMPARE(listed(51), all.mid(1));
+    }
+
+    void an_incomplete_report_says_so_first() {
+        Remembering cluster;
+        cluster.complete_until = {0, view::CompleteUntil::Reason::rebuilding, 40};
+        QCOMPARE(incident(cluster, 0, 60).summary.front(),
+                 std::string("This result is incomplete: the history is being rebuilt from the logs (40% done)."));
+    }
+
+    void a_sum_beyond_64_bits_reaches_the_client() {
+        Remembering cluster;
+        for (int i = 0; i < 30; ++i) {
+            cluster.pay(noon + i, 3 * at_second, events::Outcome::commit);
+            auto large = std::make_shared<view::Transaction>(*cluster.payments.back());
+            large->payment = tests::transfer("LARGE", "A", "A-1", "B", "B-1", 1'000'000'000'000'000'001);
+            cluster.payments.back() = std::move(large);
+        }
+        const auto sent = cluster.summarise({{noon, noon + 60 * at_second}}, {});
+        std::string bytes;
+        {
+            wire::Encoder encoder(bytes);
+            encoder.body(*sent);
+        }
+        summary::RangeSummary received;
+        wire::Failure failure;
+        QVERIFY(wire::Decoder(bytes, failure, true).body(received));
+        QCOMPARE(summary::sums_text(received.totals.at(0).figure.money), std::string("300,000,000,000,000,000.30 EUR"));
+    }
+
+    void actions_are_counted_beyond_the_lines_that_are_shown() {
+        Remembering cluster;
+        for (int i = 120'000; i > 0; --i) {
+            view::GivenOrder& one = cluster.given.emplace_back();
+            one.hlc = noon + i;
+            one.press = i > 150 ? "bulk" : "";
+            one.action = i > 150 ? "deliver" : "restart node T";
+            if (i > 150) one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>((i + 1) / 2)};
+        }
+        const report::Report report = incident(cluster, 0, 60);
+        const auto* orders = table(report, "Who did what");
+        QCOMPARE(orders->rows.size(), std::size_t{100});
+        QCOMPARE(orders->rows.back()[2], std::string("deliver, for 59925 payments"));
+        QCOMPARE(orders->remarks, std::vector<Text>{"The last 100 only: the audit has all."});
+        QCOMPARE(report.figures->range.actions.records, std::uint64_t{120'000});
+    }
+
     void who_tries_an_alert_finds_nothing_wrong() {
         Remembering cluster;
-        std::uint64_t lsn = 0;
-        for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")}) {
-            auto record = std::make_shared<events::Record>();
-            record->kind = events::RecordKind::order;
-            record->order = std::make_shared<const events::OperatorNote>(events::note_of(events::Alert{rule, noon, true, "it rings", {}}));
-            events::Event event = event_at("T", noon + 1, events::EventKind::append);
-            event.seq = event.lsn = ++lsn;
-            event.payload = events::RecordPtr(std::move(record));
-            cluster.state.push_back(std::move(event));
-        }
+        for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")})
+            cluster.log_alert(noon + 1, {rule, noon, true, "it rings", {}});
         const report::Report report = incident(cluster, 0, 60);
         const auto* causes = table(report, "What was wrong");
         QVERIFY2(causes && causes->rows.size() == 1, report.title.c_str());

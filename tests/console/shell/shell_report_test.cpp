@@ -3,6 +3,7 @@
 // Reports from the window: of a payment, of an incident whose ends are dragged on the time bar, of a shift; read, saved, copied, in
 // Chinese.
 #include <QClipboard>
+#include <QComboBox>
 #include <QPrintDialog>
 #include <QPrinter>
 #include <QPushButton>
@@ -11,7 +12,7 @@
 #include <QThread>
 #include <atomic>
 
-#include "client/fake_cluster.h"
+#include "client/report/recorded_cluster.h"
 #include "console/support/english_left.h"
 #include "console/support/story_support.h"
 #include "feed/actions/reports.h"
@@ -26,32 +27,16 @@ using console::shell::ReportWindow;
 
 namespace {
 
-// Its logs take their time, until it is quiet there.
+// A report takes until it is stopped, or until the cluster is quiet.
 class Busy : public tests::FakeCluster {
   public:
-    explicit Busy(std::int64_t now_hlc) : m_now(now_hlc) {}
-    ~Busy() override { quiet = true; }
-    base::Result<client::HistorySpan> history_span() override {
-        events::Event crash;
-        crash.node = base::NodeId::of("B");
-        crash.incarnation = 1;
-        crash.hlc = m_now - 1;
-        crash.kind = events::EventKind::crash;
-        client::HistorySpan span;
-        span.marks = {crash};
-        return span;
-    }
-    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
-    base::Result<client::TransactionList> list(const std::string&, std::size_t) override { return client::TransactionList(); }
-    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override {
-        while (!quiet) QThread::msleep(1);
-        return client::PointInTime();
+    base::Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token& stop) override {
+        while (!request.incidents && !quiet && !stop.stop_requested()) QThread::msleep(1);
+        if (stop.stop_requested()) stopped = true;
+        return summary::RangeSummary();
     }
     void end_calls() override { quiet = true; }
-    std::atomic<bool> quiet = false;
-
-  private:
-    const std::int64_t m_now;
+    std::atomic<bool> quiet = false, stopped = false;
 };
 
 }  // namespace
@@ -285,22 +270,42 @@ class ShellReportTest : public QObject {
         QVERIFY(span.until_hlc >= console.feed().marks().back().hlc);
     }
 
-    // While a busy cluster is asked, people read what is known already.
-    void a_report_that_is_stopped_keeps_what_was_known_at_once() {
+    void a_past_incident_is_chosen_from_a_list() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        const auto busy = std::make_shared<Busy>(console.feed().liveHlc());
+        const std::int64_t now = console.feed().liveHlc(), hour = 3'600'000'000'000;
+        const auto recorded = std::make_shared<tests::RecordedCluster>();
+        recorded->now_hlc = now;
+        recorded->marks = {view::outage_event(base::NodeId::of("T"), {now - 5 * hour, now - 4 * hour, false}),
+                           view::outage_event(base::NodeId::of("T"), {now - 2 * hour, now - hour, true})};
+        console.context().executor->setClient(recorded);
+        console.context().navigator->run(QStringLiteral("report.list"));
+        ReportWindow* window = made(console);
+        QVERIFY(window);
+        auto* list = window->findChild<QComboBox*>(QStringLiteral("reportIncidents"));
+        QTRY_COMPARE(list->count(), 2);
+        QVERIFY2(list->itemText(0).contains(QStringLiteral("the daemon was stopped")), qPrintable(list->itemText(0)));
+        list->hidePopup();
+        QTest::keyClick(list, Qt::Key_End);
+        QVERIFY(made(console));
+        const QString text = textOf(*window->report());
+        QVERIFY2(text.contains(QStringLiteral("crashed or was killed")) && !text.contains(QStringLiteral("was stopped")), qPrintable(text));
+        console.context().executor->setClient(nullptr);
+    }
+
+    void a_slow_report_can_be_stopped_and_asked_for_again() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const auto busy = std::make_shared<Busy>();
         console.context().executor->setClient(busy);
         console.context().navigator->run(QStringLiteral("report.incident"));
         auto* window = console.find<ReportWindow>(QStringLiteral("reportWindow"));
         QVERIFY(window);
-        const auto shown = [&] { return window->findChild<QTextBrowser*>()->toPlainText(); };
-        QTRY_VERIFY_WITH_TIMEOUT(shown().contains(QStringLiteral("went down")), 10'000);
-        QTRY_VERIFY(console.text(QStringLiteral("reportLooks")).contains(QStringLiteral("look 1 of ")));
+        QTRY_VERIFY(window->findChild<QPushButton*>(QStringLiteral("reportStop"))->isVisible());
         QVERIFY(!window->report() && !console.find<QPushButton>(QStringLiteral("reportPdf"))->isEnabled());
         QVERIFY(console.press(QStringLiteral("reportStop")));
-        QVERIFY(window->report() && textOf(*window->report()).contains(QStringLiteral("The reading was stopped")));
-        QVERIFY(shown().contains(QStringLiteral("went down")));
+        QTRY_VERIFY(busy->stopped);
+        QVERIFY(!window->report());
         busy->quiet = true;
         QVERIFY(console.press(QStringLiteral("reportStop")));  // "Read it all"
         QVERIFY(made(console) && textOf(*window->report()).contains(QStringLiteral("What was wrong")));

@@ -8,6 +8,7 @@
 
 #include "client/fake_cluster.h"
 #include "client/report/incident.h"
+#include "client/report/recorded_cluster.h"
 #include "console/places/timeline/timeline_scenes.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/payments_model.h"
@@ -25,39 +26,18 @@ namespace {
 
 constexpr std::int64_t a_second = 1'000'000'000;
 
-// Tells what the script wrote: the payments as they stand now, and any moment.
-class ScriptedCluster : public FakeCluster {
+// The payments and node events of a script.
+class ScriptedCluster : public RecordedCluster {
   public:
-    explicit ScriptedCluster(const std::vector<events::Event>& log) : m_log(log) {
-        for (const auto& event : log) m_now.fold(event);
-    }
-    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
-        const auto dots = filter.find("..");
-        client::TransactionList found;
-        for (std::size_t i = m_now.size(); i-- > 0;) {
-            const std::string begun = view::utc_text(m_now.at(i).begun_hlc);
-            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2))
-                found.transactions.push_back(m_now.find(m_now.at(i).xid));
+    explicit ScriptedCluster(const std::vector<events::Event>& log) {
+        view::View now;
+        for (const auto& event : log) {
+            now.fold(event);
+            if (event.kind == events::EventKind::suspend || event.kind == events::EventKind::resume) marks.push_back(event);
         }
-        return found;
+        for (std::size_t i = 0; i < now.size(); ++i) payments.push_back(now.find(now.at(i).xid));
+        now_hlc = now.last_hlc();
     }
-    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
-        client::PointInTime moment;
-        for (const auto& event : m_log)
-            if (event.hlc <= at) moment.state.push_back(event);
-        return moment;
-    }
-    base::Result<client::HistorySpan> history_span() override {
-        client::HistorySpan span;
-        for (const auto& event : m_log)
-            if (event.kind == events::EventKind::suspend || event.kind == events::EventKind::resume) span.marks.push_back(event);
-        return span;
-    }
-    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList{}; }
-
-  private:
-    const std::vector<events::Event>& m_log;
-    view::View m_now;
 };
 
 }  // namespace
