@@ -441,6 +441,7 @@ class PointInTimeTest : public QObject {
         QVERIFY(keyframes.catch_up(20'000));
         host.hold(true);
         QTRY_VERIFY(host.waits());
+        constexpr std::int64_t end = operators::Journal::end_of_time;
         QVERIFY(keyframes.before(end, {}).has_value());
         host.exchange_logs(other);
         QVERIFY(!keyframes.before(end, {}).has_value());
