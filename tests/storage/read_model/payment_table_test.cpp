@@ -424,5 +424,5 @@ class PaymentTableTest : public QObject {
     }
 };
 
-INDOUBT_TEST(PaymentTableTest)
+INDOUBT_TEST(PaymentTableTest);
 #include "payment_table_test.moc"
