@@ -109,9 +109,12 @@ if(INDOUBT_FUZZ)  # what is fuzzed must be instrumented, or the fuzzer is blind 
   add_compile_options(-fsanitize=fuzzer-no-link -fno-sanitize-recover=undefined)
 endif()
 
-add_library(backend_std STATIC ${PROJECT_SOURCE_DIR}/packaging/cmake/precompiled.cpp)
-target_link_libraries(backend_std PRIVATE indoubt_settings)
-indoubt_precompile(backend_std ${PROJECT_SOURCE_DIR}/packaging/cmake/backend_precompiled.h)
+foreach(target backend_std backend_std_soon)
+  add_library(${target} STATIC ${PROJECT_SOURCE_DIR}/packaging/cmake/precompiled.cpp)
+  target_link_libraries(${target} PRIVATE indoubt_settings)
+  indoubt_precompile(${target} ${PROJECT_SOURCE_DIR}/packaging/cmake/backend_precompiled.h)
+endforeach()
+target_link_libraries(backend_std_soon PRIVATE indoubt_compile_soon)
 
 # AUTOMOC for a target of these sources. What it makes is compiled together with the folder's other files, which have read the same
 # headers. CMake 3.25 runs moc again when a file that it has read changes, and so not for a new one: then what says that it is up to date is
@@ -178,6 +181,9 @@ function(indoubt_library folder)
     target_link_libraries(${name} PUBLIC ${A_ARROWS} ${A_LIBRARIES} PRIVATE indoubt_settings ${A_PRIVATE_LIBRARIES})
     if(A_COMPILE_SOON AND INDOUBT_UNITY)
       target_link_libraries(${name} PRIVATE indoubt_compile_soon)
+      if(INDOUBT_PCH)
+        target_precompile_headers(${name} REUSE_FROM backend_std_soon)
+      endif()
     elseif(A_RUN_FAST)
       target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O2>)
     elseif(INDOUBT_PCH)
