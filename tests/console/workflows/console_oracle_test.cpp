@@ -142,7 +142,7 @@ class ConsoleOracleTest : public QObject {
             Entry& one = anyEntry();
             client::OrderRequest action;
             action.xid = one.xid;
-            action.action = one.claimedBy.isEmpty() ? client::Action::claim : client::Action::release;
+            action.action = one.claimedBy.isEmpty() ? client::Action::claim : client::Action::release_claim;
             action.actor = !one.claimedBy.isEmpty() ? one.claimedBy.toStdString() : below(2) == 0 ? "ana" : "ben";
             QVERIFY(m_cluster.client().order(action).ok());
             one.claimedBy = one.claimedBy.isEmpty() ? QString::fromStdString(action.actor) : QString();
@@ -247,7 +247,8 @@ class ConsoleOracleTest : public QObject {
             compareDesk(question);
             const Entry one = anyEntry();
             const QString word = i % 2 == 0 ? one.reference : one.debtor.section(u' ', -1);
-            comparePalette({word, [&](const Entry& e) { return e.reference == word || e.debtor.endsWith(word); }});
+            const bool holder = word == "Lindholm";  // of the account that every payment debits
+            comparePalette({word, [&](const Entry& e) { return holder || e.reference == word || e.debtor.endsWith(word); }});
         }
         m_model->setSort({});
         m_model->setFilter({});
