@@ -23,13 +23,13 @@ class RangeSource final : public summary::Source {
     Result<> notable(summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit) override {
         for (const auto& payment : m_reading.live())
             if (payment->begun_hlc >= begun.from_hlc && payment->begun_hlc <= begun.until_hlc) visit(payment);
-        return m_reading.file() ? read_model::scan_notable(*m_reading.file(), begun, active_hlc, visit) : base::Ok{};
+        return m_reading.file() ? m_reading.checked(read_model::scan_notable(*m_reading.file(), begun, active_hlc, visit)) : base::Ok{};
     }
     Result<> ordinary(summary::Span begun, const summary::VisitPayment& visit) override {
-        return m_reading.file() ? read_model::scan_ordinary(*m_reading.file(), begun, visit) : base::Ok{};
+        return m_reading.file() ? m_reading.checked(read_model::scan_ordinary(*m_reading.file(), begun, visit)) : base::Ok{};
     }
     Result<> tallies(summary::Span begun, const summary::VisitTally& visit) override {
-        return m_reading.file() ? read_model::scan_tallies(*m_reading.file(), begun, visit) : base::Ok{};
+        return m_reading.file() ? m_reading.checked(read_model::scan_tallies(*m_reading.file(), begun, visit)) : base::Ok{};
     }
     Result<> actions(summary::Span span, const std::function<void(view::GivenOrder)>& visit) override {
         const auto read = read_audit(m_host, m_reading, {.range = {span.from_hlc, {span.until_hlc + 1, {}, 0, 0}}}, visit);
@@ -37,10 +37,11 @@ class RangeSource final : public summary::Source {
     }
     Result<> alerts(const summary::VisitEvent& visit) override {
         if (!m_reading.file()) return base::Ok{};
-        return read_model::scan_actions(*m_reading.file(), {.topic = read_model::ActionTopic::alert}, [&](const events::Event& event) {
+        const auto each = [&](const events::Event& event) {
             visit(event);
             return true;
-        });
+        };
+        return m_reading.checked(read_model::scan_actions(*m_reading.file(), {.topic = read_model::ActionTopic::alert}, each));
     }
     Result<> rejections(summary::Span span, const summary::VisitEvent& visit) override {
         return m_host.journal().rejections(span.from_hlc, span.until_hlc, visit);

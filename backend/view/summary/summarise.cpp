@@ -31,11 +31,12 @@ constexpr std::int64_t made_good_ns = 60 * ns_per_second;  // after a repair; a 
 constexpr int around_most = 7;                             // each step reads twice as much: two hours
 constexpr std::size_t payments_listed = 25, transactions_listed = 100, causes_listed = 1000;
 
-// Keeps the first `most` payments: open damage, other forced ones, open ones, then by begin.
-void keep_first(std::vector<view::Transaction>& first, const view::Transaction& payment, std::size_t most) {
-    const auto rank = [](const view::Transaction& t) {
-        return std::tuple(!t.damage_open(), !was_forced(t), !t.open(), t.begun_hlc, t.xid);
-    };
+// Open damage, other forced payments, open ones, then by begin.
+auto payment_rank(const view::Transaction& t) { return std::tuple(!t.damage_open(), !was_forced(t), !t.open(), t.begun_hlc, t.xid); }
+auto transaction_rank(const view::Transaction& t) { return std::tuple(!t.open(), t.begun_hlc, t.xid); }
+
+template <class Rank>
+void keep_first(std::vector<view::Transaction>& first, const view::Transaction& payment, std::size_t most, Rank rank) {
     if (first.size() == most && rank(first.back()) < rank(payment)) return;
     first.insert(std::ranges::upper_bound(first, rank(payment), {}, rank), payment);
     if (first.size() > most) first.pop_back();
@@ -119,7 +120,7 @@ class PaymentPass {
         if (payment->damage)
             for (const auto& [currency, minor] : payment->damages()) add(state.damage, currency, minor);
         if (was_forced(*payment)) add_forced(m_result.forced, *payment);
-        keep_first(m_result.first, *payment, payments_listed);
+        keep_first(m_result.first, *payment, payments_listed, payment_rank);
     }
 
     // It had to wait for something that left no mark in the journal.
@@ -219,7 +220,7 @@ base::Result<> add_transactions(RangeSummary& result, Source& source, const Clus
         if (end_of(*transaction) < span.from_hlc) return;
         tally.add(*transaction);
         tally.seconds.clear();
-        keep_first(result.first, *transaction, transactions_listed);
+        keep_first(result.first, *transaction, transactions_listed, transaction_rank);
     };
     if (auto read = source.notable({0, span.until_hlc}, span.from_hlc - 1, each); !read) return read;
     if (auto read = source.ordinary({span.from_hlc - ordinary_ns, span.until_hlc}, each); !read) return read;

@@ -17,6 +17,7 @@
 
 #include "client/report/payment.h"
 #include "feed/actions/reports.h"
+#include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "shell/dialogs/time_jump.h"
 #include "shell/reports/report_page.h"
