@@ -170,15 +170,15 @@ class AuditTest : public QObject {
         QCOMPARE(listed.count("force ROLLBACK"), 6);
     }
 
-    // Nobody reads the log of a node that is down: that is said, and the rest is told.
-    void a_node_that_is_down_is_named() {
+    void the_log_of_a_node_that_is_down_is_included() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"account", "set", "DE37900000010000471108", "--alone", "on"}).code, 0);  // in the log of A
         QCOMPARE(daemon.ctl({"node", "stop", "A"}).code, 0);
         const Answer answer = daemon.json({"audit"});
-        QCOMPARE(actions(answer.json().value("orders").toArray()), QStringList{"stop node A"});
-        QVERIFY2(answer.json().value("missing").toString().contains("the log of A"), answer.text());
+        QCOMPARE(actions(answer.json().value("orders").toArray()), (QStringList{"stop node A", "set account"}));
+        QVERIFY2(answer.json().value("missing").toString().isEmpty(), answer.text());
+        QVERIFY2(answer.json().value("complete_until").toObject().value("reason").isNull(), answer.text());
         QCOMPARE(daemon.ctl({"node", "start", "A"}).code, 0);
         QCOMPARE(actions(orders(daemon)), (QStringList{"start node A", "stop node A", "set account"}));
         QVERIFY(daemon.json({"audit"}).json().value("missing").toString().isEmpty());

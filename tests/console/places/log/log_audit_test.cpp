@@ -59,6 +59,16 @@ class LogAuditTest : public QObject {
     }
 
   private slots:
+    void a_page_is_bounded_and_says_that_older_actions_follow() {
+        using namespace console::log;
+        const auto full = auditJoined({}, given(1, auditPageSize, "", false), false, {});
+        QVERIFY(!full->more);
+        const auto grown = auditJoined(*full, given(auditPageSize, auditPageSize + 5, "", true), false, {});
+        QVERIFY(grown->more);
+        QCOMPARE(grown->orders.size(), auditPageSize);
+        QCOMPARE(grown->orders.back().lsn, std::uint64_t{6});
+    }
+
     void an_empty_page_says_what_it_is_for_and_orders_appear_as_they_are_given() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
