@@ -200,8 +200,8 @@ class PaymentHistoryTest : public QObject {
                 const auto row = rows.extract(payment.xid);
                 aborted += payment.state == view::PaymentState::aborted ? 1 : 0;
                 committed += payment.state == view::PaymentState::committed ? 1 : 0;
-                if (!row && (payment.open() || payment.first_record_hlc == 0)) continue;  // it has left nothing on any disk
-                const std::string expected = facts_of(payment, payment.first_record_hlc, false);
+                if (!row && (payment.open() || live.seen_records(payment.xid).first_hlc == 0)) continue;  // it has left nothing on any disk
+                const std::string expected = facts_of(payment, live.seen_records(payment.xid).first_hlc, false);
                 const std::string stored = row ? facts_of(*row.mapped(), row.mapped()->begun_hlc, false) : "no row";
                 const std::int64_t late_ns = row ? row.mapped()->ended_hlc - payment.ended_hlc : 0;
                 if (stored != expected || std::abs(late_ns) > same_step_ns)

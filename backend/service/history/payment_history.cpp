@@ -53,30 +53,32 @@ constexpr std::uint64_t records_per_payment = 8;
 bool has_branch_in_doubt(const view::Transaction& payment) { return std::ranges::any_of(payment.branches, &view::Branch::in_doubt); }
 
 // A trace event can precede the first record. Lists use the record's time, so that a payment keeps its place when it moves to the file.
-view::TransactionPtr dated_by_log(view::TransactionPtr payment) {
-    if (payment->first_record_hlc == 0 || payment->first_record_hlc == payment->begun_hlc) return payment;
+view::TransactionPtr dated(view::TransactionPtr payment, std::int64_t first_record_hlc) {
+    if (first_record_hlc == 0 || first_record_hlc == payment->begun_hlc) return payment;
     auto copy = std::make_shared<view::Transaction>(*payment);
-    copy->begun_hlc = copy->first_record_hlc;
+    copy->begun_hlc = first_record_hlc;
     return copy;
 }
 
 // The view's state of a finished payment, which also has what only trace events show. Null unless it agrees with the row.
 view::TransactionPtr with_trace(const view::View& view, const view::Transaction& row) {
     view::TransactionPtr seen = view.find(row.xid);
-    if (!seen || seen->open() || seen->first_record_hlc != row.begun_hlc || !seen->payment) return nullptr;
+    if (!seen || seen->open() || view.seen_records(row.xid).first_hlc != row.begun_hlc || !seen->payment) return nullptr;
     const bool agrees = seen->state == row.state && seen->refusal == row.refusal && seen->heuristic == row.heuristic &&
                         seen->damage == row.damage && seen->faulted == row.faulted && seen->claimed_by == row.claimed_by &&
                         seen->look_again_ns == row.look_again_ns && seen->told_hlc == row.told_hlc && seen->last_hlc >= row.order_hlc &&
                         !seen->order == !row.order;
-    return agrees ? dated_by_log(std::move(seen)) : nullptr;
+    return agrees ? dated(std::move(seen), row.begun_hlc) : nullptr;
 }
 
 // The latest change that the view may not show: to a payment that it has evicted, or of which it may have only a fragment.
 std::int64_t latest_partial_change(const view::View& view) {
     std::int64_t hlc = view.omitted_hlc();
-    for (std::size_t i = 0; i < view.size(); ++i)
-        if (const view::Transaction& payment = view.at(i); !payment.begin_logged && payment.first_record_hlc != 0)
+    for (std::size_t i = 0; i < view.size(); ++i) {
+        const view::Transaction& payment = view.at(i);
+        if (const view::SeenRecords seen = view.seen_records(payment.xid); !seen.begin && seen.first_hlc != 0)
             hlc = std::max(hlc, payment.changed_hlc());
+    }
     return hlc;
 }
 
@@ -97,19 +99,19 @@ Result<LiveSet> live_set(const view::View& view, read_model::Snapshot* file, std
     LiveSet live;
     for (std::size_t i = 0; i < view.size(); ++i) {
         const view::Transaction& payment = view.at(i);
-        const bool newer =
-            payment.changed_hlc() > watermark_hlc || payment.first_record_hlc > newest_record_hlc || unsynced.contains(payment.xid);
+        const view::SeenRecords seen = view.seen_records(payment.xid);
+        const bool newer = payment.changed_hlc() > watermark_hlc || seen.first_hlc > newest_record_hlc || unsynced.contains(payment.xid);
         bool is_live = newer || payment.open();
-        if (!payment.begin_logged) {
+        if (!seen.begin) {
             const auto found = file ? file->find(payment.xid) : Result<view::TransactionPtr>(view::TransactionPtr());
             if (!found) return found.error();
             const view::TransactionPtr& row = *found;
-            const bool logged = payment.first_record_hlc != 0;
-            const bool whole = row ? logged && payment.first_record_hlc <= row->begun_hlc : payment.payment || has_branch_in_doubt(payment);
+            const bool logged = seen.first_hlc != 0;
+            const bool whole = row ? logged && seen.first_hlc <= row->begun_hlc : payment.payment || has_branch_in_doubt(payment);
             is_live = (whole || has_branch_in_doubt(payment)) && (newer || !row || row->open());
             if (!whole && logged) live.fragment_hlc = std::max(live.fragment_hlc, payment.changed_hlc());
         }
-        if (is_live) live.payments.push_back(dated_by_log(view.find(payment.xid)));
+        if (is_live) live.payments.push_back(dated(view.find(payment.xid), seen.first_hlc));
     }
     std::ranges::sort(live.payments, {}, [](const view::TransactionPtr& payment) { return payment->xid; });
     return live;

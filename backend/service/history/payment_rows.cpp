@@ -182,7 +182,7 @@ view::TransactionPtr RowFold::fold(const Xid& xid, const PaymentRecords& records
         for (const events::Event& event : merged) alone.fold(event);
         folded = alone.find(xid);
     }
-    if (!folded || folded->first_record_hlc == 0) return nullptr;
+    if (!folded || std::ranges::none_of(all, [](const events::Event& one) { return one.record() != nullptr; })) return nullptr;
     // Nothing would ever finish an undecided payment that no log has, except the restart of its only manager.
     const bool in_no_log = std::ranges::all_of(all, [](const events::Event& one) { return one.lsn == 0; });
     if (in_no_log && folded->open() && !is_only_manager(m_context.shape(), xid.coordinator)) return nullptr;

@@ -162,8 +162,9 @@ void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
 void TraceFold::fold_append(const Event& event, Transaction& tx, Slot slot) {
     const auto* record = event.record();
     if (!record) return;
-    if (tx.first_record_hlc == 0 || event.hlc < tx.first_record_hlc) tx.first_record_hlc = event.hlc;
-    if (record->kind == RecordKind::begin) tx.begin_logged = true;
+    SeenRecords& seen = m_payments.edit(slot).seen;
+    if (seen.first_hlc == 0 || event.hlc < seen.first_hlc) seen.first_hlc = event.hlc;
+    if (record->kind == RecordKind::begin) seen.begin = true;
     if (!event.durable) {
         m_records.take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
         if (record->kind == RecordKind::decision && record->coordinator && record->outcome == Outcome::abort && tx.reason.empty())

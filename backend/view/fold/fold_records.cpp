@@ -207,7 +207,8 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             if (record.at_ns != 0 && record.at_ns < hlc && (m_nodes.shape() ? !m_nodes.shape()->manages(tx.xid.coordinator) : record.payment && record.payment->legs.empty())) {
                 branch.prepared_hlc = record.at_ns;
                 tx.begun_hlc = std::min(tx.begun_hlc, record.at_ns);
-                tx.first_record_hlc = std::min(tx.first_record_hlc, record.at_ns);
+                std::int64_t& first_hlc = m_payments.edit(slot).seen.first_hlc;
+                first_hlc = std::min(first_hlc, record.at_ns);
             }
             m_locks.stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::prepared, hlc);
@@ -305,7 +306,7 @@ void RecordFold::take_back(NodeId node, const events::Record& record, std::int64
     Transaction& tx = m_payments.edit(slot);
     m_changed.push_back(tx.xid);
     if (record.kind == RecordKind::begin) {
-        tx.begin_logged = false;
+        m_payments.edit(slot).seen.begin = false;
         m_flow.uncount_begin();
         m_lifecycle.never_began(tx, hlc);
     } else if (record.kind == RecordKind::end) {

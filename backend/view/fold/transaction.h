@@ -77,6 +77,12 @@ struct Accepted {
     friend bool operator==(const Accepted&, const Accepted&) = default;
 };
 
+// What a view has seen of a payment's records.
+struct SeenRecords {
+    std::int64_t first_hlc = 0;  // `begun_hlc` without trace events, as the logs have it; 0: no record was seen
+    bool begin = false;          // its BEGIN was seen, and has not been lost in a crash
+};
+
 struct Transaction {
     Xid xid;
     PaymentPtr payment;                      // null until something that carries it was seen (a branch's own legs at worst)
@@ -103,8 +109,6 @@ struct Transaction {
     std::int64_t ended_hlc = 0;              // settled everywhere: since then it is not open
     std::int64_t in_doubt_hlc = 0;           // first branch prepared without a decision known at it
     std::int64_t last_hlc = 0;
-    std::int64_t first_record_hlc = 0;       // `begun_hlc` without trace events, as the logs have it; 0: no record was seen
-    bool begin_logged = false;               // its BEGIN record was seen, and has not been lost in a crash
     std::uint32_t events = 0, messages = 0, forced_writes = 0, repeats = 0;
     bool traced = false;                     // message events were seen: counts are complete
     Text last_event;                         // "COMMIT sent, 1 ACK", for the list

@@ -21,6 +21,7 @@ struct Said {
 // What the fold keeps of a payment, and what nobody else has to know.
 struct FoldedTransaction : Transaction {
     std::shared_ptr<const std::vector<Said>> said;  // in the order of time (fold_orders.cpp); null: nothing
+    SeenRecords seen;
     bool only_submitted = false;                    // its submission is the only event so far
 };
 

@@ -101,6 +101,11 @@ std::size_t View::index_of(const Xid& xid) const {
     return slot == TransactionTable::none ? npos : m_state->payments.index_of(slot);
 }
 
+SeenRecords View::seen_records(const Xid& xid) const {
+    const auto slot = m_state->payments.find(xid);
+    return slot == TransactionTable::none ? SeenRecords() : m_state->payments.get(slot)->seen;
+}
+
 std::uint64_t View::dropped() const { return m_state->payments.dropped(); }
 std::int64_t View::omitted_hlc() const { return m_state->payments.omitted_hlc(); }
 

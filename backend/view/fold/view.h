@@ -181,6 +181,7 @@ class View {
     void recall(std::vector<TransactionPtr> payments);
     std::size_t index_of(const Xid& xid) const;               // npos: not known
     static constexpr std::size_t npos = static_cast<std::size_t>(-1);
+    SeenRecords seen_records(const Xid& xid) const;
     std::uint64_t dropped() const;
     std::int64_t omitted_hlc() const;                         // the latest change to a payment that had left, or has left since; 0: none
     // The records of payments that a node has appended, and has neither synced nor been restarted without. Oldest first.
