@@ -108,8 +108,9 @@ view::Filter reserving_filter() { return view::with_account("/reserved"); }
 
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key) {
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
-    auto found = in_the_view(host.hub().snapshot(), has_key);
-    if (std::ranges::all_of(found, [](const auto& one) { return aborted(*one) || !one->begin_logged; })) {
+    const view::View now = host.hub().snapshot();
+    auto found = in_the_view(now, has_key);
+    if (std::ranges::all_of(found, [&](const auto& one) { return aborted(*one) || !now.seen_records(one->xid).begin; })) {
         auto all = in_the_history(host, view::with_reference(key), has_key);
         if (!all) return all.error();
         found = std::move(all).value();

@@ -36,8 +36,9 @@ PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {
 }
 
 PastTransaction find_payment(Host& host, const Xid& xid) {
-    const auto in_hub = host.hub().find(xid);
-    if (in_hub && in_hub->begin_logged) return {in_hub, true, {}};
+    const view::View now = host.hub().snapshot();
+    const auto in_hub = now.find(xid);
+    if (now.seen_records(xid).begin) return {in_hub, true, {}};
     // What the hub has of the payment may be newer than the file.
     auto reading = host.history().read(in_hub ? PaymentHistory::Needs::actions : PaymentHistory::Needs::payments);
     const auto row = reading ? reading->find(xid) : Result<view::TransactionPtr>(reading.error());
