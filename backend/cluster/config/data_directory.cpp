@@ -139,7 +139,7 @@ void DataDirectory::remember(const Started& started) const {
     if (file) std::filesystem::rename(fresh, m_path / storage::protocol_file, code);
 }
 
-// Released versions kept a search index beside the log of each manager.
+// Released versions kept an index of operator actions, and a search index beside the log of each manager.
 void DataDirectory::remove_obsolete_files(const events::ClusterShape& shape) const {
     std::error_code ignored;
     for (const char* name : {"orders.index", "orders.index-wal", "orders.index-shm"}) std::filesystem::remove(m_path / name, ignored);
