@@ -32,8 +32,7 @@ PaymentSource PaymentSource::withFilter(std::string filter) const {
 client::PageRequest PaymentSource::request() const {
     constexpr std::int64_t ns_per_ms = 1'000'000;
     client::PageRequest asked;
-    // An older service ignores `actor`, so claimed:me is also spelled out.
-    asked.filter = view::filter_naming(view::filter_in_utc(m_filter, m_zone, QDateTime::currentMSecsSinceEpoch() * ns_per_ms), m_actor);
+    asked.filter = view::filter_in_utc(m_filter, m_zone, QDateTime::currentMSecsSinceEpoch() * ns_per_ms);
     asked.order = m_order;
     asked.actor = m_actor;
     asked.watched.assign(m_watched->begin(), m_watched->end());
