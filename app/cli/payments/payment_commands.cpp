@@ -305,7 +305,7 @@ Became became_now(client::OperatorClient& client, const std::string& run) {
         using Reason = view::CompleteUntil::Reason;
         const Reason reason = found ? found->complete_until.reason : Reason::other_service;
         now.indexing |= reason == Reason::behind || reason == Reason::rebuilding;
-        now.exact = now.exact && reason == Reason::none;
+        now.exact = now.exact && reason == Reason::none && found->matched.has_value();
         return found ? found->matched.value_or(found->transactions.size()) : 0;
     };
     now.committed = count("state:committed"), now.aborted = count("state:aborted"), now.open = count("is:open");

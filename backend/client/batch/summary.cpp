@@ -177,7 +177,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     // The selection stands without the count, so a failure here must not prevent the action.
     const view::CompleteUntil uncounted{0, view::CompleteUntil::Reason::other_service, 0,
                                         msg("the finished payments could not be counted")};
-    summary.complete_until = view::earlier_of(summary.complete_until, total ? total->complete_until : uncounted);
+    summary.complete_until = view::earlier_of(summary.complete_until, total && total->matched ? total->complete_until : uncounted);
     if (total) summary.over_before = std::max<std::uint64_t>(total->matched.value_or(0), summary.payments()) - summary.payments();
     return summary;
 }
