@@ -185,8 +185,6 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     m_generation = status.generation;
     if (status.usable) {
         auto file = read_model::Snapshot::open(m_run->path, cancelled);
-        std::error_code unknown;
-        if (!file && !std::filesystem::exists(m_run->path, unknown) && !unknown) return base::data_loss(file.error().message);
         if (!file) return file.error();
         if (m_run->follower.status().generation != m_generation) return base::data_loss(msg("the history does not match the logs"));
         m_file = std::move(*file);
