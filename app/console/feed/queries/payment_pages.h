@@ -34,7 +34,6 @@ class PaymentPages : public QObject {
     void setActive(bool active);             // false: the list is hidden, and is not refreshed
     // While held, rows keep their places and are updated in place; new ones are counted in pending() until the release.
     void setHeld(bool held);
-    bool held() const { return m_held; }
     int pending() const { return m_pending; }
 
     int size() const { return static_cast<int>(m_rows.size()); }  // the rows read so far
@@ -45,7 +44,6 @@ class PaymentPages : public QObject {
 
     bool asked() const { return m_asked; }
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
-    bool hasMore() const { return m_more; }                                           // further rows follow the last one
     bool settled() const;                                                             // answered and counted, and the visible rows are read
     std::optional<std::uint64_t> total() const { return m_total; }                    // all matches; absent until they are counted
     bool counting() const { return m_asked && m_counts && !m_counted && !failed(); }  // an older service may never give a total
