@@ -154,7 +154,8 @@ void Journal::write(When when) {
             msg("the journal cannot be written, so recent outages, faults and rejections are missing: %1", written.error().message);
         warn(m_write_error);
     }
-    if (m_unwritten.node_events.size() + m_unwritten.rejections.size() + m_unwritten.faulted.size() > unwritten_entries_max) {
+    if (m_unwritten.node_events.size() + m_unwritten.rejections.size() + m_unwritten.lost_records.size() + m_unwritten.faulted.size() >
+        unwritten_entries_max) {
         m_lost_until_hlc = m_host.now_ns();
         m_unwritten = {.lost_until_hlc = m_lost_until_hlc};
     }
