@@ -17,7 +17,6 @@ namespace indoubt::read_model {
 namespace {
 
 constexpr std::size_t checksum_bytes = 4;
-constexpr std::size_t xid_number_bytes = 16;
 
 void append_big_endian(std::string& out, std::uint64_t value, std::size_t bytes) {
     while (bytes-- > 0) out += static_cast<char>(value >> (8 * bytes) & 0xff);
@@ -113,14 +112,6 @@ std::string xid_key(const Xid& xid) {
     append_big_endian(key, std::uint64_t{xid.incarnation} << 32 | xid.cluster, 8);
     append_big_endian(key, xid.counter, 8);
     return key;
-}
-
-Xid xid_of_key(std::string_view key) {
-    if (key.size() <= xid_number_bytes) return {};
-    const std::string_view numbers = key.substr(key.size() - xid_number_bytes);
-    return {NodeId::of(key.substr(0, key.size() - xid_number_bytes - 1)),
-            static_cast<base::Incarnation>(read_big_endian(numbers.substr(0, 4))), read_big_endian(numbers.substr(8)),
-            static_cast<std::uint32_t>(read_big_endian(numbers.substr(4, 4)))};
 }
 
 std::string encode_payment(const view::Transaction& payment) {

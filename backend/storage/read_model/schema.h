@@ -60,7 +60,6 @@ view::Transaction route_of(const view::Transaction& payment);
 
 // The value of payment.xid. Keys sort as their XIDs do.
 std::string xid_key(const Xid& xid);
-Xid xid_of_key(std::string_view key);
 
 // The value of body.data and route.data. It has a checksum, because SQLite does not detect a changed byte in a value.
 std::string encode_payment(const view::Transaction& payment);
