@@ -135,7 +135,7 @@ void AlertEvaluator::add_gauge(const rules::Rule& rule, std::int64_t since_ns) {
 
 void AlertEvaluator::run() {
     if (std::exchange(m_first_run, false)) return resume_firing(first_reading_most);
-    if (!m_schedule) resume_firing({});
+    if (!m_resumed) resume_firing({});
     {
         // A repaired file takes effect even if no client lists the rules.
         std::lock_guard lock(m_mutex);
@@ -257,6 +257,8 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
         for (const auto& [name, since_ns] : known)
             if (const auto kept = m_gauges.find(name); kept != m_gauges.end() && !m_changed_early.contains(name))
                 kept->second.gauge.resume(since_ns);
+        // The file may never catch up. To report an acknowledged failure again is better than to miss a new one.
+        if (!m_schedule && reading && reading->complete_until().reason == view::CompleteUntil::Reason::unwritable) m_schedule.emplace();
         return;
     }
     std::vector<Record> again;
@@ -266,7 +268,8 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
             if (notified.first.firing && !known.contains(name)) again.push_back(notified.second);
             m_last.emplace(name, notified.first);
         }
-        m_schedule = std::move(schedule);
+        m_resumed = true;
+        if (!m_changed_early.contains(schedule_alert_rule)) m_schedule = std::move(schedule);
         if (m_unreadable.code == base::ErrorCode::ok) take_up();
     }
     for (const Record& note : again) (void)write(note, Repeat::yes);
@@ -336,7 +339,7 @@ void AlertEvaluator::notify_transitions() {
     std::lock_guard lock(m_mutex);
     for (Turn& turn : m_turns) {
         if (std::exchange(turn.dispatched, true)) continue;
-        if (!m_schedule) m_changed_early.insert(turn.alert.rule);
+        if (!m_resumed) m_changed_early.insert(turn.alert.rule);
         std::vector<rules::ChannelKind> channels = turn.notify_via;
         if (!turn.alert.firing)
             for (const rules::ChannelKind channel : m_notified.channels(turn.alert.rule, turn.alert.since_ns))

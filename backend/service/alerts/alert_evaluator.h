@@ -89,10 +89,10 @@ class AlertEvaluator {
     Host& m_host;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
-    bool m_first_run = true;                // the task only
-    std::set<std::string> m_changed_early;  // the task only: rules that fired or resolved before their past was read
-    mutable std::mutex m_mutex;             // what follows
-    base::Clock::Time m_next_reload;        // of a rule file that is unreadable
+    bool m_first_run = true, m_resumed = false;  // the task only
+    std::set<std::string> m_changed_early;       // the task only: rules that fired or resolved before their past was read
+    mutable std::mutex m_mutex;                  // what follows
+    base::Clock::Time m_next_reload;             // of a rule file that is unreadable
     base::Error m_unreadable{base::ErrorCode::ok, {}};
     rules::Book m_book;
     std::map<std::string, Kept> m_gauges;

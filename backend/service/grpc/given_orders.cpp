@@ -9,7 +9,8 @@
 
 namespace indoubt::operators {
 
-grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply) {
+grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply,
+                         const std::function<bool()>& cancelled) {
     constexpr auto page_time_max = std::chrono::milliseconds(1500);  // then the page is sent, and the client continues
     AuditQuery query{{.from_hlc = request.from_hlc()}, request.filter()};
     if (request.until_hlc() != 0) query.range.before.hlc = request.until_hlc();
@@ -18,7 +19,7 @@ grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::L
         if (!delivered) return to_status(bad_page_token());
         query.range.before = *delivered;
     }
-    auto reading = host.history().read(PaymentHistory::Needs::actions);
+    auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
     if (!reading) return to_status(reading.error());
     const std::size_t limit = page_rows(request.limit());
     const auto deadline = std::chrono::steady_clock::now() + page_time_max;

@@ -21,7 +21,8 @@
 
 namespace indoubt::operators {
 
-grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply);
+grpc::Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply,
+                         const std::function<bool()>& cancelled = {});
 grpc::Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::ListParkedReply& reply);
 Result<> withdraw_scheduled(Host& host, const v1::WithdrawParkedRequest& request, v1::WithdrawParkedReply& reply);
 

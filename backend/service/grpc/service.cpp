@@ -183,7 +183,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         });
     }
     ServerUnaryReactor* ListOrders(CallbackServerContext* context, const v1::ListOrdersRequest* request, v1::ListOrdersReply* reply) override {
-        return query(m_audit, context, request, [this, request, reply] { return list_orders(m_host, *request, *reply); }, *reply->mutable_coverage());
+        const auto given_up = [context] { return context->IsCancelled(); };
+        return query(m_audit, context, request, [this, request, reply, given_up] { return list_orders(m_host, *request, *reply, given_up); }, *reply->mutable_coverage());
     }
     ServerUnaryReactor* KeepTrace(CallbackServerContext* context, const v1::KeepTraceRequest* request, v1::KeepTraceReply* reply) override {
         return on(m_queries, context, request, [this, request, reply] {
