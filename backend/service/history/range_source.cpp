@@ -50,7 +50,8 @@ class RangeSource final : public summary::Source {
     std::vector<events::Event> records_of(const Xid& xid) override {
         std::map<events::Position, events::Event> all;
         for (auto& event : m_host.hub().events_of(xid)) all.emplace(events::position(event), std::move(event));
-        for (auto& event : m_host.past_payment(xid, true).events) all.emplace(events::position(event), std::move(event));
+        for (auto& event : m_host.past_payment(xid, std::exchange(m_wait_for_indexes, false)).events)
+            all.emplace(events::position(event), std::move(event));
         std::vector<events::Event> records;
         records.reserve(all.size());
         for (auto& [position, event] : all) records.push_back(std::move(event));
@@ -65,6 +66,7 @@ class RangeSource final : public summary::Source {
   private:
     Host& m_host;
     HistoryReading& m_reading;
+    bool m_wait_for_indexes = true;  // once is enough, because the reading does not advance
 };
 
 view::CompleteUntil journal_bound(const Journal& journal, std::int64_t from_hlc) {

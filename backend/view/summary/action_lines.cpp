@@ -2,6 +2,8 @@
 #include "view/summary/action_lines.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <utility>
 
 #include "view/audit/order_result.h"
 
@@ -28,18 +30,25 @@ void ActionLines::add(const view::GivenOrder& order) {
     }
     group->first = order;
     if (order.facts.rejection.bulk) group->rejected = std::max<std::uint64_t>(group->rejected, order.facts.rejection.number);
-    if (group->payments.insert(order.xid).second) ++group->results[view::shown_result(order)];
-    if (group->payments.size() <= named_most) group->named[order.xid] = order;
+    if (!bulk && group->payments > named_most && std::abs(group->seen_since_hlc - order.hlc) > pause_ns) {
+        group->seen_before = std::exchange(group->seen, {});
+        group->seen_since_hlc = order.hlc;
+    }
+    if (group->seen.insert(order.xid).second && !group->seen_before.contains(order.xid)) {
+        ++group->payments;
+        ++group->results[view::shown_result(order)];
+    }
+    if (group->payments <= named_most) group->named[order.xid] = order;
 }
 
 Actions ActionLines::result() const {
     Actions actions{{}, m_more, m_records};
     for (auto group = m_groups.rbegin(); group != m_groups.rend(); ++group) {
-        if (group->payments.size() <= named_most && group->rejected <= group->payments.size()) {
+        if (group->payments <= named_most && group->rejected <= group->payments) {
             for (const auto& [xid, order] : group->named) actions.lines.push_back({order, 1, {{view::shown_result(order), 1}}});
             continue;
         }
-        actions.lines.push_back({group->first, std::max<std::uint64_t>(group->payments.size(), group->rejected)});
+        actions.lines.push_back({group->first, std::max<std::uint64_t>(group->payments, group->rejected)});
         for (const auto& [text, payments] : group->results) actions.lines.back().results.push_back({text, payments});
     }
     std::ranges::stable_sort(actions.lines, {}, [](const ActionLine& line) { return line.order.hlc; });

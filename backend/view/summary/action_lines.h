@@ -22,7 +22,10 @@ class ActionLines {
   private:
     struct Group {
         view::GivenOrder first;
-        std::set<base::Xid> payments = {};
+        std::uint64_t payments = 0;
+        // The records of one payment are close in time, so a group without the key of a bulk action forgets its payments again.
+        std::set<base::Xid> seen = {}, seen_before = {};
+        std::int64_t seen_since_hlc = 0;
         std::uint64_t rejected = 0;  // of a rejected bulk action, whose records are rate-limited
         std::map<Text, std::uint64_t> results = {};
         std::map<base::Xid, view::GivenOrder> named = {};  // the first record of each of the first few payments

@@ -26,8 +26,8 @@ namespace {
 
 constexpr std::int64_t ordinary_ns = base::limits::stuck_after_ms * 1'000'000;  // the longest that an ordinary payment takes
 constexpr std::int64_t around_ns = 60 * ns_per_second;                          // read first on each side of the range
-constexpr std::int64_t goes_on_ns = 30 * ns_per_second;    // a cause this close to the edge of what was read may continue beyond it
-constexpr std::int64_t made_good_ns = 60 * ns_per_second;  // after a repair; a longer wait has another cause as well
+constexpr std::int64_t near_edge_ns = 30 * ns_per_second;  // a cause this close to the edge of what was read may continue beyond it
+constexpr std::int64_t catch_up_ns = 60 * ns_per_second;   // after a repair; a longer wait has another cause as well
 constexpr int around_most = 7;                             // each step reads twice as much: two hours
 constexpr std::size_t payments_listed = 25, transactions_listed = 100, causes_listed = 1000;
 
@@ -123,7 +123,7 @@ class PaymentPass {
         keep_first(m_result.first, *payment, payments_listed, payment_rank);
     }
 
-    // It had to wait for something that left no mark in the journal.
+    // It was delayed by something that the journal does not record.
     bool unexplained(const view::Transaction& payment) const {
         return view::had_to_wait(payment, 0, unending, m_now_hlc) && !explained(payment);
     }
@@ -133,7 +133,7 @@ class PaymentPass {
         const std::int64_t late_hlc = late_since(payment, m_now_hlc);
         return !m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
             const PastCause& one = m_breaks[place];
-            return one.since_hlc >= late_hlc || (one.until_hlc != 0 && end - one.until_hlc > made_good_ns) ||
+            return one.since_hlc >= late_hlc || (one.until_hlc != 0 && end - one.until_hlc > catch_up_ns) ||
                    !waited_for(payment, one, m_now_hlc);
         });
     }
@@ -145,8 +145,8 @@ class PaymentPass {
         m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
             const PastCause& one = m_breaks[place];
             // It ended before the repair or within a minute of it, so nothing else delayed it.
-            const bool made_good = one.until_hlc == 0 || end - one.until_hlc <= made_good_ns;
-            const bool meets = one.since_hlc <= m_span.until_hlc && (made_good ? end : one.until_hlc) >= m_span.from_hlc;
+            const bool caught_up = one.until_hlc == 0 || end - one.until_hlc <= catch_up_ns;
+            const bool meets = one.since_hlc <= m_span.until_hlc && (caught_up ? end : one.until_hlc) >= m_span.from_hlc;
             if (meets && waited_for(payment, one, m_now_hlc)) places.push_back(place);
             return true;
         });
@@ -174,9 +174,9 @@ class PaymentPass {
                 return std::ranges::any_of(
                     found, [&](const auto& one) { return one.cause.meets(m_span.from_hlc, m_span.until_hlc) && reaches(one.cause); });
             };
-            before = before && any([&](const CauseTotal& one) { return one.since_hlc - from < goes_on_ns; });
+            before = before && any([&](const CauseTotal& one) { return one.since_hlc - from < near_edge_ns; });
             after = after && until < m_now_hlc &&
-                    any([&](const CauseTotal& one) { return one.until_hlc == 0 || until - one.until_hlc < goes_on_ns; });
+                    any([&](const CauseTotal& one) { return one.until_hlc == 0 || until - one.until_hlc < near_edge_ns; });
         }
         return base::Ok{};
     }
