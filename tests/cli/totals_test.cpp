@@ -90,6 +90,7 @@ class TotalsTest : public QObject {
     void a_report_counts_every_payment_and_operator_action() {
         const Answer noted = m_daemon->ctl({"tx", "note", "--filter", "party:Lindholm", "checked", "--yes"});
         QVERIFY2(noted.code == 0, qPrintable(noted.out.right(300) + noted.err));
+        QTRY_COMPARE_WITH_TIMEOUT(list({"--filter", "is:mine"}).json().value("matched").toInt(), 1400, 30'000);
         const auto audited = [&] { return m_daemon->ctl({"audit", "--csv"}).out.count(",checked,"); };
         QVERIFY2(QTest::qWaitFor([&] { return audited() == 1400; }, 30'000), QByteArray::number(audited()));
         const Answer report = m_daemon->ctl({"report", "shift"});

@@ -150,14 +150,14 @@ Result<TransactionList> stream_payments(Target& target, const PageRequest& asked
     return all;
 }
 
-Result<TransactionList> list_by_pages(OperatorClient& client, const std::string& filter, std::size_t limit) {
+Result<TransactionList> list_by_pages(OperatorClient& client, const std::string& filter, std::size_t limit, const std::string& actor) {
     if (limit == 0) limit = default_list_rows;
     std::vector<view::TransactionPtr> rows;
     const auto keep = [&rows](const std::vector<view::TransactionPtr>& page) {
         rows.insert(rows.end(), page.begin(), page.end());
         return true;
     };
-    auto list = read_payment_pages(client, {filter}, limit, limit, keep, {});
+    auto list = read_payment_pages(client, {.filter = filter, .actor = actor}, limit, limit, keep, {});
     if (list) list->transactions = std::move(rows);
     return list;
 }

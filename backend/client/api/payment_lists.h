@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lists and exports of payments: the calls to one service, and what is built from pages. Internal to client.
+// Lists and exports of payments: the calls to one service, and what is built from pages.
 #pragma once
 #include <cstddef>
 #include <stop_token>
@@ -16,7 +16,7 @@ Result<TransactionList> page_of_payments(Target& target, const PageRequest& requ
 Result<TransactionList> stream_payments(Target& target, const PageRequest& request, const TakePayments& take, const std::stop_token& stop);
 
 // OperatorClient::list() and export_payments() by means of page(). The pages are not from one state of the history.
-Result<TransactionList> list_by_pages(OperatorClient& client, const std::string& filter, std::size_t limit);
+Result<TransactionList> list_by_pages(OperatorClient& client, const std::string& filter, std::size_t limit, const std::string& actor = {});
 Result<TransactionList> export_by_pages(OperatorClient& client, PageRequest request, const TakePayments& take, const std::stop_token& stop);
 
 }  // namespace indoubt::client
