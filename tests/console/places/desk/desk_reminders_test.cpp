@@ -216,8 +216,14 @@ class DeskRemindersTest : public QObject {
             claim.action = client::Action::claim;
             claim.actor = parts.session.actor();
             claim.idempotency_key = reference;
-            if (payments.size() == 4) claim.look_again_ns = cluster.client().clock()->now_hlc + 3'600'000'000'000;
             QVERIFY(cluster.client().order(claim).ok());
+            if (payments.size() < 4) continue;
+            client::OrderRequest reminder = claim;
+            reminder.action = client::Action::note;
+            reminder.reason = "call back";
+            reminder.idempotency_key = "reminder";
+            reminder.look_again_ns = cluster.client().clock()->now_hlc + 3'600'000'000'000;
+            QVERIFY(cluster.client().order(reminder).ok());
         }
         cluster.stop();
         QVERIFY(cluster.start(options).ok());
