@@ -47,7 +47,7 @@ class Run:
     def __init__(self, cluster, seed):
         self.cluster, self.random = cluster, random.Random(seed)
         self.payments, self.outages = [], []
-        self.submissions = 0
+        self.submissions = self.rejected = 0
         self.start()
         self.accounts = [Account(f"ACC{7001 + 113 * i}X{i}", "ABC"[i % 3], "EUR" if i < 5 else "USD", name) for i, name in enumerate(NAMES)]
         for account in self.accounts:
@@ -58,6 +58,7 @@ class Run:
         return self.cluster.do(f"{command} {shlex.join(arguments)}", exit_code)
 
     def start(self):
+        self.started_ns = time.time_ns()
         self.cluster.start("--no-story-accounts --memory-payments 10")
 
     def new_payment(self, funded=True):
@@ -90,7 +91,7 @@ class Run:
         else:
             action, payment.claimed_by = "claim", operator
         self.do(f"--as {operator} tx {action} {payment.xid}", *([f"call {len(payment.actions)}"] if action == "note" else []))
-        payment.actions.append((operator, action))
+        payment.actions.append((operator, "release claim" if action == "release" else action))
 
     def work(self):
         for _ in range(self.random.randint(11, 16)):
@@ -105,6 +106,9 @@ class Run:
         payment = self.submit_without_waiting()
         self.cluster.wait_for_node("T", "down")
         self.act(payment)
+        for _ in range(3):
+            expect("a submit without a coordinator succeeds", self.cluster.run(self.new_payment()[1]).exit_code == 0, False)
+            self.rejected += 1
         self.compare_lists()
         self.do("node restart T")
         payment.state = "committed"
@@ -147,10 +151,9 @@ class Run:
             with self.cluster.daemon:
                 self.cluster.daemon.kill()
             submit.kill()
-        killed_ns = time.time_ns()
-        time.sleep(1)  # the length of the outage
-        self.outages.append((killed_ns, time.time_ns()))
+        before = (self.started_ns, time.time_ns())
         self.start()
+        self.outages.append((*before, self.started_ns, time.time_ns()))
         self.wait_until_idle()
         paid = sum(p.minor * ((p.payee == payment.payee) - (p.payer == payment.payee)) for p in self.payments if p.state == "committed")
         surplus = self.do("account history", payment.payee.number)["posted_minor"] - OPENING_MINOR - paid
@@ -241,10 +244,19 @@ class Run:
             expect(f"the report's {state} payments", (totals[state][0], dict(totals[state][1])), (len(payments), money(payments)))
         charted = {series["name"]: sum(series["values"]) for series in report["plots"][0]["series"]}
         expect("the report's chart", charted, {state: totals[state][0] for state in ("committed", "aborted")})
-        self.compare_outages()
+        expect("the report's count of actions", report["action_records"], len(self.cluster.audit()))
+        expect("the report's rejected submissions", report["rejected"], self.rejected)
+        self.compare_outages("the report", report["causes"])
+        incidents = self.do("report list")["incidents"]
+        self.compare_outages("the list of incidents", [cause for incident in reversed(incidents) for cause in incident["causes"]])
 
-    def compare_outages(self):
-        pass
+    def compare_outages(self, where, causes):
+        """Each outage begins between the start before it and the kill, and ends during the next start."""
+        reported = [cause for cause in causes if cause["kind"] == "daemon-failed"]
+        expect(f"the number of outages in {where}", len(reported), len(self.outages))
+        for cause, (started, killed, restarted, ready) in zip(reported, self.outages):
+            times = [utc(started), cause["since"], utc(killed), utc(restarted), cause["until"], utc(ready)]
+            expect(f"an outage in {where}", times, sorted(times))
 
     def compare_rule_trial(self):
         trial = self.do("alert-rule try --when count>1000000 --filter currency:EUR")
