@@ -3,15 +3,28 @@
 
 #include <algorithm>
 #include <map>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "view/fold/obstacles.h"
+#include "view/fold/text_match.h"
 
 namespace indoubt::summary {
 
 namespace {
 
-// A fault that cuts a link is an outage already.
+// See the rule language in engine/runtime/faults.h. Held messages stay held after their rule is used up.
+bool lasts_until_cleared(const std::string& rule) {
+    const auto words = view::split_at(rule, ' ');
+    const auto has = [&](std::string_view word) {
+        return std::ranges::any_of(words, [&](std::string_view one) { return view::same_but_for_case(one, word); });
+    };
+    return has("hold") || has("always") || (!has("crash") && !has("drop") && !has("once") && !has("times"));
+}
+
+// No event says when a rule is used up, so such a fault is the point in time at which it was added. A fault that cuts a link is an outage
+// already.
 std::vector<CauseTotal> other_faults(const std::vector<events::Event>& marks) {
     std::vector<CauseTotal> faults;
     std::map<std::uint64_t, std::size_t> active;  // by id: the place in `faults`
@@ -21,8 +34,9 @@ std::vector<CauseTotal> other_faults(const std::vector<events::Event>& marks) {
         const events::Note& note = *mark.note();
         if (const auto ended = active.extract(note.count)) faults[ended.mapped()].until_hlc = mark.hlc;
         if (!begins || view::cut_of(note.text.english())) continue;
-        active[note.count] = faults.size();
-        faults.push_back({injected_fault, mark.node, {}, msg("fault: %1", note.text), mark.hlc});
+        const bool lasts = lasts_until_cleared(note.text.english());
+        if (lasts) active[note.count] = faults.size();
+        faults.push_back({injected_fault, mark.node, {}, msg("fault: %1", note.text), mark.hlc, lasts ? 0 : mark.hlc});
     }
     return faults;
 }
