@@ -39,7 +39,7 @@ workload::PaymentOrder order(int n) {
 }
 
 // "committed rejected duplicates suspected exit-code"
-QString summary(const Answer& answer) {
+QString import_counts(const Answer& answer) {
     QStringList parts;
     for (const char* key : {"committed", "rejected", "duplicates", "suspected"})
         parts << QString::number(answer.json().value(key).toInteger());
@@ -56,10 +56,10 @@ class DuplicatesTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const qint64 before = daemon.balance(shop);
         QList<Line> lines{{"W-1"}, {"W-2", shop, "200.00"}, {"W-3", payer, "300.00"}};  // by mistake the payer's own account
-        QCOMPARE(summary(daemon.json({"import", daemon.write("wages.csv", csv(lines))})), QString("2 1 0 0 1"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("wages.csv", csv(lines))})), QString("2 1 0 0 1"));
         lines[2].payee = shop;
         const Answer corrected = daemon.json({"import", daemon.write("corrected.csv", csv(lines))});
-        QCOMPARE(summary(corrected), QString("1 0 2 0 0"));
+        QCOMPARE(import_counts(corrected), QString("1 0 2 0 0"));
         const auto first = corrected.json().value("results").toArray().at(0).toObject();
         const auto earlier = first.value("earlier").toObject();
         QCOMPARE(earlier.value("id").toString(), QString("W-1"));
@@ -68,9 +68,9 @@ class DuplicatesTest : public QObject {
         QCOMPARE(earlier.value("xid").toString(), first.value("xid").toString());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
 
-        QCOMPARE(summary(daemon.json({"import", daemon.write("windows.csv", csv(lines, "\r\n"))})), QString("0 0 3 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("windows.csv", csv(lines, "\r\n"))})), QString("0 0 3 0 0"));
         std::reverse(lines.begin(), lines.end());
-        QCOMPARE(summary(daemon.json({"import", daemon.write("sorted.csv", csv(lines))})), QString("0 0 3 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("sorted.csv", csv(lines))})), QString("0 0 3 0 0"));
         const Answer words = daemon.ctl({"import", daemon.file("sorted.csv")});
         QVERIFY2(words.out.contains("paid before") && words.out.contains("Invoice 17, wages.csv"), words.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
@@ -80,9 +80,9 @@ class DuplicatesTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString file = daemon.write("twins.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}}));
-        QCOMPARE(summary(daemon.json({"import", file})), QString("3 0 0 0 0"));
-        QCOMPARE(summary(daemon.json({"import", file})), QString("0 0 3 0 0"));
-        QCOMPARE(summary(daemon.json({"import", daemon.write("fourth.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}, {"I-3"}}))})),
+        QCOMPARE(import_counts(daemon.json({"import", file})), QString("3 0 0 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", file})), QString("0 0 3 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("fourth.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}, {"I-3"}}))})),
                  QString("1 0 3 0 0"));
     }
 
@@ -92,13 +92,13 @@ class DuplicatesTest : public QObject {
         Line wage{"WAGE-7"};
         for (const char* date : {"2024-01-31", "2024-02-29", "2024-03-29"}) {
             wage.date = date;
-            QCOMPARE(summary(daemon.json({"import", daemon.write("wages.csv", csv({wage}))})), QString("1 0 0 0 0"));
+            QCOMPARE(import_counts(daemon.json({"import", daemon.write("wages.csv", csv({wage}))})), QString("1 0 0 0 0"));
         }
         // Also where the program that writes the file never counts its messages.
         for (const char* date : {"2024-01-31", "2024-02-29"}) {
             auto one = order(1);
             one.execution_date = date;
-            QCOMPARE(summary(daemon.json({"import", daemon.write("wages.xml", pain001_text({{one}}, {}))})), QString("1 0 0 0 0"));
+            QCOMPARE(import_counts(daemon.json({"import", daemon.write("wages.xml", pain001_text({{one}}, {}))})), QString("1 0 0 0 0"));
         }
     }
 
@@ -107,19 +107,19 @@ class DuplicatesTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         std::vector<workload::PaymentOrder> orders;
         for (int n = 1; n <= 4; ++n) orders.push_back(order(n));
-        QCOMPARE(summary(daemon.json({"import", daemon.write("all.xml", pain001_text({orders}, {}))})), QString("4 0 0 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("all.xml", pain001_text({orders}, {}))})), QString("4 0 0 0 0"));
         orders.erase(orders.begin());
-        QCOMPARE(summary(daemon.json({"import", daemon.write("fewer.xml", pain001_text({orders}, {}))})), QString("0 0 3 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("fewer.xml", pain001_text({orders}, {}))})), QString("0 0 3 0 0"));
         for (auto& one : orders) one.refs.message_id = "MSG-4712";
         orders.push_back(order(5));
-        QCOMPARE(summary(daemon.json({"import", daemon.write("anew.xml", pain001_text({orders}, {}))})), QString("1 0 3 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("anew.xml", pain001_text({orders}, {}))})), QString("1 0 3 0 0"));
     }
 
     void what_was_written_with_new_instruction_ids_is_suspected_until_it_is_allowed() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         std::vector<workload::PaymentOrder> orders{order(1), order(2)};
-        QCOMPARE(summary(daemon.json({"import", daemon.write("first.xml", pain001_text({orders}, {}))})), QString("2 0 0 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("first.xml", pain001_text({orders}, {}))})), QString("2 0 0 0 0"));
         const qint64 paid = daemon.balance(shop);
         for (auto& one : orders) {
             one.refs.instruction_id = "NEW-" + one.refs.instruction_id;
@@ -127,7 +127,7 @@ class DuplicatesTest : public QObject {
         }
         const QString again = daemon.write("again.xml", pain001_text({orders}, {})), report = daemon.file("status.xml");
         const Answer suspected = daemon.json({"import", again, "--report", report});
-        QCOMPARE(summary(suspected), QString("0 2 0 2 1"));
+        QCOMPARE(import_counts(suspected), QString("0 2 0 2 1"));
         const auto line = suspected.json().value("results").toArray().at(0).toObject();
         QCOMPARE(line.value("outcome").toString(), QString("rejected"));
         QCOMPARE(line.value("code").toString(), QString("AM05"));
@@ -141,10 +141,10 @@ class DuplicatesTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid, 30'000);
 
         const Answer allowed = daemon.json({"import", again, "--allow-duplicates"});
-        QCOMPARE(summary(allowed), QString("2 0 0 0 0"));
+        QCOMPARE(import_counts(allowed), QString("2 0 0 0 0"));
         QVERIFY(allowed.json().value("results").toArray().at(0).toObject().value("remark").toString().contains("suspected duplicate"));
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid + 1001 + 1002, 30'000);
-        QCOMPARE(summary(daemon.json({"import", again, "--allow-duplicates"})), QString("0 0 2 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", again, "--allow-duplicates"})), QString("0 0 2 0 0"));
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid + 1001 + 1002, 30'000);
     }
 
@@ -161,22 +161,22 @@ class DuplicatesTest : public QObject {
             std::string file = text;
             return file.insert(file.find(before) + before.size(), "<RmtInf><Ustrd>" + words + "</Ustrd></RmtInf>");
         };
-        QCOMPARE(summary(daemon.json({"import", daemon.write("17.xml", with("Invoice 17"))})), QString("1 0 0 0 0"));
-        QCOMPARE(summary(daemon.json({"import", daemon.write("17.xml", with("Invoice 17"))})), QString("0 0 1 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("17.xml", with("Invoice 17"))})), QString("1 0 0 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("17.xml", with("Invoice 17"))})), QString("0 0 1 0 0"));
         const QString next = daemon.write("18.xml", with("Invoice 18"));  // with the message id of the first
-        QCOMPARE(summary(daemon.json({"import", next})), QString("0 1 0 1 1"));
-        QCOMPARE(summary(daemon.json({"import", next, "--allow-duplicates"})), QString("1 0 0 0 0"));
-        QCOMPARE(summary(daemon.json({"import", next})), QString("0 0 1 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", next})), QString("0 1 0 1 1"));
+        QCOMPARE(import_counts(daemon.json({"import", next, "--allow-duplicates"})), QString("1 0 0 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", next})), QString("0 0 1 0 0"));
     }
 
     void the_rule_holds_after_a_kill() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(summary(daemon.json({"import", daemon.write("first.csv", csv({{"W-1"}, {"W-2", other}}))})), QString("2 0 0 0 0"));
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("first.csv", csv({{"W-1"}, {"W-2", other}}))})), QString("2 0 0 0 0"));
         daemon.kill();
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(summary(daemon.json({"import", daemon.write("second.csv", csv({{"W-3", other, "7.00"}, {"W-2", other}, {"W-1"}}))})),
+        QCOMPARE(import_counts(daemon.json({"import", daemon.write("second.csv", csv({{"W-3", other, "7.00"}, {"W-2", other}, {"W-1"}}))})),
                  QString("1 0 2 0 0"));
     }
 
