@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "storage/read_model/writer.h"
 
+#include <fcntl.h>
 #include <sqlite3.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
+#include <cerrno>
 #include <filesystem>
 #include <map>
 #include <mutex>
@@ -61,8 +65,8 @@ struct Writer::Parts {
         return for_each_row(file->connection, statement, [] { return Result<bool>(true); });
     }
 
-    Result<> connect(Connection::Mode mode) {
-        auto connection = Connection::open(path, mode, nullptr);
+    Result<> connect() {
+        auto connection = Connection::open(path, Connection::Mode::existing, nullptr);
         if (!connection) return connection.error();
         file = std::make_unique<WriterFile>();
         file->connection = std::move(*connection);
@@ -93,7 +97,7 @@ struct Writer::Parts {
     Result<> resume() {
         std::error_code ignored;
         if (!std::filesystem::exists(path, ignored)) return damaged_file(msg("it has been deleted"));
-        if (auto connected = connect(Connection::Mode::existing); !connected) return connected;
+        if (auto connected = connect(); !connected) return connected;
         const std::string sql = "SELECT count(*) FROM progress, pragma_user_version WHERE user_version = " + std::to_string(file_version) +
                                 " AND cluster = " + std::to_string(static_cast<std::int64_t>(cluster));
         const auto ours = file->connection.number(sql.c_str());
@@ -110,7 +114,12 @@ struct Writer::Parts {
             std::filesystem::remove(path + suffix, error);
             if (error) return base::unavailable(msg("cannot use %1: %2", path + suffix, base::verbatim(error.message())));
         }
-        if (auto connected = connect(Connection::Mode::create); !connected) return connected;
+        // The file holds names and accounts. SQLite would create it readable for all users, but copies its mode to the write-ahead log.
+        const int descriptor = ::open(path.c_str(), O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, S_IRUSR | S_IWUSR);
+        if (descriptor < 0)
+            return base::unavailable(msg("cannot use %1: %2", path, base::verbatim(std::generic_category().message(errno))));
+        ::close(descriptor);
+        if (auto connected = connect(); !connected) return connected;
         const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + minute_schema +
                                      "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) +
                                      ", 0, x''); PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT");

@@ -351,6 +351,13 @@ class PaymentTableTest : public QObject {
         QVERIFY(!table.writer->find(table.random.xid(999))->has_value());
     }
 
+    void only_the_owner_can_read_the_files() {
+        using std::filesystem::perms;
+        const FilledTable table(1);
+        for (const char* suffix : {"", "-wal", "-shm"})
+            QVERIFY2(std::filesystem::status(table.path + suffix).permissions() == (perms::owner_read | perms::owner_write), suffix);
+    }
+
     void a_snapshot_keeps_its_state_through_commits_and_a_reset() {
         FilledTable table(60);
         {
