@@ -49,7 +49,10 @@ class BalancesAtTest : public QObject {
             QCOMPARE(list.at_minor[0].value_or(0), cluster.missing.empty() ? then_minor : 0);
             view::Broken broken;
             const auto payments = cli::payments_at(cluster, "", 10, 1, broken);
-            QVERIFY(payments.ok() && payments->missing == missing && broken.nodes.empty());
+            QVERIFY(payments.ok() && broken.nodes.empty());
+            const view::CompleteUntil& bound = payments->complete_until;
+            QCOMPARE(bound.reason == view::CompleteUntil::Reason::unreadable_log ? bound.detail.english() : std::string(),
+                     std::string(missing));
         }
     }
 
