@@ -12,7 +12,6 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr int follower_niceness = 10;
 constexpr std::chrono::milliseconds commit_interval{250};
 constexpr std::chrono::milliseconds awaited_interval{5};  // a query waits for records that are not synced yet
 constexpr std::chrono::milliseconds unwritable_interval{1000};
@@ -56,7 +55,7 @@ Follower::Follower(Host& host, Keyframes& keyframes, const std::string& path) : 
     if (!path.empty()) m_rows.emplace(host, path);
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "history");
-        base::give_way(follower_niceness);
+        base::give_way();  // Its rests limit its share. A lower priority would starve it on a machine that other programs keep busy.
         run();
     });
 }
@@ -103,12 +102,12 @@ void Follower::rebuild(std::uint64_t generation) {
     m_wanted.notify_all();
 }
 
-RowFollower::Step Follower::follow_rows(std::uint64_t most) {
+RowFollower::Step Follower::follow_rows(std::uint64_t most, bool yields) {
     if (!m_rows) return RowFollower::Step::done;
     std::unique_lock lock(m_mutex);
     if (std::exchange(m_damaged, false)) m_rows->reset();
     lock.unlock();
-    const RowFollower::Step step = m_rows->follow(most);
+    const RowFollower::Step step = m_rows->follow(most, yields);
     lock.lock();
     if (step == RowFollower::Step::stale) invalidate();
     if (m_damaged) return RowFollower::Step::stale;
@@ -123,10 +122,11 @@ void Follower::run() {
     using Step = RowFollower::Step;
     LogGrowth growth;
     int rest_factor = 0;
+    bool yields = false;
     for (std::chrono::steady_clock::time_point keyframes_due;;) {
         const auto cpu_before = thread_cpu_time();
         const std::uint64_t most = rest_factor > 0 ? busy_batch_records : batch_records;
-        const Step step = follow_rows(most);
+        const Step step = follow_rows(most, yields);
         const bool rows_left = step == Step::more || step == Step::stale;
 
         // Queries depend on the rows, so the keyframes wait for a rebuild and for a query.
@@ -135,7 +135,7 @@ void Follower::run() {
         lock.unlock();
         bool keyframes_left = false;
         if (!urgent && std::chrono::steady_clock::now() >= keyframes_due) {
-            keyframes_left = !m_keyframes.follow(busy_batch_records);
+            keyframes_left = !m_keyframes.follow(busy_batch_records, yields);
             if (!keyframes_left && m_rows) keyframes_due = std::chrono::steady_clock::now() + commit_interval;
         }
 
@@ -149,6 +149,7 @@ void Follower::run() {
         if (step == Step::failed && !keyframes_left) rest = unwritable_interval;
         m_wanted.wait_for(lock, rest, [this] { return m_stopping || m_woken; });
         m_woken = false;
+        yields = m_waiters == 0 && (rest_factor > 0 || (!rows_left && !keyframes_left));  // not while it catches up at full speed
         if (m_stopping) return;
     }
 }

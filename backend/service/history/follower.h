@@ -32,7 +32,7 @@ class Follower {
 
   private:
     void run();
-    RowFollower::Step follow_rows(std::uint64_t most);
+    RowFollower::Step follow_rows(std::uint64_t most, bool yields);
     void invalidate();
 
     Keyframes& m_keyframes;

@@ -41,8 +41,8 @@ class Keyframes::Builder {
   public:
     Builder(Host& host, storage::HistoryFile& file, const KeyframeSettings& settings) : m_host(host), m_file(file), m_settings(settings) {}
 
-    bool read(std::uint64_t most);  // True: nothing is left to read for now.
-    bool due() const;               // a keyframe
+    bool read(std::uint64_t most, bool yields);  // True: nothing is left to read for now.
+    bool due() const;                            // a keyframe
     void write();
     Known known() const { return {std::max(m_hlc, m_edge), m_minutes}; }
 
@@ -134,7 +134,7 @@ void Keyframes::Builder::take(events::Event&& record) {
     m_folded.fold(std::move(record));
 }
 
-bool Keyframes::Builder::read(std::uint64_t most) {
+bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
     look();
     const std::int64_t edge = std::exchange(m_edge, m_hlc);
     for (std::uint64_t work = 0; work < most && !due();) {
@@ -150,7 +150,7 @@ bool Keyframes::Builder::read(std::uint64_t most) {
         }
         work += 1 + (next->record() ? next->record()->accounts.size() : 0);
         take(std::move(*m_cursor->next()));
-        base::let_others_pass();
+        if (yields) base::let_others_pass();
     }
     return false;
 }
@@ -185,10 +185,10 @@ storage::HistoryFile* Keyframes::file() const {
     return m_file.get();
 }
 
-bool Keyframes::follow(std::uint64_t most) {
+bool Keyframes::follow(std::uint64_t most, bool yields) {
     if (!file()) return true;
     if (!m_builder) m_builder = std::make_unique<Builder>(m_host, *m_file, m_settings);
-    const bool all = m_builder->read(most);
+    const bool all = m_builder->read(most, yields);
     const std::lock_guard lock(m_mutex);
     if (m_builder->due()) m_builder->write();  // the lock: its minutes move from here to the file
     m_known = m_builder->known();

@@ -30,7 +30,7 @@ class Keyframes {
     Keyframes& operator=(const Keyframes&) = delete;
 
     // Folds about `most` records, and writes a keyframe if one is due. True: nothing is left to read for now.
-    bool follow(std::uint64_t most);
+    bool follow(std::uint64_t most, bool yields);  // `yields`: lets other threads run in between
 
     // The latest one before `hlc` that holds nothing of what is behind these places; none: the fold begins with the first record.
     std::optional<storage::Keyframe> before(std::int64_t hlc, const LogPlaces& places) const;

@@ -18,7 +18,8 @@ base::Error stale_read_model() { return base::data_loss(msg("the history does no
 
 }  // namespace
 
-RowFollower::Step RowFollower::follow(std::uint64_t most) {
+RowFollower::Step RowFollower::follow(std::uint64_t most, bool yields) {
+    m_yields = yields;
     const auto opened = open();
     const Result<bool> done = opened ? advance(most) : Result<bool>(opened.error());
     m_status.unwritable = {};
@@ -202,7 +203,7 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
         const auto cached = change(record.xid);
         if (!cached) return cached.error();
         (*cached)->records.add(std::move(record));
-        base::let_others_pass();
+        if (m_yields) base::let_others_pass();
     }
     const std::int64_t reached_hlc = next ? next->hlc - 1 : appended_hlc;
     const auto journal_done = read_journal(reached_hlc, most);
@@ -257,7 +258,7 @@ Result<> RowFollower::commit(std::int64_t watermark_hlc) {
         const PaymentRecords& records = m_cache.at(xid).records;
         if (auto payment = fold.fold(xid, records, any_faulted && journal.is_faulted(xid)))
             batch.payments.push_back({std::move(payment), records.sources()});
-        base::let_others_pass();
+        if (m_yields) base::let_others_pass();
     }
     batch.records = std::exchange(m_actions, {});
     for (const auto& [node, position] : m_state->positions) batch.progress.logs.push_back(position);

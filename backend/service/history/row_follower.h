@@ -38,7 +38,8 @@ class RowFollower {
         stale,   // the file is damaged or does not match the logs: call reset()
         failed,  // status().unwritable says why
     };
-    Step follow(std::uint64_t most);  // commits about `most` records
+    // Commits about `most` records. `yields`: it lets other threads run in between.
+    Step follow(std::uint64_t most, bool yields = false);
     void reset() { m_reset = true; }  // the next follow() starts an empty file
     const FollowerStatus& status() const { return m_status; }
 
@@ -83,7 +84,7 @@ class RowFollower {
     std::optional<LogCursor> m_cursor;
     std::unordered_map<Xid, Cached, base::IdHash> m_cache;  // the payments of this transaction and of the previous one
     std::vector<events::Event> m_actions;
-    bool m_uncommitted = false;
+    bool m_uncommitted = false, m_yields = false;
     FollowerStatus m_status;
 };
 
