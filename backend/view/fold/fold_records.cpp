@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "events/compensation.h"
+#include "events/notes.h"
 #include "view/fold/folds.h"
 
 namespace indoubt::view {
@@ -52,7 +53,7 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
             break;
         default: break;
     }
-    const bool remark = record.kind == RecordKind::order && (node == record.xid.coordinator || (record.order && events::only_annotates(record.order->facts.kind)));
+    const bool remark = record.kind == RecordKind::order && (node == record.xid.coordinator || (record.order && (events::only_annotates(record.order->facts.kind) || events::is_refused(*record.order))));
     if (record.xid.empty() || (remark && m_payments.find(record.xid) == TransactionTable::none)) return;
     const Slot slot = m_payments.find_or_add(record.xid, hlc);
     Transaction& tx = m_payments.edit(slot);
