@@ -2183,14 +2183,10 @@
     </message>
 </context>
 <context>
-    <name>PaymentsFile</name>
+    <name>PaymentSource</name>
     <message>
-        <source>Older ones are not in it: there is no contact with the cluster</source>
-        <translation>其中没有更早的支付：与集群没有联系</translation>
-    </message>
-    <message>
-        <source>What began after %1 is still being indexed, and may be missing</source>
-        <translation>%1 之后开始的支付仍在建立索引，可能缺失</translation>
+        <source>Only the payments in the console&apos;s memory are included; others may match.</source>
+        <translation>仅包含控制台内存中的支付；可能还有其他匹配项。</translation>
     </message>
 </context>
 <context>
@@ -5395,14 +5391,6 @@ The history goes back to %1.</source>
         <translation>已列出 %2 笔中的 %1 笔；“全部”指其中每一笔。</translation>
     </message>
     <message>
-        <source>%1 of %2 are listed; &quot;All&quot; means %3 of them.</source>
-        <translation>已列出 %2 笔中的 %1 笔；“全部”指其中 %3 笔。</translation>
-    </message>
-    <message>
-        <source>Older ones follow as you scroll.</source>
-        <translation>向下滚动可看到更早的支付。</translation>
-    </message>
-    <message>
         <source>No payment is to be looked at again by now.</source>
         <translation>目前没有需要再次查看的支付。</translation>
     </message>
@@ -5458,6 +5446,14 @@ The history goes back to %1.</source>
     <message>
         <source>You have claimed no payment that is still open.</source>
         <translation>您没有认领仍未结束的支付。</translation>
+    </message>
+    <message>
+        <source>Selecting all matches...</source>
+        <translation>正在选择所有匹配项…</translation>
+    </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索…</translation>
     </message>
 </context>
 <context>
@@ -5692,6 +5688,10 @@ The history goes back to %1.</source>
         <source>Show all that have ended together, to claim or release them at once</source>
         <translation>一并显示全部已结束的支付，以便一次认领或取消认领</translation>
     </message>
+    <message>
+        <source>incomplete</source>
+        <translation>不完整</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::WaitingPane</name>
@@ -5780,6 +5780,14 @@ The history goes back to %1.</source>
     <message>
         <source>The servers are being asked.</source>
         <translation>正在询问服务器。</translation>
+    </message>
+    <message>
+        <source>Daemon stopped</source>
+        <translation>守护进程停止</translation>
+    </message>
+    <message>
+        <source>Daemon failed</source>
+        <translation>守护进程异常终止</translation>
     </message>
 </context>
 <context>
@@ -5958,30 +5966,10 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::feed::OlderPayments</name>
+    <name>indoubt::console::feed::PaymentPages</name>
     <message>
-        <source>the logs could not be searched: %1</source>
-        <translation>无法搜索日志：%1</translation>
-    </message>
-    <message>
-        <source>the newest %1 older ones are listed</source>
-        <translation>已列出最近的 %1 笔较早支付</translation>
-    </message>
-    <message>
-        <source>looked back to %1; still searching</source>
-        <translation>已查到 %1；仍在搜索</translation>
-    </message>
-    <message>
-        <source>still searching older ones</source>
-        <translation>仍在搜索较早的支付</translation>
-    </message>
-    <message>
-        <source>what began after %1 is still being indexed</source>
-        <translation>%1 之后开始的支付仍在建立索引</translation>
-    </message>
-    <message>
-        <source>of older ones the first %1 in this order are listed</source>
-        <translation>较早的支付中只列出此顺序的前 %1 笔</translation>
+        <source>The list is not up to date. %1</source>
+        <translation>列表不是最新的。%1</translation>
     </message>
 </context>
 <context>
@@ -7432,6 +7420,18 @@ The history goes back to %1.</source>
     <message>
         <source>One press ordered this for all of them; so do Enter and a double click</source>
         <translation>一次操作对所有这些支付下达；按 Enter 或双击也可以</translation>
+    </message>
+    <message>
+        <source>Newest actions</source>
+        <translation>最新操作</translation>
+    </message>
+    <message>
+        <source>Older actions</source>
+        <translation>更早的操作</translation>
+    </message>
+    <message>
+        <source>%1 older actions</source>
+        <translation>%1 条更早的操作</translation>
     </message>
 </context>
 <context>
@@ -10897,6 +10897,14 @@ It is kept in the memory of this window alone.</source>
         <source>what was paid, what was wrong, who did what</source>
         <translation>支付了什么、出了什么故障、谁做了什么</translation>
     </message>
+    <message>
+        <source>Past incidents</source>
+        <translation>历史事故</translation>
+    </message>
+    <message>
+        <source>choose one to open its report</source>
+        <translation>选择一项以打开其报告</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ReportWindow</name>
@@ -10991,20 +10999,32 @@ It is kept in the memory of this window alone.</source>
         <translation>正在读取出了什么问题。</translation>
     </message>
     <message>
-        <source>What was wrong is being read: look %1 of %2 into the logs.</source>
-        <translation>正在读取出了什么问题：第 %1 次查看日志，共 %2 次。</translation>
-    </message>
-    <message>
         <source>The reading was stopped.</source>
         <translation>读取已停止。</translation>
     </message>
     <message>
-        <source>The reading was stopped: what was wrong, and which payments had to wait, is not in this report.</source>
-        <translation>读取已停止：出了什么问题、哪些支付需要等待，不在本报告中。</translation>
-    </message>
-    <message>
         <source>Read it all</source>
         <translation>全部读取</translation>
+    </message>
+    <message>
+        <source>Past incidents</source>
+        <translation>历史事故</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>持续中</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3</source>
+        <translation>%1 至 %2：%3</translation>
+    </message>
+    <message>
+        <source>Past incidents are unknown</source>
+        <translation>无法获取历史事故</translation>
+    </message>
+    <message>
+        <source>No past incidents</source>
+        <translation>没有历史事故</translation>
     </message>
 </context>
 <context>
@@ -11460,6 +11480,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>%1 as of %2 or later</source>
         <translation>%1 截至 %2 或更晚</translation>
+    </message>
+    <message>
+        <source>%1: down from %2 to %3</source>
+        <translation>%1：从 %2 到 %3 停机</translation>
     </message>
 </context>
 <context>
@@ -13140,14 +13164,6 @@ It is kept in the memory of this window alone.</source>
         <translation>笔支付</translation>
     </message>
     <message>
-        <source>of %1 payments match</source>
-        <translation>笔支付匹配，共 %1 笔</translation>
-    </message>
-    <message>
-        <source>of 1 payment</source>
-        <translation>笔支付匹配，共 1 笔</translation>
-    </message>
-    <message>
         <source>No payment had begun.</source>
         <translation>当时没有支付开始。</translation>
     </message>
@@ -13264,11 +13280,6 @@ It is kept in the memory of this window alone.</source>
         <translation>尚未找到。</translation>
     </message>
     <message>
-        <source>newest %1</source>
-        <comment>so many payments</comment>
-        <translation>最新 %1</translation>
-    </message>
-    <message>
         <source>Export payments</source>
         <translation>导出支付</translation>
     </message>
@@ -13292,10 +13303,6 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>by %1</source>
         <translation>按%1排序</translation>
-    </message>
-    <message>
-        <source>Copied the first %1 payments; an export has all</source>
-        <translation>已复制前 %1 笔支付；导出包含全部</translation>
     </message>
     <message>
         <source>Go to a time...</source>
@@ -13380,6 +13387,22 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Not known: a server cannot be checked.</source>
         <translation>未知：有服务器无法检查。</translation>
+    </message>
+    <message>
+        <source>counting…</source>
+        <translation>正在计数…</translation>
+    </message>
+    <message>
+        <source>Copied the %1 loaded payments. Export the list to get all of them.</source>
+        <translation>已复制已加载的 %1 笔支付。如需全部支付，请导出列表。</translation>
+    </message>
+    <message>
+        <source>Searching...</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>The payments could not be listed.</source>
+        <translation>无法列出支付。</translation>
     </message>
 </context>
 <context>

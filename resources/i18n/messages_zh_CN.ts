@@ -596,6 +596,10 @@
         <translation>此集群运行的是较旧的版本，无法列出指令；请用此版本启动它</translation>
     </message>
     <message>
+        <source>only the coordinator's service was asked</source>
+        <translation>仅查询了协调者所在的服务</translation>
+    </message>
+    <message>
         <source>the services named with --connect belong to different clusters (%1 and %2); name those of one cluster</source>
         <translation>用 --connect 指明的服务属于不同的集群（%1 和 %2）；请指明同一个集群的服务</translation>
     </message>
@@ -636,8 +640,28 @@
         <translation>此数据源不支持查找支付</translation>
     </message>
     <message>
+        <source>this source cannot summarise a time range</source>
+        <translation>此数据源无法汇总时间范围</translation>
+    </message>
+    <message>
         <source>this cluster knows no people</source>
         <translation>此集群不认识任何人员</translation>
+    </message>
+    <message>
+        <source>the search index of the service is behind</source>
+        <translation>服务的搜索索引尚未追上</translation>
+    </message>
+    <message>
+        <source>this cluster runs an older version, which lists payments only newest first and without is:mine or is:watched</source>
+        <translation>此集群运行的是旧版本，只能按从新到旧列出支付，且不支持 is:mine 和 is:watched</translation>
+    </message>
+    <message>
+        <source>the service did not finish its search</source>
+        <translation>服务未完成搜索</translation>
+    </message>
+    <message>
+        <source>the export was interrupted</source>
+        <translation>导出已中断</translation>
     </message>
     <message>
         <source>the cluster has not told all of its state</source>
@@ -682,6 +706,14 @@
     <message>
         <source>banks do not settle here; that needs a running cluster</source>
         <translation>这里没有银行结算；需要运行中的集群</translation>
+    </message>
+    <message>
+        <source>the daemon is too old for incident and shift reports; upgrade it</source>
+        <translation>守护进程版本过旧，不支持事故报告和班次报告；请升级</translation>
+    </message>
+    <message>
+        <source>the summary cannot be read: %1 %2</source>
+        <translation>无法读取汇总：%1 %2</translation>
     </message>
     <message>
         <source>there are no payment types here; they need a running cluster</source>
@@ -764,12 +796,12 @@
         <translation>filter：请说明指的是哪些支付，例如 state:in-doubt</translation>
     </message>
     <message>
-        <source>The newest payments are still being indexed, and some may be missing.</source>
-        <translation>最新的支付仍在建立索引，可能有缺。</translation>
-    </message>
-    <message>
         <source>given up while payments were looked for</source>
         <translation>在查找支付时放弃</translation>
+    </message>
+    <message>
+        <source>the finished payments could not be counted</source>
+        <translation>无法统计已结束的支付</translation>
     </message>
     <message>
         <source>it is a full card number, which is never stored; give the account number or an alias such as card:4471</source>
@@ -1076,10 +1108,6 @@
         <translation>无法检查服务器 %1，那里可能还有滞留的事务。</translation>
     </message>
     <message>
-        <source>Only the newest %1 transactions are counted.</source>
-        <translation>仅统计了最新的 %1 个事务。</translation>
-    </message>
-    <message>
         <source>something was wrong</source>
         <translation>有故障的时段</translation>
     </message>
@@ -1108,6 +1136,14 @@
         <translation>已提交 %1 笔，已中止 %2 笔，时段 %3 至 %4。</translation>
     </message>
     <message>
+        <source>1 of those committed is not booked everywhere yet.</source>
+        <translation>已提交的支付中有 1 笔尚未在各处全部入账。</translation>
+    </message>
+    <message>
+        <source>%1 of those committed are not booked everywhere yet.</source>
+        <translation>已提交的支付中有 %1 笔尚未在各处全部入账。</translation>
+    </message>
+    <message>
         <source>How long commits took</source>
         <translation>提交用时</translation>
     </message>
@@ -1126,6 +1162,10 @@
     <message>
         <source>Those that ended everywhere at %1 took longest: up to %2.</source>
         <translation>在 %1 全部完成的支付用时最长：达 %2。</translation>
+    </message>
+    <message>
+        <source>Percentiles come from a histogram and are rounded up to two significant digits.</source>
+        <translation>百分位数来自直方图，向上取整到两位有效数字。</translation>
     </message>
     <message>
         <source>an unknown amount</source>
@@ -1264,16 +1304,12 @@
         <translation>仍有 %1 项故障</translation>
     </message>
     <message>
-        <source>1 of those committed is not booked everywhere yet.</source>
-        <translation>已提交的支付中有 1 笔尚未在各处全部入账。</translation>
+        <source>No decision to commit was made in this time.</source>
+        <translation>这段时间内没有作出任何提交决定。</translation>
     </message>
     <message>
-        <source>%1 of those committed are not booked everywhere yet.</source>
-        <translation>已提交的支付中有 %1 笔尚未在各处全部入账。</translation>
-    </message>
-    <message>
-        <source>not known: %1</source>
-        <translation>未知：%1</translation>
+        <source>Longest without a decision to commit: %1, from %2 on.</source>
+        <translation>最长无提交决定时段：%1，自 %2 起。</translation>
     </message>
     <message>
         <source>not told</source>
@@ -1296,6 +1332,10 @@
         <translation>这些笔数和合计是下限。</translation>
     </message>
     <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
         <source>at its end</source>
         <translation>结束时</translation>
     </message>
@@ -1308,24 +1348,8 @@
         <translation>班次</translation>
     </message>
     <message>
-        <source>Only the newest %1 payments are counted: those that began after %2.</source>
-        <translation>仅统计最新的 %1 笔支付：即 %2 之后开始的支付。</translation>
-    </message>
-    <message>
-        <source>Older payments may be missing: not every log could be searched to its end.</source>
-        <translation>可能缺少较早的支付：并非所有日志都能查完。</translation>
-    </message>
-    <message>
-        <source>Of %1 payments it says how they stood then, not now.</source>
-        <translation>其中 %1 笔支付显示的是当时的状态，而非现在。</translation>
-    </message>
-    <message>
-        <source>No decision to commit was made in this time.</source>
-        <translation>这段时间内没有作出任何提交决定。</translation>
-    </message>
-    <message>
-        <source>Longest without a decision to commit: %1, from %2 on.</source>
-        <translation>最长无提交决定时段：%1，自 %2 起。</translation>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
     </message>
     <message>
         <source>begun at</source>
@@ -1532,38 +1556,6 @@
         <translation>无法读取这期间各节点的遭遇。</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
-        <source>decisions of %1 came late: it was slow, or votes were long on their way</source>
-        <translation>%1 的决定来得晚：它自身缓慢，或表决在途中耽搁</translation>
-    </message>
-    <message>
-        <source>nobody waits for this report any more</source>
-        <translation>已无人等待此报告</translation>
-    </message>
-    <message>
-        <source>The history is still being read: of crashes and faults after %1 some may be missing.</source>
-        <translation>历史仍在读取中：%1 之后的崩溃和故障可能有缺。</translation>
-    </message>
-    <message>
-        <source>ended both ways</source>
-        <translation>结局不一</translation>
-    </message>
-    <message>
-        <source>in doubt</source>
-        <translation>存疑</translation>
-    </message>
-    <message>
-        <source>damage compensated</source>
-        <translation>差错已补偿</translation>
-    </message>
-    <message>
-        <source>damage of %1</source>
-        <translation>差错 %1</translation>
-    </message>
-    <message>
         <source>cluster</source>
         <translation>集群</translation>
     </message>
@@ -1600,42 +1592,6 @@
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>went down</source>
-        <translation>宕机</translation>
-    </message>
-    <message>
-        <source>went down: %1</source>
-        <translation>宕机：%1</translation>
-    </message>
-    <message>
-        <source>is back</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>was suspended</source>
-        <translation>被挂起</translation>
-    </message>
-    <message>
-        <source>goes on</source>
-        <translation>继续运行</translation>
-    </message>
-    <message>
-        <source>fault begins</source>
-        <translation>故障开始</translation>
-    </message>
-    <message>
-        <source>fault begins: %1</source>
-        <translation>故障开始：%1</translation>
-    </message>
-    <message>
-        <source>fault ends</source>
-        <translation>故障结束</translation>
-    </message>
-    <message>
-        <source>fault ends: %1</source>
-        <translation>故障结束：%1</translation>
-    </message>
-    <message>
         <source>What happened</source>
         <translation>经过</translation>
     </message>
@@ -1646,6 +1602,10 @@
     <message>
         <source>Where</source>
         <translation>位置</translation>
+    </message>
+    <message>
+        <source>The last %1 of %2 only.</source>
+        <translation>仅显示 %2 条中的最后 %1 条。</translation>
     </message>
     <message>
         <source>Who did what</source>
@@ -1678,10 +1638,6 @@
     <message>
         <source>The last %1 only: the audit has all.</source>
         <translation>仅最后 %1 条：完整记录见审计。</translation>
-    </message>
-    <message>
-        <source>Only the newest %1 operator actions are counted.</source>
-        <translation>仅统计了最新的 %1 条操作指令。</translation>
     </message>
     <message>
         <source>Nobody has ordered or noted anything.</source>
@@ -1798,10 +1754,6 @@
     <message>
         <source>memory: at least %1 MB</source>
         <translation>memory：至少 %1 MB</translation>
-    </message>
-    <message>
-        <source>search days: from 1 to 36,500, or 0 for all</source>
-        <translation>搜索天数：1 到 36,500，0 表示全部</translation>
     </message>
     <message>
         <source>prepare timeout: at least 1 ms</source>
@@ -6216,12 +6168,20 @@
         <translation>没有在运行的节点能通知各窗口</translation>
     </message>
     <message>
-        <source>only the last %1 records were looked at, back to %2 and not to %3</source>
-        <translation>只查看了最近 %1 条记录，回到 %2，而不是 %3</translation>
-    </message>
-    <message>
         <source>payments that were turned away before they began are left out, for the logs keep only their number: %1</source>
         <translation>未计入开始之前就被拒收的支付，因为日志只记下了笔数：%1</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>the records of payment %1 cannot all be read</source>
+        <translation>无法读取支付 %1 的全部记录</translation>
+    </message>
+    <message>
+        <source>filter: "%1" is a temporary state that the history does not store. The rule can be added, but not tried on the past</source>
+        <translation>filter：“%1”是历史记录不保存的临时状态。可以添加此规则，但无法用历史数据试运行</translation>
     </message>
     <message>
         <source>nobody waits for this any more</source>
@@ -6284,32 +6244,16 @@
         <translation>change：请指明要更改的内容</translation>
     </message>
     <message>
-        <source>orders in the log of %1 are missing: nobody reads it while the node is not up</source>
-        <translation>%1 的日志中的指令未列出：节点未运行时无人读取其日志</translation>
-    </message>
-    <message>
-        <source>the log of %1 is still being read: its orders are known up to %2</source>
-        <translation>仍在读取 %1 的日志：目前已知其截至 %2 的指令</translation>
-    </message>
-    <message>
-        <source>a record of %1 cannot be read, and may have been an order</source>
-        <translation>%1 的一条记录无法读取，它可能是一个指令</translation>
-    </message>
-    <message>
-        <source>%1, damage compensated</source>
-        <translation>%1，差错已补偿</translation>
-    </message>
-    <message>
-        <source>%1, with damage</source>
-        <translation>%1，有差错</translation>
-    </message>
-    <message>
         <source>the log of node %1 cannot be read now</source>
         <translation>现在无法读取节点 %1 的日志</translation>
     </message>
     <message>
         <source>the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds</source>
         <translation>现在无法搜索节点 %1 的日志；如果仍在编制索引，请几秒后重试</translation>
+    </message>
+    <message>
+        <source>order_by: payments cannot be sorted by "%1"</source>
+        <translation>order_by：无法按“%1”对支付排序</translation>
     </message>
     <message>
         <source>no event of payment %1 is kept here</source>
@@ -6334,10 +6278,6 @@
     <message>
         <source>no payment has exactly the XID, key or reference '%1'</source>
         <translation>没有任何支付的 XID、幂等键或参考号与“%1”完全一致</translation>
-    </message>
-    <message>
-        <source>no known payment has exactly the XID, key or reference '%1', and %2</source>
-        <translation>已知的支付中没有 XID、幂等键或参考号与“%1”完全一致的，而且%2</translation>
     </message>
     <message>
         <source>the search for other payments called '%1' took too long; try again, or use the XID</source>
@@ -6380,6 +6320,26 @@
         <translation>略去了 %1 个事件：此查看者落后了；状态重新告知</translation>
     </message>
     <message>
+        <source>%1, damage compensated</source>
+        <translation>%1，差错已补偿</translation>
+    </message>
+    <message>
+        <source>%1, with damage</source>
+        <translation>%1，有差错</translation>
+    </message>
+    <message>
+        <source>the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1</source>
+        <translation>无法打开运行日志，此前的停机、故障和拒绝记录未知，新的记录也不会保存：%1</translation>
+    </message>
+    <message>
+        <source>the journal cannot be written, so recent outages, faults and rejections are missing: %1</source>
+        <translation>无法写入运行日志，缺少最近的停机、故障和拒绝记录：%1</translation>
+    </message>
+    <message>
+        <source>a part of the journal was lost, so outages, faults and rejections may be missing</source>
+        <translation>部分运行日志已丢失，可能缺少停机、故障和拒绝记录</translation>
+    </message>
+    <message>
         <source>nobody waits for this moment any more</source>
         <translation>已没有人等待这一时刻</translation>
     </message>
@@ -6416,8 +6376,48 @@
         <translation>它不在内存中，而且%1；请几秒后重试</translation>
     </message>
     <message>
+        <source>the search of the history took too long; try again</source>
+        <translation>搜索历史记录耗时过长；请重试</translation>
+    </message>
+    <message>
+        <source>the history cannot be written (%1)</source>
+        <translation>无法写入历史记录（%1）</translation>
+    </message>
+    <message>
+        <source>the history has not caught up with the logs yet</source>
+        <translation>历史记录尚未追上日志</translation>
+    </message>
+    <message>
+        <source>the history does not match the logs</source>
+        <translation>历史记录与日志不一致</translation>
+    </message>
+    <message>
+        <source>the query was cancelled</source>
+        <translation>查询已取消</translation>
+    </message>
+    <message>
+        <source>the service has not received the latest events yet</source>
+        <translation>服务尚未收到最新事件</translation>
+    </message>
+    <message>
+        <source>the coordinator crashed before it had anything of this payment on disk</source>
+        <translation>协调者尚未将此支付的任何内容落盘就崩溃了</translation>
+    </message>
+    <message>
         <source>the state before these events is not known yet: the history is still being read, %1 records are left up to here</source>
         <translation>这些事件之前的状态尚不为所知：仍在读取历史，到此处还剩 %1 条记录</translation>
+    </message>
+    <message>
+        <source>the time range ends before it starts</source>
+        <translation>时间范围的结束早于开始</translation>
+    </message>
+    <message>
+        <source>the log of node %1 cannot be read</source>
+        <translation>无法读取节点 %1 的日志</translation>
+    </message>
+    <message>
+        <source>record %1 of node %2 cannot be read</source>
+        <translation>无法读取节点 %2 的第 %1 条记录</translation>
     </message>
     <message>
         <source>%1: has %2 bytes, at most %3 are allowed</source>
@@ -6844,8 +6844,20 @@
         <translation>%1 不属于此集群和版本</translation>
     </message>
     <message>
-        <source>of another version</source>
-        <translation>属于其他版本</translation>
+        <source>%1 was written by a newer version</source>
+        <translation>%1 由较新的版本写入</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster</source>
+        <translation>%1 属于另一个集群</translation>
+    </message>
+    <message>
+        <source>%1 is damaged and was renamed to %2; earlier outages, faults and rejections are unknown</source>
+        <translation>%1 已损坏，已重命名为 %2；此前的停机、故障和拒绝记录未知</translation>
+    </message>
+    <message>
+        <source>%1 belongs to another cluster and was renamed to %2</source>
+        <translation>%1 属于另一个集群，已重命名为 %2</translation>
     </message>
     <message>
         <source>%1; nothing was changed</source>
@@ -6892,12 +6904,36 @@
         <translation>SQLite 不告知何时同步 %1</translation>
     </message>
     <message>
-        <source>%1 is of another version</source>
-        <translation>%1 属于其他版本</translation>
+        <source>an operator action in %1 cannot be read</source>
+        <translation>无法读取 %1 中的一条操作员操作</translation>
     </message>
     <message>
-        <source>the search index %1 is damaged</source>
-        <translation>搜索索引 %1 已损坏</translation>
+        <source>its indexes contradict its rows</source>
+        <translation>索引与数据行不一致</translation>
+    </message>
+    <message>
+        <source>a payment has a wrong checksum</source>
+        <translation>某笔支付的校验和错误</translation>
+    </message>
+    <message>
+        <source>the payment history file is damaged (%1)</source>
+        <translation>支付历史文件已损坏（%1）</translation>
+    </message>
+    <message>
+        <source>cannot use %1: %2</source>
+        <translation>无法使用 %1：%2</translation>
+    </message>
+    <message>
+        <source>it belongs to another version or cluster</source>
+        <translation>文件属于其他版本或集群</translation>
+    </message>
+    <message>
+        <source>it has been deleted</source>
+        <translation>文件已被删除</translation>
+    </message>
+    <message>
+        <source>the totals of a minute have a wrong checksum</source>
+        <translation>某一分钟的汇总校验和错误</translation>
     </message>
     <message>
         <source>record %1 of %2 is damaged</source>
@@ -7896,10 +7932,6 @@
         <translation>在等待它</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>另有 %1 个</translation>
-    </message>
-    <message>
         <source>nobody</source>
         <translation>无</translation>
     </message>
@@ -8588,6 +8620,10 @@
         <translation>待再次查看：时间已到，或在同事认领之前就已结束</translation>
     </message>
     <message>
+        <source>has a reminder, due or not</source>
+        <translation>设有提醒（无论是否到期）</translation>
+    </message>
+    <message>
         <source>nothing was paid; in the Audit: an order that was refused</source>
         <translation>未支付；在审计中：被拒绝的指令</translation>
     </message>
@@ -9000,10 +9036,6 @@
         <translation>缺少 %1</translation>
     </message>
     <message>
-        <source>the coordinator crashed before it had anything of this payment on disk</source>
-        <translation>协调者尚未将此支付的任何内容落盘就崩溃了</translation>
-    </message>
-    <message>
         <source>lost with %1</source>
         <translation>随 %1 丢失</translation>
     </message>
@@ -9092,10 +9124,6 @@
         <translation>%1 已重新入账</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>%1 pre-aborted</source>
         <translation>%1 已预中止</translation>
     </message>
@@ -9146,6 +9174,14 @@
     <message>
         <source>not known from here on: whether this node was up, and which faults there were</source>
         <translation>从此刻起未知：该节点是否在运行，以及有哪些故障</translation>
+    </message>
+    <message>
+        <source>the daemon was stopped</source>
+        <translation>守护进程已停止</translation>
+    </message>
+    <message>
+        <source>the daemon ended without a clean stop</source>
+        <translation>守护进程异常终止</translation>
     </message>
     <message>
         <source>payments take %1</source>
@@ -9348,8 +9384,84 @@
         <translation>没有关于决定的证据</translation>
     </message>
     <message>
+        <source>the history is being rebuilt from the logs (%1% done)</source>
+        <translation>正在根据日志重建历史（已完成 %1%）</translation>
+    </message>
+    <message>
+        <source>This result is incomplete: %1.</source>
+        <translation>此结果不完整：%1。</translation>
+    </message>
+    <message>
+        <source>This result is complete only up to %1: %2.</source>
+        <translation>此结果仅完整到 %1：%2。</translation>
+    </message>
+    <message>
         <source>older events are folded into the state here</source>
         <translation>更早的事件已归入此处的状态</translation>
+    </message>
+    <message>
+        <source>the daemon crashed or was killed</source>
+        <translation>守护进程崩溃或被强制终止</translation>
+    </message>
+    <message>
+        <source>the daemon was started</source>
+        <translation>守护进程已启动</translation>
+    </message>
+    <message>
+        <source>went down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>went down: %1</source>
+        <translation>宕机：%1</translation>
+    </message>
+    <message>
+        <source>is back</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>was suspended</source>
+        <translation>被挂起</translation>
+    </message>
+    <message>
+        <source>goes on</source>
+        <translation>继续运行</translation>
+    </message>
+    <message>
+        <source>fault begins</source>
+        <translation>故障开始</translation>
+    </message>
+    <message>
+        <source>fault begins: %1</source>
+        <translation>故障开始：%1</translation>
+    </message>
+    <message>
+        <source>fault ends</source>
+        <translation>故障结束</translation>
+    </message>
+    <message>
+        <source>fault ends: %1</source>
+        <translation>故障结束：%1</translation>
+    </message>
+    <message>
+        <source>ended both ways</source>
+        <translation>结局不一</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>damage compensated</source>
+        <translation>差错已补偿</translation>
+    </message>
+    <message>
+        <source>damage of %1</source>
+        <translation>差错 %1</translation>
+    </message>
+    <message>
+        <source>decisions of %1 came late: it was slow, or votes were long on their way</source>
+        <translation>%1 的决定来得晚：它自身缓慢，或表决在途中耽搁</translation>
     </message>
     <message>
         <source>%1 again</source>
