@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "cli/common/render.h"
 #include "client/api/read_state.h"
 #include "view/filter/filter.h"
 
@@ -24,7 +23,7 @@ view::CompleteUntil completeness_of(const client::PointInTime& moment, std::size
     std::string gaps = moment.missing.english();
     if (gaps.ends_with('.')) gaps.pop_back();
     if (unreported > 0)
-        gaps += (gaps.empty() ? "" : "; ") + counted(unreported, "payment") +
+        gaps += (gaps.empty() ? "" : "; ") + std::to_string(unreported) + (unreported == 1 ? " payment" : " payments") +
                 " left out: without the coordinator's log it is unknown whether they had finished";
     if (!gaps.empty()) return {0, Reason::unreadable_log, 0, base::verbatim(gaps)};
     if (!moment.first) return {0, Reason::behind, 0, base::verbatim("payments that had finished long before that time are not listed")};
