@@ -76,7 +76,7 @@ base::Result<> Cluster::Impl::start() {
     m_history_replay.tell_history();
     m_hub.start();
     for (const auto& node : m_members)
-        if (const auto life = node->life()) start.last_record_hlc = std::max(start.last_record_hlc, life->recovered_hlc());
+        if (const auto life = node->life()) start.last_record_hlc = std::max(start.last_record_hlc, life->recovered().last_hlc);
     m_journal.open(start);
     m_journal.start();
     m_node_control.run();
@@ -131,6 +131,7 @@ void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const s
     settings.core.lock_timeout_ms = m_options.lock_timeout_ms;
     settings.core.inquiry_first_ms = m_options.inquiry_first_ms;
     settings.core.retry_first_ms = m_options.retry_first_ms;
+    settings.snapshot_records = share_out(m_options.memory_mb, m_members.shape().members.size()).snapshot_records;
     if (m_options.disk) settings.disk = m_options.disk(id);
     settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
     settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };

@@ -10,6 +10,7 @@ namespace {
 // Measured; the last three are of usual payments with three legs, in bytes.
 constexpr std::size_t process_mb = 60, node_mb = 15;
 constexpr std::size_t of_an_event = 110, of_a_payment = 5000, of_a_traced_event = 2000;
+constexpr std::size_t of_a_log_record = 1200, snapshot_records_min = 10'000;
 
 constexpr std::size_t events_per_payment = 30, records_per_payment = 10;
 
@@ -26,6 +27,8 @@ MemoryShares share_out(int memory_mb, std::size_t nodes) {
     shares.hub.events = std::min(base::limits::hub_events_max, shares.hub.bytes / of_an_event);
     shares.hub.payments = rest / 5 / of_a_payment;
     shares.ring_events = std::clamp<std::size_t>(rest * 3 / 10 / of_a_traced_event / nodes, 1024, base::limits::trace_ring_events_max);
+    shares.snapshot_records =
+        std::clamp<std::size_t>(rest / 2 / of_a_log_record / nodes, snapshot_records_min, base::limits::snapshot_records);
     return shares;
 }
 

@@ -110,6 +110,7 @@ void Life::begin_after(base::Incarnation incarnation) { m_settings.core.least_in
 Life::~Life() { finish(msg("the program ends"), false); }
 
 void Life::go() {
+    m_snapshot_lsn = m_opened.recovered.snapshot_lsn;
     m_opened.recovered = {};
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), ("node " + m_name).substr(0, 15).c_str());
@@ -212,7 +213,19 @@ bool Life::process(runtime::DriverInput&& input) {
         m_sampler.keep(envelope->message->xid);
     else if (const auto* kept = std::get_if<runtime::KeepTrace>(&input))
         m_sampler.keep(kept->xid);
-    return m_driver->handle(std::move(input));
+    const bool synced = std::holds_alternative<runtime::Synced>(input);
+    const bool lives = m_driver->handle(std::move(input));
+    if (lives && synced) snapshot_if_due();
+    return lives;
+}
+
+// Driver::maybe_snapshot() with this node's shorter interval. It runs at the same point, right after a sync.
+void Life::snapshot_if_due() {
+    const runtime::Core& core = m_driver->core();
+    const std::uint64_t lsn = core.next_lsn() - 1, records = lsn - m_snapshot_lsn;
+    if (core.keys().has_older() || records < std::max<std::uint64_t>(m_settings.snapshot_records, core.snapshot_entries())) return;
+    if (records < base::limits::snapshot_records) m_driver->take_snapshot();  // otherwise the driver has just taken one
+    m_snapshot_lsn = lsn;
 }
 
 void Life::stand_still(base::Turn& turn) {

@@ -17,6 +17,7 @@
 #include <string>
 #include <thread>
 
+#include "base/limits.h"
 #include "base/text.h"
 #include "base/turn.h"
 #include "cluster/node/clock.h"
@@ -41,6 +42,7 @@ struct LifeSettings {
     std::function<void(base::NodeId peer)> linked;          // its link to a peer is up; must only enqueue
     std::function<void(const std::string&)> log_line;       // for the program's log; any thread
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
+    std::uint64_t snapshot_records = base::limits::snapshot_records;  // between two snapshots; a smaller value saves memory at a start
 };
 
 struct LifeFigures {
@@ -82,7 +84,6 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
     bool after(std::function<void()> done);
     void wait_until_published();  // blocks until then, for at most two seconds
-    std::int64_t recovered_hlc() const { return m_opened.recovered.last_hlc; }  // of the last record at the start; valid until go()
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                           std::optional<ports::Paid> paid = {});  // `paid`: what another node knows was paid under its key
     // Posts a core input and fills in its `request` number. Unless this fails, there is exactly one answer, also if the node goes down.
@@ -129,6 +130,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
 
     void run();
     static void fetch_messages_ahead(std::span<const Input> rest);
+    void snapshot_if_due();
     bool process(runtime::DriverInput&& input);
     void tell_crash(const Text& why, events::NoteTopic topic);
     void stand_still(base::Turn& turn);
@@ -158,6 +160,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::ErrorCode m_broken_code = base::ErrorCode::ok;       // m_state_mutex
     std::atomic<std::uint64_t> m_forced{0}, m_messages{0}, m_instances{0}, m_unbooked{0};
     base::Incarnation m_incarnation = 0;
+    std::uint64_t m_snapshot_lsn = 0;  // loop thread
     std::thread m_thread;
     bool m_finished = false;
 };
