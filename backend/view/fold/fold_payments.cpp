@@ -139,6 +139,7 @@ void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
                 if (branch.phase == BranchPhase::none && branch.vote == Vote::none) branch.phase = BranchPhase::active;
                 if (!tx.payment) learn_payment(tx, message->payment, false);
             } else if (kind == MessageKind::commit || kind == MessageKind::abort || kind == MessageKind::undecided) {
+                if (event.node == tx.xid.coordinator && !tx.branch(event.node)) return;  // a terminating branch informs the coordinator
                 // Any word from the coordinator shows that it can be reached: the evidence of "blocked" is gone.
                 Branch& branch = branch_of(tx, event.node);
                 if (branch.asked_hlc != 0 && event.peer == tx.xid.coordinator && branch.asked_hlc <= event.hlc) {
