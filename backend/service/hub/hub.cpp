@@ -47,6 +47,24 @@ bool is_termination(const events::Event& event) {
     return event.kind == events::EventKind::decide && event.note() && event.note()->refusal == events::Refusal::terminated;
 }
 
+// The aborts that the view has presumed at this restart. The node may crash again before its log has a record of the restart.
+std::vector<events::Event> presumed_aborts(const view::View& view, const events::Event& restart, std::vector<events::Event> unsynced) {
+    std::vector<events::Event> aborts;
+    for (events::Event& event : unsynced) {
+        const auto payment = event.record()->kind == events::RecordKind::begin ? view.find(event.xid) : nullptr;
+        if (!payment || payment->decided_hlc != restart.hlc || payment->decision != events::Outcome::abort) continue;
+        auto note = std::make_shared<events::Note>();
+        note->outcome = payment->decision;
+        note->refusal = payment->refusal;
+        note->text = payment->reason;
+        event.kind = events::EventKind::decide;
+        event.hlc = event.at_ns = restart.hlc;
+        event.payload = std::shared_ptr<const events::Note>(std::move(note));
+        aborts.push_back(std::move(event));
+    }
+    return aborts;
+}
+
 events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
     auto note = std::make_shared<events::Note>();
     note->count = count;
@@ -227,7 +245,10 @@ bool Hub::cycle() {
 void Hub::fold(const events::Event& event) {
     if (event.fault != 0 && !event.xid.empty() && m_node_events.size() < node_events_max)
         if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
+    auto unsynced = event.kind == events::EventKind::restart ? m_view.unsynced(event.node) : std::vector<events::Event>();
     m_view.fold(event);
+    for (auto& abort : presumed_aborts(m_view, event, std::move(unsynced)))
+        if (m_lost_records.size() < node_events_max) m_lost_records.push_back(std::move(abort));
     if (is_termination(event) && m_lost_records.size() < node_events_max) m_lost_records.push_back(event);
     if (event.kind == events::EventKind::crash && event.topic() != events::NoteTopic::shutdown && event.topic() != events::NoteTopic::start_failed)
         for (auto& lost : m_view.unsynced(event.node))
