@@ -140,7 +140,7 @@ class TotalsTest : public QObject {
         const Answer preview = daemon.ctl({"tx", "note", "--filter", "currency:CHF", "large"});
         QVERIFY2(preview.out.contains(bound), preview.text());
         const Answer report = daemon.ctl({"report", "shift"});
-        QVERIFY2(report.out.contains(bound), report.text());
+        QVERIFY2(report.out.contains("120,000,000,000,000,000.00 CHF"), report.text());  // the sums of a report are exact
         QTRY_VERIFY_WITH_TIMEOUT(daemon.ctl({"audit"}).out.contains(QStringLiteral("3 payments, ≥ 92,233,720")), 30'000);
     }
 
