@@ -62,7 +62,7 @@ class ShellReportTest : public QObject {
     }
     // T is gone with a decision that nobody knows.
     static base::Xid stuck(tests::ConsoleUnderTest& console, const std::string& reference) {
-        if (!console.client().add_fault("crash before force COMMIT at T", "test").ok()) return {};
+        if (!console.client().add_fault("crash before force COMMIT at T", "Ana").ok()) return {};
         const auto reply = console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::none);
         if (!reply) return {};
         const bool seen = console.until(
