@@ -172,6 +172,7 @@ class ShellAttachTest : public QObject {
         const auto open = [&] { return console->feed().view().open_transactions(); };
         QTRY_COMPARE_WITH_TIMEOUT(open().size(), std::size_t{6}, 30'000);
         const auto chosen = open().front();
+        QTRY_VERIFY_WITH_TIMEOUT(console->feed().view().find(chosen)->in_doubt_hlc != 0, 30'000);
         const auto begun = console->feed().view().find(chosen)->begun_hlc;
         console->go(2);
         console->context().selection->selectPayment(chosen);
