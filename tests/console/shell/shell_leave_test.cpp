@@ -36,7 +36,7 @@ class ShellLeaveTest : public QObject {
 
   private slots:
     void both_questions_are_asked_and_the_first_goes_when_there_is_nothing_left_to_ask() {
-        constexpr int threads = 4, enough = 100;
+        constexpr int threads = 10, enough = 100;
         QSemaphore may;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

@@ -237,7 +237,7 @@ class DeskHandOverTest : public QObject {
         next.resize(1224, 640);
         next.show();
         next.activate();
-        QCOMPARE(whose(next)->currentIndex(), int(desk::Whose::All));
+        QTRY_COMPARE(whose(next)->currentIndex(), int(desk::Whose::All));  // once the service has answered
         QCOMPARE(references(next).size(), 3);
         QVERIFY(!m_fed.selection().xid().empty());
         QCOMPARE(QSettings().value(QStringLiteral("desk/whose")).toInt(), int(desk::Whose::Mine));  // as somebody chose it
