@@ -2,6 +2,7 @@
 // Claims and reminders of finished payments survive a restart, although these payments are not replayed into the hub.
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <map>
 
 #include "cluster/left_log.h"
@@ -55,9 +56,10 @@ class ClaimCluster {
         }
         return all;
     }
-    void stop_with_snapshots() {
+    void stop_with_snapshots(const std::function<void()>& change_logs = {}) {
         const auto shape = live.cluster().shape();
         live.stop();
+        if (change_logs) change_logs();
         for (const char* node : {"T", "A", "B", "C"}) tests::take_snapshot(live.path() + "/" + node + ".db", node, shape);
     }
     void remove_read_model() {
@@ -103,8 +105,7 @@ class FinishedClaimsTest : public QObject {
         QVERIFY(at.live.client().clear_faults(std::nullopt, "Ana").ok());
         QVERIFY(at.live.until(handed->xid, [](const view::Transaction& one) { return !one.open(); }));
         const auto before = at.balances();
-        at.stop_with_snapshots();
-        tests::append_notes(at.live.path() + "/T.db", other, 5'100);
+        at.stop_with_snapshots([&] { tests::append_notes(at.live.path() + "/T.db", other, 5'100); });
         if (restored) at.remove_read_model();
         std::ofstream(at.live.path() + "/orders.index") << "the index of an earlier version";
         QVERIFY(at.start_replaying(0));
