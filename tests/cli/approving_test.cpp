@@ -55,7 +55,9 @@ class ApprovingTest : public QObject {
         QCOMPARE(error(asked, "code"), QString("FAILED_PRECONDITION"));
         QVERIFY2(error(asked, "message").startsWith("the request is made"), asked.text());  // released clients rely on this prefix
         QCOMPARE(error(daemon.ctl({"--json", "--as", "Ana", "tx", "approve", "INV-2042"}), "reason"), QString("PERMISSION_DENIED"));
-        QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("UNAVAILABLE"));  // T is down
+        // T is down: its log can still be searched, but it cannot act.
+        QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("NOT_FOUND"));
+        QCOMPARE(error(daemon.ctl({"--json", "tx", "abort", "INV-2042", "--reason", "late"}), "reason"), QString("UNAVAILABLE"));
         QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "--no-such-option"}), "reason"), QString("INVALID_ARGUMENT"));
         QCOMPARE(error(daemon.ctl({"--json", "--token-file", "/no/such/file", "node", "list"}), "reason"), QString("TOKEN_UNAVAILABLE"));
     }
