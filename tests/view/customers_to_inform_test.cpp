@@ -189,6 +189,31 @@ class CustomersToInformTest : public QObject {
         at.order("ben", "note", informed);
         QVERIFY(at.to_tell().empty());
     }
+    // While the coordinator is down, a participant logs the notes.
+    void a_note_on_an_evicted_payment_does_not_reopen_it() {
+        using events::NoteKind;
+        Claimed at;
+        at.commit();
+        at.fold();
+        at.view.set_retained_max(0);
+        QVERIFY(!at.view.find(at.xid));
+        for (const NoteKind kind : {NoteKind::claim, NoteKind::release, NoteKind::remark, NoteKind::rejection}) {
+            auto note = std::make_shared<events::OperatorNote>();
+            note->facts.kind = kind;
+            events::Note observed;
+            observed.order = note;
+            at.s.note(EventKind::order, at.s.A, at.xid, observed);
+            events::Record record;
+            record.kind = RecordKind::order;
+            record.forced = true;
+            record.xid = at.xid;
+            record.order = note;
+            at.s.append(at.s.A, std::move(record));
+            at.s.sync(at.s.A);
+            at.fold();
+            QVERIFY(!at.view.find(at.xid));
+        }
+    }
     void what_nobody_has_claimed_ends_with_its_end() {
         Claimed at;
         at.order("ana", "note", "the shop called");

@@ -116,10 +116,11 @@ class ActionPipeline::Job {
         auto payment = m_host.hub().find(m_xid);
         // The replay at the start may have lacked the log that holds a claim.
         const bool replayed = payment && !payment->open() && payment->begun_hlc < m_started_ns && events::is_remark(m_action);
-        if (!payment || replayed) {
+        const bool fragment = payment && !payment->payment && payment->branches.empty();  // only a late event of an evicted payment
+        if (!payment || replayed || fragment) {
             auto past = past_transaction(m_host, m_xid);
             auto whole = past.complete ? past.transaction : stored_payment();
-            if (whole && (!payment || !whole->open())) payment = std::move(whole);
+            if (whole && (!payment || fragment || !whole->open())) payment = std::move(whole);
             if (!payment) payment = std::move(past.transaction);
             if (!payment) return past.complete ? unknown_payment(m_xid) : not_all_asked(m_host);
         }

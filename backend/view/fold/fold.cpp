@@ -13,9 +13,9 @@ namespace indoubt::view {
 // What somebody says of a payment that is over and gone makes no open one of it. Only whoever began it has told of it before: a branch may
 // get an order first. One that was refused never reaches a branch.
 static bool is_remark(const events::Event& event) {
-    if (event.record() && event.record()->order && events::is_refused(*event.record()->order)) return true;
     const bool ordered = event.kind == events::EventKind::order || event.kind == events::EventKind::approval || (event.record() && event.record()->kind == events::RecordKind::order);
     const events::OperatorNote* note = event.record() ? event.record()->order.get() : event.note() ? event.note()->order.get() : nullptr;
+    if (note && events::is_refused(*note)) return true;
     return ordered && (event.node == event.xid.coordinator || (note && events::only_annotates(note->facts.kind)));
 }
 
