@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Each refund that exits with 0 is booked exactly once, and advice takes the other attempts of a payment into account.
+#include <QFile>
 #include <vector>
 
 #include "cli/bank.h"
@@ -114,9 +115,13 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 60.00 --key R-2"), 1);
         QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 94200, 120'000);  // once the authorisation has expired
         QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("may pay again"), 30'000);
-        VERIFY_EXIT(bank.run("node crash T"), 0);  // its log could hold a later attempt
+        VERIFY_EXIT(bank.run("node crash T"), 0);  // the history still reads its log
+        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("may pay again"), 30'000);
+        QVERIFY(QFile::rename(bank.data() + "/T.db", bank.file("T.db")));  // now it could hold a later attempt
+        QVERIFY(bank.run("node start T").code != 0);
+        QTRY_VERIFY_WITH_TIMEOUT(!bank.run("tx list --json --limit 1").json().value("complete").toBool(), 30'000);
         const auto advice = bank.run("tx advise " + aborted);
-        QVERIFY2(!advice.out.contains("may pay again"), advice.text());
+        QVERIFY2(advice.out.contains("ABORT") && !advice.out.contains("may pay again"), advice.text());
     }
 
     void a_scheduled_payment_that_lacks_funds_is_not_to_be_repeated() {
