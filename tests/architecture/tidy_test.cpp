@@ -52,7 +52,7 @@ QStringList namespace_violations(const QVector<SourceFile>& tree, const Graph& g
         if (!file.path.endsWith(".h")) continue;
         const Library* const library = graph.owner(file.path);
         QString name;
-        if (library && library->name != "indoubtd") name = "namespace indoubt::" + kNamespaces.value(library->name, library->name).replace("_", "::");
+        if (library && library->name != "indoubtd") name = "namespace indoubt::" + kNamespaces.value(library->name, library->name).replace("console_", "console::");
         const QString text = file.lines.join('\n');
         if (!name.isEmpty() && text.contains("namespace ") && !text.contains(name)) wrong << file.path + " lacks " + name;
         if (!text.contains("#pragma once")) wrong << file.path + " lacks #pragma once";

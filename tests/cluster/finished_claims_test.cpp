@@ -43,8 +43,7 @@ class ClaimCluster {
         const auto list = live.client().list(filter, 100);
         if (!list || (exact && !list->complete_until.exact())) return "no exact answer";
         QStringList all;
-        for (const auto& row : list->transactions)
-            all.prepend(row->payment ? QString::fromStdString(row->payment->refs.reference) : "?");
+        for (const auto& row : list->transactions) all.prepend(row->payment ? QString::fromStdString(row->payment->refs.reference) : "?");
         return all.join(' ');
     }
     std::map<std::string, std::int64_t> balances(const view::View* received = nullptr) {
