@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// Search and export find every payment of a live cluster, also when reminders keep old payments in the console's view.
+// Search and export find every payment of a live cluster, also those that have left the console's view.
 #include <QDateTime>
 #include <QFile>
 #include <QSignalSpy>
@@ -25,8 +25,8 @@ using namespace indoubt;
 class WholeHistoryTest : public QObject {
     Q_OBJECT
   private slots:
-    // With 100 MB the service keeps at most 1,000 finished payments in memory. After the restart the EARLY ones are only in the logs,
-    // except for the two oldest, which have a reminder.
+    // With 100 MB the service keeps at most 1,000 finished payments in memory. After the restart the EARLY ones are only on disk,
+    // including the two oldest, which have a reminder.
     void initTestCase() {
         auto options = m_cluster.options();
         options.memory_mb = 100;
@@ -63,10 +63,12 @@ class WholeHistoryTest : public QObject {
         m_parts->executor.setClient(borrowed);
         m_parts->feed.attach(borrowed);
         const auto& feed = m_parts->feed;
-        QTRY_VERIFY_WITH_TIMEOUT(!feed.partly() && feed.view().find(reminded[0]) && feed.view().find(reminded[1]), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!feed.partly(), 60'000);
         const auto newest = m_cluster.client().list("ref:LATE-1100", 1);
         QVERIFY(newest.ok() && newest->transactions.size() == 1);
         QTRY_VERIFY_WITH_TIMEOUT(feed.view().find(newest->transactions.front()->xid), 60'000);
+        QVERIFY(!feed.view().find(reminded[0]) && !feed.view().find(reminded[1]));
+        QCOMPARE(m_cluster.client().list("is:reminder", 1)->matched, std::uint64_t{2});
         QVERIFY2(feed.view().size() < 1500, QByteArray::number(feed.view().size()));
     }
     void cleanupTestCase() {
