@@ -209,11 +209,11 @@ class ShellTypedTextTest : public QObject {
                 QTest::qWait(600);
                 const QString where = QStringLiteral("%1 of the %2 one")
                                           .arg(QLatin1String(place), xid == paid->xid ? QStringLiteral("paid") : QStringLiteral("stuck"));
-                wrong << wrongIn(console.window(), where);
-                const QString all = readable(console.window());
                 const QString wanted = QLatin1String(place) == QLatin1String("money") ? holder : heading;
-                if (QLatin1String(place) != QLatin1String("lab") && !all.contains(wanted))
+                const auto shown = [&] { return readable(console.window()).contains(wanted); };  // lists wait for the service
+                if (QLatin1String(place) != QLatin1String("lab") && !QTest::qWaitFor(shown, 15'000))
                     wrong << where + QStringLiteral(" does not show ") + wanted;
+                wrong << wrongIn(console.window(), where);
                 tests::keepPicture(console.window().grab().toImage(),
                                    QStringLiteral("typed-%1-%2")
                                        .arg(QLatin1String(place), xid == paid->xid ? QStringLiteral("paid") : QStringLiteral("stuck")));
