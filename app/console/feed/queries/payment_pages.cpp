@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 #include <limits>
+#include <memory>
 #include <unordered_set>
 #include <utility>
 
@@ -18,6 +19,20 @@ constexpr int page_rows_min = 100, page_rows_max = 1000;
 constexpr int rows_read_ahead = 30;
 constexpr int rows_resident = 1000;  // on either side of the visible ones
 constexpr int refresh_rest_min_ms = 100, slow_rest_min_ms = 800, refresh_rest_factor = 4, failed_rest_ms = 2000;
+
+// Measures `work` on its worker: the time for which the GUI thread was busy says nothing about the load on the service.
+template <class Work>
+auto timedWork(const std::shared_ptr<int>& tookMs, Work work) {
+    return [tookMs, work](client::OperatorClient* client) {
+        QElapsedTimer clock;
+        clock.start();
+        auto answer = work(client);
+        *tookMs = static_cast<int>(clock.elapsed());
+        return answer;
+    };
+}
+
+int restAfter(int tookMs, bool slowly) { return std::max(slowly ? slow_rest_min_ms : refresh_rest_min_ms, refresh_rest_factor * tookMs); }
 
 }  // namespace
 
@@ -215,54 +230,55 @@ void PaymentPages::read(int row, bool refreshing) {
     if (refreshing || !m_answered) m_reading.due = false;
     const auto stop = m_reading.begin();
     const PaymentSource asked = source();
-    asked.run(
-        *m_context.executor, this, [=](client::OperatorClient* client) { return readRange(asked, client, from, wanted, stop); },
-        [this, asked, stop, start, refreshing](const base::Result<Range>& answer) {
-            if (stop.stop_requested()) return;
-            if (answer) {
-                m_fromService = !asked.local();
-                Range range = *answer;
-                range.start = start;
-                succeed(m_reading, asked, range.bound);
-                take(std::move(range), refreshing);
-            } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
-                m_unsupported = true;
-                m_reading.busy = false;
-            } else {
-                fail(m_reading, answer.error());
-                if (!m_answered) setRows({}, true);  // they belong to another query
-            }
-            next();
-            emit changed();
-        });
+    const auto tookMs = std::make_shared<int>(0);
+    asked.run(*m_context.executor, this,
+              timedWork(tookMs, [=](client::OperatorClient* client) { return readRange(asked, client, from, wanted, stop); }),
+              [this, asked, tookMs, stop, start, refreshing](const base::Result<Range>& answer) {
+                  if (stop.stop_requested()) return;
+                  if (answer) {
+                      m_fromService = !asked.local();
+                      Range range = *answer;
+                      range.start = start;
+                      succeed(m_reading, asked, range.bound);
+                      m_reading.rest.start(restAfter(*tookMs, m_slow));
+                      take(std::move(range), refreshing);
+                  } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
+                      m_unsupported = true;
+                      m_reading.busy = false;
+                  } else {
+                      fail(m_reading, answer.error());
+                      if (!m_answered) setRows({}, true);  // they belong to another query
+                  }
+                  next();
+                  emit changed();
+              });
 }
 
 void PaymentPages::count() {
     m_counting.due = false;
     const auto stop = m_counting.begin();
     const PaymentSource asked = source();
-    asked.run(
-        *m_context.executor, this, [=](client::OperatorClient* client) { return asked.page(client, {}, 0, stop); },
-        [this, asked, stop](const base::Result<client::TransactionList>& answer) {
-            if (stop.stop_requested()) return;
-            if (answer) {
-                m_total = answer->matched;
-                m_counted = true;
-                if (!m_totalShown || !m_waiting) m_totalShown = m_total;
-                succeed(m_counting, asked, answer->complete_until);
-            } else {
-                fail(m_counting, answer.error());
-            }
-            emit changed();
-        });
+    const auto tookMs = std::make_shared<int>(0);
+    asked.run(*m_context.executor, this, timedWork(tookMs, [=](client::OperatorClient* client) { return asked.page(client, {}, 0, stop); }),
+              [this, asked, tookMs, stop](const base::Result<client::TransactionList>& answer) {
+                  if (stop.stop_requested()) return;
+                  if (answer) {
+                      m_total = answer->matched;
+                      m_counted = true;
+                      if (!m_totalShown || !m_waiting) m_totalShown = m_total;
+                      succeed(m_counting, asked, answer->complete_until);
+                      m_counting.rest.start(restAfter(*tookMs, m_slow));
+                  } else {
+                      fail(m_counting, answer.error());
+                  }
+                  emit changed();
+              });
 }
 
 void PaymentPages::succeed(Lane& lane, const PaymentSource& asked, const view::CompleteUntil& bound) {
     lane.busy = lane.failed = false;
     lane.bound = bound;
     lane.notice = asked.incompleteText(bound);
-    lane.rest.start(
-        std::max(m_slow ? slow_rest_min_ms : refresh_rest_min_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
 }
 
 void PaymentPages::fail(Lane& lane, const base::Error& error) {
