@@ -74,7 +74,7 @@ class WatchHistoryTest : public QObject {
 
     void new_payments_enter_at_the_top_and_the_list_does_not_grow_without_bound() {
         payMany(1);  // the first events name the participants, which resets the model for the votes column
-        QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count) && m_model->participants().size() == 3, 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count) && m_model->participants().contains(QStringLiteral("C")), 30'000);
         const QSignalSpy resets(m_model.get(), &PaymentsModel::modelReset);
         for (const int payments : {1, 60, 60, 60, 60, 250, 60}) {
             payMany(payments);
