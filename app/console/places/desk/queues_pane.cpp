@@ -493,6 +493,7 @@ void QueuesPane::applyFilter(const QString& text) {
     if (wanted != m_together) m_together.clear();
     giveWay();
     if (!feed::compilePaymentFilter(wanted, m_context).ok) return;  // the field itself points at the character
+    if (wanted == m_lookedFor) return;  // the field reports a change late, and asking again would cancel "All"
     lookFor(wanted);
     m_model->setFilter(wanted);
 }

@@ -209,7 +209,7 @@ class DeskFoundTest : public QObject {
     void a_list_that_was_hidden_catches_up() {
         Desk pane(m_parts->context);
         const auto xids = leaveInDoubt(reported + shown + 1, 5);
-        pane.setFilter(QStringLiteral("is:open"));
+        pane.setFilter(QStringLiteral("is:stuck"));
         QTRY_COMPARE(pane.model()->matching(), std::size_t{5});
         pane.hide();
         settle(xids);
