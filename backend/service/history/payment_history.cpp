@@ -247,7 +247,7 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
     HistoryRun* const run = reading.m_run.get();
     const bool needs_actions = needs == Needs::actions;
     const std::int64_t present_hlc = reading.m_now_hlc - 1;
-    const std::int64_t needed_hlc = std::min(present_hlc, std::max(run ? run->started_hlc : 0, latest_partial_change(reading.m_view)));
+    std::int64_t needed_hlc = std::min(present_hlc, std::max(run ? run->started_hlc : 0, reading.m_view.omitted_hlc()));
     const auto reached = [&](const FollowerStatus& status) {
         return status.usable && status.watermark_hlc >= needed_hlc && (!needs_actions || status.read_hlc >= present_hlc);
     };
@@ -259,15 +259,21 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
     };
     // A damaged file is replaced, and the last attempt does without it.
     constexpr int attempts = 3;
-    for (int attempt = 1;; ++attempt) {
+    for (int attempt = 1;;) {
         FollowerStatus status = run ? run->follower.status() : FollowerStatus();
         if (run && !reached(status)) status = run->follower.wait(enough, deadline);
         if (given_up()) return base::Error{base::ErrorCode::aborted, msg("the query was cancelled")};
         if (attempt == attempts) status.usable = false;
         const auto opened = reading.checked(reading.open(status, needs_actions, cancelled));
-        if (opened) break;
+        if (opened && (reading.m_caught_up || !reached(status))) break;
+        if (opened) {  // A fragment has changed. That is rare, so the view is searched for it only now.
+            const std::int64_t changed_hlc = std::min(present_hlc, latest_partial_change(reading.m_view));
+            if (changed_hlc <= needed_hlc) break;
+            needed_hlc = changed_hlc;
+            continue;
+        }
         const bool replaced = run && run->follower.status().generation != status.generation;
-        if (!replaced || attempt == attempts) return opened.error();
+        if (!replaced || attempt++ == attempts) return opened.error();
     }
     if (!hub_current) {
         const view::CompleteUntil late{present_hlc, view::CompleteUntil::Reason::behind, 0,
