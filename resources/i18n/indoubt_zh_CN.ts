@@ -11483,7 +11483,7 @@ It is kept in the memory of this window alone.</source>
     </message>
     <message>
         <source>%1: down from %2 to %3</source>
-        <translation>%1：从 %2 到 %3 停机</translation>
+        <translation>%1：从 %2 到 %3 宕机</translation>
     </message>
 </context>
 <context>
