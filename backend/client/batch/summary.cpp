@@ -14,7 +14,7 @@ using client::Action;
 using commit::Verdict;
 
 constexpr const char* still_open = "state:active,preparing,in-doubt,blocked,committing,aborting";
-// Over, but a branch was forced and nobody has compared it yet.
+// Finished, but a forced branch has not been compared with the decision, or its damage is not corrected.
 constexpr const char* forced = "is:uncompared,uncorrected";
 constexpr const char* forced_or_awaited = "is:uncompared,uncorrected,to-tell,look-again";
 

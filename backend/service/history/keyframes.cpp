@@ -202,7 +202,7 @@ std::optional<storage::Keyframe> Keyframes::before(std::int64_t hlc, const LogPl
             const auto held = std::ranges::find_if(keyframe.places, [&](const auto& one) { return one.node == place.node; });
             return held == keyframe.places.end() || held->lsn <= place.lsn;
         };
-        // The follower may not have looked yet at the logs that somebody has put there.
+        // The logs may have been replaced since the follower last checked them.
         return keyframe.hlc < hlc && std::ranges::all_of(places, early) && are_of_these_logs(m_host, keyframe.places);
     });
 }

@@ -14,7 +14,7 @@ namespace indoubt::operators {
 namespace {
 
 constexpr std::ptrdiff_t marks_max = 10'000;             // the newest
-constexpr std::size_t rejected_max = 5'000;              // events that tell of payments which were turned away
+constexpr std::size_t rejected_max = 5'000;              // events about rejected submissions
 constexpr std::size_t kept_accounts_max = 20'000;        // a fold with more takes too much memory to lie about
 constexpr std::uint64_t folded_records_max = 2'000'000;  // more are not worth waiting for: their keyframes come soon
 

@@ -16,7 +16,7 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
         if (!step.text.empty() && step.hlc >= span.from_hlc && step.hlc <= span.until_hlc) steps.push_back(std::move(step));
     };
     std::vector<base::NodeId> away;                // a node's first start is no return
-    std::map<std::uint64_t, base::NodeId> faults;  // where each began: any node may tell of its end
+    std::map<std::uint64_t, base::NodeId> faults;  // the node where each began; any node may report its end
     for (const events::Event& mark : marks) {
         if (const auto outage = view::daemon_outage(mark)) {
             add({outage->from_hlc, {}, outage_text(*outage)});

@@ -16,11 +16,11 @@ namespace {
 using Kind = view::Cause::Kind;
 
 constexpr std::int64_t late_ns = base::limits::stuck_after_ms * 1'000'000;
-constexpr std::int64_t quiet_ns = 15'000'000'000;  // as a view counts what is slow: with less between them it is one cause
-// A missed decision is sent again and again: with so much between them it was not slow, it did not get through.
+constexpr std::int64_t quiet_ns = 15'000'000'000;  // as in the view: delays that are closer together have one cause
+// A missed decision is resent. A delay longer than this means that it was not delivered, rather than slow.
 constexpr std::int64_t redelivery_ns = (base::limits::backoff_most_ms + 2 * base::limits::stuck_after_ms) * 1'000'000;
 
-// Nobody heard the decision in time: what is slow is where it comes from.
+// No branch received the decision in time, so the delay is attributed to its sender.
 bool reached_nobody_in_time(const view::Transaction& t) {
     std::size_t late = 0;
     for (const auto& branch : t.branches) {
@@ -67,7 +67,7 @@ Kept kept_waiting(const view::Transaction& t, std::int64_t now_hlc) {
         kept.votes_on_disk = kept.node.empty() && all_voted(t);
         return kept;
     }
-    // Who took longest: a branch for its vote, the coordinator for the decision, or a branch until it had heard of that.
+    // The longest phase: a branch's vote, the coordinator's decision, or the delivery of the decision to a branch.
     const base::NodeId decider = decider_of(t);
     std::int64_t longest = 0, voted = t.begun_hlc;
     const auto took = [&](Kind kind, base::NodeId node, std::int64_t from_hlc, std::int64_t until_hlc) {
