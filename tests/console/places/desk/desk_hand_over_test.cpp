@@ -230,6 +230,7 @@ class DeskHandOverTest : public QObject {
 
         // The next morning Mine is still chosen, and nothing is.
         QTRY_COMPARE(whose(place)->label(1), QStringLiteral("Mine"));
+        place.hide();  // otherwise it selects a payment again
         QSettings().setValue(QStringLiteral("desk/whose"), int(desk::Whose::Mine));
         m_fed.selection().clear();
         desk::DeskPlace next(m_fed.context());
