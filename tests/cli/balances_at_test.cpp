@@ -56,6 +56,14 @@ class BalancesAtTest : public QObject {
         }
     }
 
+    void only_a_list_of_open_payments_is_complete_without_the_older_records() {
+        EarlierCluster cluster;
+        view::Broken broken;
+        const auto exact = [&](const char* filter) { return cli::payments_at(cluster, filter, 10, 1, broken)->complete_until.exact(); };
+        QVERIFY(exact("is:open") && exact("is:stuck node:B"));
+        QVERIFY(!exact("") && !exact("not is:open") && !exact("is:open or node:B"));
+    }
+
     // Why a payment waited then has nothing to do with who can be reached now.
     void who_was_away_is_told_as_of_then() {
         EarlierCluster cluster;

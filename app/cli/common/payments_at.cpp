@@ -2,6 +2,7 @@
 #include "cli/common/payments_at.h"
 
 #include <algorithm>
+#include <vector>
 
 #include "client/api/read_state.h"
 #include "view/filter/filter.h"
@@ -18,7 +19,16 @@ bool may_have_been_over(const view::Transaction& payment, const client::Coverage
            std::none_of(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.in_doubt(); });
 }
 
-view::CompleteUntil completeness_of(const client::PointInTime& moment, std::size_t unreported) {
+// The state at a past time has every payment that was open, so the answer to such a filter is complete.
+bool matches_only_open(const view::Filter& filter) {
+    const std::vector<view::Filter> terms = filter.conjuncts();
+    const auto requires_term = [&terms](const char* text) {
+        return std::ranges::find(terms, view::Filter::parse(text).value()) != terms.end();
+    };
+    return requires_term("is:open") || requires_term("is:stuck") || requires_term("is:blocked");
+}
+
+view::CompleteUntil completeness_of(const client::PointInTime& moment, const view::Filter& filter, std::size_t unreported) {
     using Reason = view::CompleteUntil::Reason;
     std::string gaps = moment.missing.english();
     if (gaps.ends_with('.')) gaps.pop_back();
@@ -26,14 +36,15 @@ view::CompleteUntil completeness_of(const client::PointInTime& moment, std::size
         gaps += (gaps.empty() ? "" : "; ") + std::to_string(unreported) + (unreported == 1 ? " payment" : " payments") +
                 " left out: without the coordinator's log it is unknown whether they had finished";
     if (!gaps.empty()) return {0, Reason::unreadable_log, 0, base::verbatim(gaps)};
-    if (!moment.first) return {0, Reason::behind, 0, base::verbatim("payments that had finished long before that time are not listed")};
+    if (!moment.first && !matches_only_open(filter))
+        return {0, Reason::behind, 0, base::verbatim("payments that had finished long before that time are not listed")};
     return {};
 }
 
 }  // namespace
 
 base::Result<client::TransactionList> payments_at(client::OperatorClient& client, const std::string& filter, std::size_t limit,
-                                                  std::int64_t at, view::Broken& broken) {
+                                                  std::int64_t at, view::Broken& broken, std::string_view actor) {
     constexpr std::size_t records_of_a_payment = 10, records_most = 50'000;
     const auto wanted = view::Filter::parse(filter);
     if (!wanted) return wanted.error();
@@ -55,6 +66,7 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
     context.view = &then;
     context.now_hlc = at;
     context.zone = view::local_zone;
+    context.actor = actor;
     std::size_t matched = 0, unreported = 0;
     for (std::size_t i = then.size(); i-- > 0;) {
         auto payment = then.find(then.at(i).xid);
@@ -67,7 +79,7 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
         if (list.transactions.size() < limit) list.transactions.push_back(std::move(payment));
     }
     list.matched = matched;
-    list.complete_until = completeness_of(*moment, unreported);
+    list.complete_until = completeness_of(*moment, *wanted, unreported);
     return list;
 }
 

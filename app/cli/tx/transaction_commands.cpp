@@ -58,7 +58,7 @@ void list(Context& context, const PaymentOptions& options) {
     view::Broken broken;
     const std::string filter = view::filter_naming(options.filter, context.actor);
     if (options.csv) return print_payments_csv(context, *client, filter, options.limit);
-    auto found = *at == 0 ? client::list_by_pages(*client, filter, options.limit, context.actor) : payments_at(*client, filter, options.limit, *at, broken);
+    auto found = *at == 0 ? client::list_by_pages(*client, filter, options.limit, context.actor) : payments_at(*client, filter, options.limit, *at, broken, context.actor);
     if (!context.take(found)) return;
     if (*at == 0) broken = batch::broken_around(*client, found->coverage, found->transactions);
     const std::uint64_t matched = found->matched.value_or(found->transactions.size());
