@@ -134,13 +134,14 @@ class RuleTrialTest : public QObject {
     void a_state_that_is_not_stored_is_rejected() {
         tests::RecordedHost host;
         const tests::FollowedHistory history(host);
-        for (const char* term : {"is:blocked", "state:blocked", "is:waiting", "is:faulted"}) {
+        for (const char* term : {"is:blocked", "state:blocked", "is:waiting"}) {
             const auto trial = tried(host, rule_of("age>1m", std::string("party:mara not ") + term));
             QVERIFY(!trial.ok() && trial.error().code == base::ErrorCode::invalid_argument);
             QVERIFY2(trial.error().message.find(term) != std::string::npos, trial.error().message.c_str());
         }
         QVERIFY(tried(host, rule_of("age>1m", "state:in-doubt,blocked")).ok());
         QVERIFY(tried(host, rule_of("count>1", "not is:blocked")).ok());
+        QVERIFY(tried(host, rule_of("count>1", "is:faulted")).ok());
     }
     void memory_does_not_grow_and_it_ends_when_the_caller_has_gone() {
         constexpr std::uint64_t payments = 24'000;

@@ -108,7 +108,9 @@ class Trial {
             const view::TransactionPtr state = alone.find(row.xid);
             if (!state || (!state->open() && ended && !was_open)) continue;
             const News news = state->open() ? News::open : ended ? News::again : News::over;
-            m_states.emplace(event->hlc, std::pair(news, std::make_shared<const view::Transaction>(*state)));
+            auto copy = std::make_shared<view::Transaction>(*state);
+            copy->faulted = row.faulted;  // no record says when the fault was triggered
+            m_states.emplace(event->hlc, std::pair(news, view::TransactionPtr(std::move(copy))));
             was_open = state->open();
             ended = ended || !was_open;
         }

@@ -106,7 +106,6 @@ std::string passing_term(const Filter& filter) {
 
 static std::string first_unlogged_term(const FilterNode& node, bool open_payments) {
     const auto is = [&](FilterIs fact) { return node.field == FilterField::is && names_choice(node, fact); };
-    if (is(FilterIs::faulted)) return "is:faulted";
     if (open_payments && is(FilterIs::blocked)) return "is:blocked";
     if (open_payments && is(FilterIs::waiting)) return "is:waiting";
     // A payment that is blocked is in doubt in the logs, so a term that names both states has the same answer there.
