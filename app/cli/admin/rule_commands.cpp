@@ -188,6 +188,8 @@ void try_rule(Context& context, const RuleOptions& options) {
         table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "still" : base::duration_text(alert.until_hlc - alert.from_hlc),
                    alert.text});
     table.print();
+    if (trial->alerts.back().until_hlc == 0)
+        say("The last alert is still firing. It resolves once its condition has been false for one minute.\n");
 }
 
 // Each on the past first, as `alert-rule try` does. None is kept by that.
