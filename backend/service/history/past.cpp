@@ -62,6 +62,8 @@ Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& g
     const auto scanned = reading->scan({filter, filter_context(&reading->view(), reading->now_hlc())}, read_model::no_limit, visit);
     if (!scanned) return failure(scanned.error());
     if (reading->has_every_payment()) return base::Ok{};
+    if (reading->caught_up() && reading->complete_until().reason == view::CompleteUntil::Reason::unreadable_log)
+        return base::unavailable(msg("it is not in memory, and %1; this lasts until that log is repaired or restored", view::cause_text(reading->complete_until())));
     return base::unavailable(msg("it is not in memory, and %1; try again in a few seconds", view::cause_text(reading->complete_until())));
 }
 
