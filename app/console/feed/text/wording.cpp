@@ -279,7 +279,8 @@ QString ended(const QString& sentence) {
 
 QString errorText(const base::Error& error) {
     QString message = localized(error.message);
-    if (!message.isEmpty()) message[0] = message[0].toUpper();
+    static const QRegularExpression address(QStringLiteral("^[\\w.-]+:[/\\d]"));  // unix:/run/socket or localhost:7000
+    if (!message.isEmpty() && !message.contains(address)) message[0] = message[0].toUpper();
     return ended(message);
 }
 
