@@ -7,6 +7,7 @@
 //   INDOUBT_SHIFT_DATA                          a directory of databases to go on with, such as one with millions of payments
 #include <QAbstractItemView>
 #include <QSettings>
+#include <QSignalSpy>
 #include <future>
 #include <random>
 
@@ -14,6 +15,7 @@
 #include "cli/process.h"
 #include "client/load/generator.h"
 #include "feed/queries/payments_begun.h"
+#include "places/watch/payments_file.h"
 #include "shell/main_window.h"
 #include "shell/startup/cluster_host.h"
 #include "shell/startup/gui_stats.h"
@@ -48,6 +50,22 @@ class ShellShiftBenchTest : public QObject {
         qInfo("%ld processors, %.0f GB of memory; %llu payments before it began; then %d a second for %d s", sysconf(_SC_NPROCESSORS_ONLN),
               static_cast<double>(sysconf(_SC_PHYS_PAGES)) * static_cast<double>(sysconf(_SC_PAGESIZE)) / 1e9,
               static_cast<unsigned long long>(begun.count().value_or(0)), rate(), seconds());
+    }
+
+    void an_export_of_everything_stays_within_the_memory_limit() {
+        const auto& context = m_window->context();
+        const double before = peakMb(QCoreApplication::applicationPid());
+        QSignalSpy said(context.navigator, &console::feed::Navigator::noticeRequested);
+        QElapsedTimer clock;
+        clock.start();
+        console::feed::saveCsv(context, m_window.get(), m_daemon.file("all.csv"), console::watch::paymentsTable(context, {}));
+        QVERIFY(said.wait(1'800'000));
+        const double window = peakMb(QCoreApplication::applicationPid()), daemon = peakMb(m_daemon.process_id());
+        qInfo("%s after %lld ms; peak memory: console %.0f MB (%.0f MB before the export), daemon %.0f MB",
+              qPrintable(said.front().front().toString()), clock.elapsed(), window, before, daemon);
+        QFile::remove(m_daemon.file("all.csv"));
+        QVERIFY(!said.front().at(1).toBool());
+        QVERIFY2(window < limitMb && daemon < limitMb, "above the limit");
     }
 
     void any_minute_of_the_past_is_shown_at_once() {
@@ -166,6 +184,13 @@ class ShellShiftBenchTest : public QObject {
         return file.open(QIODevice::ReadOnly)
                    ? file.readAll().split(' ').value(1).toDouble() * static_cast<double>(sysconf(_SC_PAGESIZE)) / 1e6
                    : 0;
+    }
+
+    static double peakMb(qint64 process) {
+        QFile file(QStringLiteral("/proc/%1/status").arg(process));
+        if (!file.open(QIODevice::ReadOnly)) return 0;
+        return QString::fromLatin1(file.readAll()).section(QStringLiteral("VmHWM:"), 1).simplified().section(u' ', 0, 0).toDouble() * 1024 /
+               1e6;
     }
 
     // Somebody types, reads for a moment, and types something else.
