@@ -22,7 +22,7 @@ constexpr int refresh_rest_min_ms = 100, slow_rest_min_ms = 800, refresh_rest_fa
 
 // Measures `work` on its worker: the time for which the GUI thread was busy says nothing about the load on the service.
 template <class Work>
-auto timedWork(const std::shared_ptr<int>& tookMs, Work work) {
+auto timedWork(const std::shared_ptr<int>& tookMs, const Work& work) {
     return [tookMs, work](client::OperatorClient* client) {
         QElapsedTimer clock;
         clock.start();

@@ -44,6 +44,7 @@ class PaymentPages : public QObject {
 
     bool asked() const { return m_asked; }
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
+    bool hasMore() const { return m_more; }                                           // further rows follow the last one
     bool settled() const;                                                             // answered and counted, and the visible rows are read
     std::optional<std::uint64_t> total() const { return m_total; }                    // all matches; absent until they are counted
     bool counting() const { return m_asked && m_counts && !m_counted && !failed(); }  // an older service may never give a total

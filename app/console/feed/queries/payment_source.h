@@ -37,7 +37,7 @@ class PaymentSource {
 
     // Runs `work(client)`, which returns a base::Result, on a worker, and `done(result)` on the GUI thread.
     template <class Work, class Done>
-    void run(Executor& executor, QObject* receiver, Work work, Done done) const {
+    void run(Executor& executor, QObject* receiver, const Work& work, Done done) const {
         if (local())
             executor.background(
                 receiver, {}, [work] { return work(nullptr); }, std::move(done));

@@ -324,6 +324,7 @@ QVariant PaymentsModel::headerData(int section, Qt::Orientation orientation, int
     const QString title = m_columns[section].title;
     if (role == Qt::TextAlignmentRole) return alignment(section);
     if (role == Qt::AccessibleTextRole && section == Votes) return title;
+    if (role == Qt::ToolTipRole && (section == Amount || section == OnHold)) return tr("Sorts by currency, then by amount");
     if (role != Qt::DisplayRole) return {};
     const QString arrow = widgets::sortArrow(m_sort, section);
     switch (section) {

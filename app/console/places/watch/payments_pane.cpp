@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QInputDialog>
+#include <QKeyEvent>
 #include <QMenu>
 #include <QPushButton>
 #include <QResizeEvent>
@@ -160,6 +161,7 @@ void PaymentsPane::makeTable() {
 }
 
 void PaymentsPane::connectTable() {
+    m_table->installEventFilter(this);
     connect(m_field, &widgets::FilterField::filterChanged, this, &PaymentsPane::applyFilter);
     connect(m_clear, &QPushButton::clicked, this, [this] { setFilter({}); });
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, &PaymentsPane::sortBy);
@@ -237,6 +239,7 @@ void PaymentsPane::applyFilter(const QString& text) {
     m_clear->setVisible(!m_filter.isEmpty());
     if (!feed::compilePaymentFilter(m_filter, m_context).ok) return;  // the field itself points at the character
     const M::Order before = m_model->order();
+    m_table->scrollToTop();
     m_model->setFilter(m_filter);
     for (auto* chip : m_chips) chip->setChecked(chip->property("filter").toString() == m_filter);
     showRemark();
@@ -249,7 +252,8 @@ void PaymentsPane::showRemark() {
     feed::allow(m_pay, feed::whyNoOrder(m_context), tr("One, or many from a file"));
     const bool stuck = m_model->order() == M::Order::ByCause;
     const auto& sort = m_model->sort();
-    const QString order = sort ? (sort->column == M::Age ? tr("by duration") : tr("by %1").arg(m_model->columns()[sort->column].title)) : stuck ? tr("most urgent first, by cause") : tr("newest first");
+    const bool money = sort && (sort->column == M::Amount || sort->column == M::OnHold);
+    const QString order = money ? tr("by currency, then %1").arg(m_model->columns()[sort->column].title) : sort ? (sort->column == M::Age ? tr("by duration") : tr("by %1").arg(m_model->columns()[sort->column].title)) : stuck ? tr("most urgent first, by cause") : tr("newest first");
     m_head->setRight(stuck && !sort ? tr("due, then (1 + waiting) × age × amount") : QString());
     const bool still = m_model->held() && m_model->pending() > 0;
     if (!m_context.feed->actable()) m_head->setRemark(tr("as of %1, %2").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds), order));
@@ -304,6 +308,19 @@ void PaymentsPane::letters() {
     const auto names = m_model->participants();
     m_table->setLettersColumn(M::Votes, names);
     if (const int votes = votesWidth(); m_table->columnWidth(M::Votes) != votes) m_table->setColumnWidth(M::Votes, votes);
+}
+
+// The last row may be millions of rows away, so End reverses a list that has not been read completely.
+bool PaymentsPane::eventFilter(QObject* watched, QEvent* event) {
+    const auto* key = event->type() == QEvent::KeyPress ? dynamic_cast<QKeyEvent*>(event) : nullptr;
+    if (key == nullptr || key->key() != Qt::Key_End || !m_model->hasMore()) return QWidget::eventFilter(watched, event);
+    if (key->isAutoRepeat()) return true;
+    const widgets::ColumnSort sort = m_model->sort().value_or(widgets::ColumnSort{M::Started, true});
+    m_table->letGo();
+    m_table->scrollToTop();
+    m_model->setSort(widgets::ColumnSort{sort.column, !sort.down});
+    m_context.navigator->say(tr("The order is reversed: the end of the list is now at the top."));
+    return true;
 }
 
 void PaymentsPane::showEvent(QShowEvent* event) {

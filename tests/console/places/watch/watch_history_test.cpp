@@ -180,6 +180,20 @@ class WatchHistoryTest : public QObject {
         QCOMPARE(m_parts->selection.xid(), chosen);
     }
 
+    void a_new_filter_starts_at_the_top_and_end_shows_the_oldest_payment() {
+        console::watch::PaymentsPane pane(m_parts->context);
+        pane.resize(1368, 600);
+        pane.show();
+        auto* bar = pane.table()->verticalScrollBar();
+        QTRY_VERIFY(pane.model()->rowCount() == 100 && bar->maximum() > 10);
+        bar->setValue(10);
+        pane.setFilter(QStringLiteral("amount<20"));
+        QTRY_COMPARE(pane.model()->xidAt(0).counter, std::uint64_t{999});
+        QCOMPARE(bar->value(), 0);
+        QTest::keyClick(pane.table(), Qt::Key_End);
+        QTRY_COMPARE(pane.model()->xidAt(0).counter, std::uint64_t{1});
+    }
+
   private:
     tests::Script m_script;
     std::uint64_t m_count = 0;
