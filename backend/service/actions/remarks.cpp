@@ -41,9 +41,9 @@ Result<events::OperatorNote> prepare_remark(Host& host, const ActionSerializer& 
                                             Action action, events::OperatorNote note) {
     if (note.look_again_ns > 0 && note.look_again_ns <= host.now_ns())
         return base::invalid_argument(msg("look_again_ns: that time is over; name one that is ahead"));
-    if (note.look_again_ns > 0 && !transaction.open() && !transaction.forced_open() && !view::waits_for_a_person(transaction))
-        return base::failed_precondition(
-            msg("the payment is over, and in no list of what waits: nobody would be told to look at it again"));
+    if (note.look_again_ns > 0 && action != Action::claim && !transaction.open() && !transaction.forced_open() &&
+        !view::waits_for_a_person(transaction))
+        return base::failed_precondition(msg("the payment has finished and needs no further work; to set a reminder, claim it"));
     if (action == Action::note) return note;
     if (action == Action::release_claim) {
         if (auto may = may_release(transaction, note.actor); !may) return may.error();
