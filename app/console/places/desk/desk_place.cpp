@@ -113,7 +113,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         if (page != m_shown->currentIndex() && m_shown->isAncestorOf(window()->focusWidget())) m_queues->table()->setFocus(Qt::OtherFocusReason);
         m_shown->setCurrentIndex(page);
         m_many->offerMore(0);  // until somebody looks for more
-        if (!payments.empty()) m_many->setPayments(payments);
+        if (!payments.empty()) m_many->setPayments(payments, m_queues->model()->search());
         showWayBack();
     });
     connect(m_many, &ManyPane::ordering, m_queues, &QueuesPane::keepMany);

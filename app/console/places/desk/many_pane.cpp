@@ -194,11 +194,14 @@ QString ManyPane::whyOff() const {
                                                                         : tr("The cluster does not answer: nothing here can be acted on.");
 }
 
-void ManyPane::setPayments(std::vector<base::Xid> payments) {
+void ManyPane::setPayments(std::vector<base::Xid> payments, const QString& search) {
     if (payments == *m_payments) return refresh();
     m_payments = std::make_shared<const std::vector<base::Xid>>(std::move(payments));
     m_came.reset();
     m_order.clear();
+    m_facts.reset();
+    m_search = search;
+    std::exchange(m_reading, {}).request_stop();
     m_title->setText(feed::counted(m_payments->size(), tr("1 payment"), tr("%1 payments")));
     // Nothing that was said of the others is to be read, or pressed, for these.
     m_money->setText({});
@@ -223,12 +226,18 @@ void ManyPane::refresh() {
     }
     m_looking = true;
     const batch::Wanted wanted{std::nullopt, m_context.session->actor()};
-    const auto look = [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted,
+    const auto search = m_search.isEmpty() ? std::nullopt : std::optional(feed::PaymentSource(m_context, m_search));
+    const auto look = [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted, search,
+                       facts = m_facts, stop = m_reading.get_token(),
                        ordered = m_not_delivered](client::OperatorClient* client) -> base::Result<Looked> {
         auto read = client ? feed::awaitedAmong(*client, view, *payments) : base::Result<feed::Awaited>(feed::Awaited());
         const auto evicted = std::make_shared<const feed::Awaited>(read ? std::move(read.value()) : feed::Awaited());
         Looked looked{feed::summaryOf(view, *payments, wanted, *evicted)};
         looked.evicted = evicted;
+        looked.facts = facts || !client
+                           ? facts
+                           : std::make_shared<const SelectionFacts>(readSelectionFacts(*client, view, *evicted, *payments, search, stop));
+        const SelectionFacts none;
         if (!read) looked.problem = feed::errorText(read.error());
         for (const auto& xid : *payments) {
             const auto payment = feed::findPayment(view, *evicted, xid);
@@ -238,7 +247,7 @@ void ManyPane::refresh() {
             looked.awaited = looked.awaited || (payment->claimed_by.empty() && view::waits_for_a_person(*payment));
         }
         looked.order = order;
-        looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
+        looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order, looked.facts ? *looked.facts : none);
         for (const auto& group : looked.summary.groups())
             looked.unreported = looked.unreported || (ordered && group.order && std::ranges::any_of(group.payments, [&](const auto& one) {
                                                           return ordered->contains(one.xid);
@@ -247,6 +256,7 @@ void ManyPane::refresh() {
     };
     const auto done = [this, payments = m_payments, came = m_came, ordered = m_not_delivered](const base::Result<Looked>& looked) {
         m_looking = false;
+        if (looked && payments == m_payments) m_facts = looked->facts;
         if (!looked || payments != m_payments || came != m_came || ordered != m_not_delivered) return refresh();
         if (m_orders.running() && m_orderedFor == m_payments) return;  // it was asked for before
         if (looked->unreported && mayBeDelivered()) return m_reminderField.start();
@@ -292,18 +302,25 @@ void ManyPane::showSummary(const Looked& looked) {
     const batch::Summary& summary = looked.summary;
     const std::size_t older = m_payments->size() - summary.payments();
     static const QRegularExpression beforeCurrency(QStringLiteral("(?<=\\d) (?=[A-Z]{3})"));  // a line may end between two sums, not in one
-    const QString money = feed::amountsText(summary.money()).replace(beforeCurrency, QString(QChar::Nbsp));
-    m_money->setText(older == 0 || money.isEmpty() ? money
-                                                   : tr("%1 without %2 older", "amounts, payments").arg(money, feed::countText(older)));
+    const SelectionFacts none;
+    const SelectionFacts& facts = looked.facts ? *looked.facts : none;
+    const QString money =
+        feed::amountsText(older > 0 && facts.money ? *facts.money : summary.money()).replace(beforeCurrency, QString(QChar::Nbsp));
+    m_money->setText(older == 0 || facts.money || money.isEmpty()
+                         ? money
+                         : tr("%1 without %2 older", "amounts, payments").arg(money, feed::countText(older)));
     m_release->setVisible(looked.claimed);
     constexpr int margins = 20;
-    const auto rows = readWhole(verdictRows(summary, older), m_verdictTable->columnWidth(3) - margins);
+    const auto rows = readWhole(verdictRows(summary, older, facts), m_verdictTable->columnWidth(3) - margins);
     m_verdicts->setRows(rows);
     m_verdictTable->setFixedHeight(heightFor(rows.size()));
     m_order = looked.order;
     m_results->setHead(2, m_came ? tr("result") : tr("verdict"));
     m_results->setRows(looked.rows);
     m_resultPane->head()->setTitle(m_came ? tr("Results") : tr("Payments"));
+    const auto listed = static_cast<std::size_t>(looked.rows.size());
+    m_resultPane->head()->setRight(
+        listed < m_payments->size() ? tr("%1 of %2 listed").arg(feed::countText(listed), feed::countText(m_payments->size())) : QString());
     m_resultPane->setVisible(!looked.rows.isEmpty());
     const auto actions = actionsOf(summary);
     const std::size_t left = m_payments->size() - summary.ordered();
@@ -627,7 +644,9 @@ void ManyPane::remark(client::Action action) {
         askWhy(Why::Release, tr("Release"), words, tr("Release"), send);
         return;
     }
-    askWhy(Why::Note, tr("Note"), tr("On each of these payments, under your name. It stays in the log and cannot be taken back."),
+    askWhy(Why::Note, tr("Note"),
+           tr("The note is recorded under your name on every selected payment (%1). It cannot be removed.")
+               .arg(feed::countText(m_payments->size())),
            tr("Write it down"), send);
 }
 
@@ -650,7 +669,8 @@ widgets::DialogFrame* ManyPane::askWhy(Why why, const QString& title, const QStr
     dialog->setObjectName(QStringLiteral("manyWhy"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->addWords(words);
-    auto* reason = why != Why::Release ? dialog->addField(tr("Reason")) : dialog->addField(tr("Remark"), false);
+    auto* reason =
+        why != Why::Release ? dialog->addField(why == Why::Note ? tr("Note") : tr("Reason")) : dialog->addField(tr("Remark"), false);
     reason->setObjectName(QStringLiteral("manyReason"));
     reason->setMaxLength(120);  // 500 bytes in any script
     const auto* due = why == Why::Order ? nullptr : new DueField(m_context, dialog);

@@ -7,6 +7,7 @@
 #include <QTimer>
 #include <functional>
 #include <memory>
+#include <stop_token>
 #include <unordered_set>
 #include <vector>
 
@@ -29,11 +30,13 @@ class ManyPane : public QWidget {
     Q_OBJECT
   public:
     ManyPane(const feed::Context& context, QWidget* parent);
-    void setPayments(std::vector<base::Xid> payments);  // orders for others go on, and what came of them is said at the window's foot
-    QWidget* nextStep() const;                          // null: there is none
-    QList<QWidget*> regions() const;                    // where F6 goes
-    void refresh();                                     // from the view, on a worker
-    void offerMore(std::size_t payments);               // so many wait for the same cause by now and are not among these
+    ~ManyPane() override { m_reading.request_stop(); }
+    // `search`: the filter that found them, if any. Actions on the previous selection go on, and report at the window's foot.
+    void setPayments(std::vector<base::Xid> payments, const QString& search = {});
+    QWidget* nextStep() const;             // null: there is none
+    QList<QWidget*> regions() const;       // where F6 goes
+    void refresh();                        // from the view, on a worker
+    void offerMore(std::size_t payments);  // so many wait for the same cause by now and are not among these
     // What became of the last order, for a pane in another language that goes on with these payments.
     struct Came {
         std::shared_ptr<const feed::ManyOrders::Results> results;  // of those that are listed
@@ -60,6 +63,7 @@ class ManyPane : public QWidget {
         QList<widgets::CellRow> rows = {};
         std::vector<base::Xid> order = {};
         std::shared_ptr<const feed::Awaited> evicted = {};
+        std::shared_ptr<const SelectionFacts> facts = {};
         QString problem = {};     // why `evicted` could not be read
         bool unreported = false;  // some that were just ordered look as they did before
     };
@@ -102,8 +106,11 @@ class ManyPane : public QWidget {
     feed::ManyOrders m_orders;
     Payments m_payments = std::make_shared<const std::vector<base::Xid>>(), m_orderedFor;
     std::shared_ptr<const feed::Awaited> m_evicted = std::make_shared<const feed::Awaited>();  // of m_payments, as of the last refresh
-    QString m_ordered;                                                                         // what is done for m_orderedFor: "Commit 12"
-    bool m_remarked = false;                                                                   // and it was a note, a claim or a release
+    std::shared_ptr<const SelectionFacts> m_facts;                                             // of m_payments; null: not read yet
+    QString m_search;
+    std::stop_source m_reading;
+    QString m_ordered;              // what is done for m_orderedFor: "Commit 12"
+    bool m_remarked = false;        // and it was a note, a claim or a release
     bool m_firstOfTwo = false;      // or what has to come before they can be ended
     bool m_secondInPlace = false;   // the main button has become the second step already, and changes no more
     QList<ManyAction> m_offered;    // empty: nothing, or not known yet

@@ -122,7 +122,7 @@ QString byItselfText(const QList<ManyAction>& actions, const feed::Session& sess
     return aborts ? u' ' + feed::givesUpText(session) : QString();
 }
 
-QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older) {
+QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older, const SelectionFacts& facts) {
     QList<widgets::CellRow> rows;
     for (const bool ordered : {true, false})
         for (const auto& group : summary.groups()) {
@@ -136,11 +136,15 @@ QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t o
                          feed::qs(group.payments.front().xid.text())});
             for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});  // a line for each currency: none is cut
         }
-    if (older > 0)
-        rows.append({{{tr("Over")},
-                      {countText(older)},
-                      {QStringLiteral("?")},
-                      {tr("Only the cluster's logs still know them."), widgets::Tone::Muted}}});
+    if (older == 0) return rows;
+    const auto money = facts.moneyWithout(summary.money());
+    const auto sums = feed::amountsOf(money.value_or(events::Sums()));
+    rows.append({{{tr("Over")},
+                  {countText(older)},
+                  sums.isEmpty() ? widgets::Cell{money ? QStringLiteral("–") : QStringLiteral("?")} : amountCell(sums.first()),
+                  {money ? tr("Finished earlier; nothing is left to do.") : tr("Only the cluster's logs still know them."),
+                   widgets::Tone::Muted}}});
+    for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});
     return rows;
 }
 
@@ -210,7 +214,7 @@ QString nothingLeftText(const batch::Summary& summary, const feed::ManyOrders::R
 }
 
 QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::vector<base::Xid>& all, const feed::ManyOrders::Results* came,
-                                    std::vector<base::Xid>& order) {
+                                    std::vector<base::Xid>& order, const SelectionFacts& facts) {
     struct Place {
         const batch::Group* group;
         const batch::Member* member;
@@ -234,11 +238,9 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             for (const auto& group : summary.groups())
                 for (const auto& member : group.payments)
                     if (group.order.has_value() == ordered) add(member.xid, false);
-        // Such a row has only an XID, and the table of verdicts counts all of them, so a sample is enough.
-        constexpr std::size_t unjudged_rows = 200;
-        const std::size_t end = order.size() + unjudged_rows;
+        const std::size_t end = order.size() + evicted_rows_listed;
         for (auto xid = all.begin(); xid != all.end() && order.size() < end; ++xid)
-            if (!judged.contains(*xid)) add(*xid, false);
+            if (!judged.contains(*xid) && (!facts.money || facts.members.contains(*xid))) add(*xid, false);
         addResults(true);
     }
     std::unordered_map<std::string, QString> translated;  // thousands of rows say the same few sentences
@@ -252,12 +254,16 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
     for (const auto& xid : order) {
         const auto result = results.find(xid);
         const auto place = judged.find(xid);
-        const batch::Member* known = place != judged.end()     ? place->second.member
-                                     : result != results.end() ? &result->second->payment
-                                                               : nullptr;
+        const auto fact = facts.members.find(xid);
+        const batch::Member* known = fact != facts.members.end() ? &fact->second
+                                     : place != judged.end()     ? place->second.member
+                                     : result != results.end()   ? &result->second->payment
+                                                                 : nullptr;
         const QString reference = feed::qs(known && !known->reference.empty() ? known->reference : xid.short_text());
         const auto amount = known && known->amount ? std::optional(feed::amountOf(*known->amount)) : std::nullopt;
-        widgets::Cell stands{tr("Over")}, why{tr("Only the cluster's logs still know them."), widgets::Tone::Muted};
+        widgets::Cell stands{tr("Over")},
+            why{known ? tr("Finished earlier; nothing is left to do.") : tr("Only the cluster's logs still know them."),
+                widgets::Tone::Muted};
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
             const bool done = outcome.end == batch::End::done;

@@ -5,6 +5,7 @@
 #include <QString>
 
 #include "feed/actions/many_orders.h"
+#include "places/desk/selection_facts.h"
 #include "ui/widgets/cells_model.h"
 
 namespace indoubt::console::desk {
@@ -27,7 +28,7 @@ QStringList toStartFirst(const batch::Summary& summary);
 
 // How many, how much money, the verdict and why: first those with an order, then who is left out. `older`: so many more that only the
 // cluster's logs know. Each row's key is the first payment it counts, as far as one is known.
-QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older);
+QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older, const SelectionFacts& facts = {});
 // A reason is read to its end: what has no room in the last column goes on in a row below, where one for a further currency may stand.
 QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width);
 
@@ -42,6 +43,6 @@ QString nothingLeftText(const batch::Summary& summary, const feed::ManyOrders::R
 // or null. `order`: of the rows, as before; empty: what failed, then those that nothing was ordered for, as verdictRows has them, then the
 // rest.
 QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::vector<base::Xid>& all, const feed::ManyOrders::Results* came,
-                                    std::vector<base::Xid>& order);
+                                    std::vector<base::Xid>& order, const SelectionFacts& facts = {});
 
 }  // namespace indoubt::console::desk

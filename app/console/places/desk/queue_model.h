@@ -35,6 +35,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Whose whose() const { return m_whose; }
     int count(Whose whose) const { return m_whoseCounts[static_cast<int>(whose)]; }  // in this queue, as of the last refresh
     void setFilter(const QString& text);   // in place of the queue; empty: the queue again
+    const QString& search() const { return m_text; }
     void setSort(const widgets::ChosenSort& sort);  // nothing: the most urgent first
     const widgets::ChosenSort& sort() const { return m_sort; }
     const feed::PaymentPages* query() const { return listed(); }  // behind the rows; null: they come from the view

@@ -185,6 +185,7 @@ void QueuesPane::addWhose() {
     m_whose = new widgets::SegmentedControl(whoseWords(), line);
     m_whose->setObjectName(QStringLiteral("deskWhose"));
     m_whose->setAccessibleName(tr("Whose payments of the queue are listed"));
+    m_whose->setToolTip(tr("Each number counts the queue and the finished payments listed below it"));
     m_whose->setCurrentIndex(std::clamp(QSettings().value(whoseKey(), 0).toInt(), 0, 2));
     m_model->setWhose(Whose(m_whose->currentIndex()));
     markQueue();

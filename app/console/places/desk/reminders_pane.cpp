@@ -21,10 +21,11 @@ namespace {
 constexpr int rows_at_once = 4;                                            // the queue above is longer, and needs its room
 constexpr view::PaymentOrder oldest_first{view::SortField::begun, false};  // so that a new row seldom moves the others
 
-// Forced payments and those with a reminder are in a queue.
+// Forced payments and due reminders are in a queue. "Mine" also lists later reminders above this pane.
 QString toTellFilter(Whose whose) {
-    const QString all = QStringLiteral("is:to-tell not is:uncompared,uncorrected,reminder");
-    return whose == Whose::All ? all : all + (whose == Whose::Mine ? QStringLiteral(" claimed:me") : QStringLiteral(" claimed:none"));
+    const QString all = QStringLiteral("is:to-tell not is:uncompared,uncorrected,look-again");
+    if (whose == Whose::All) return all;
+    return all + (whose == Whose::Mine ? QStringLiteral(" not is:reminder claimed:me") : QStringLiteral(" claimed:none"));
 }
 
 }  // namespace

@@ -216,14 +216,8 @@ class DeskRemindersTest : public QObject {
             claim.action = client::Action::claim;
             claim.actor = parts.session.actor();
             claim.idempotency_key = reference;
+            if (payments.size() == 4) claim.look_again_ns = cluster.client().clock()->now_hlc + 3'600'000'000'000;
             QVERIFY(cluster.client().order(claim).ok());
-            if (payments.size() < 4) continue;
-            client::OrderRequest reminder = claim;
-            reminder.action = client::Action::note;
-            reminder.reason = "call back";
-            reminder.idempotency_key = "reminder";
-            reminder.look_again_ns = cluster.client().clock()->now_hlc + 3'600'000'000'000;
-            QVERIFY(cluster.client().order(reminder).ok());
         }
         cluster.stop();
         QVERIFY(cluster.start(options).ok());
@@ -261,6 +255,18 @@ class DeskRemindersTest : public QObject {
         QTRY_VERIFY((confirm = place.findChild<QPushButton*>(QStringLiteral("manyConfirm"))) && confirm->isEnabled());
         QTest::mouseClick(confirm, Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
+
+        // The sum of a selection includes the two released payments, which are in no list and not in the view.
+        place.setFilter(QStringLiteral("ref:OLD-"));
+        QTRY_COMPARE(place.findChild<desk::QueueModel*>()->matching(), std::size_t{4});
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
+        const auto* money = place.findChild<QLabel*>(QStringLiteral("manyMoney"));
+        QTRY_COMPARE_WITH_TIMEOUT(money->text().replace(QChar::Nbsp, u' '), QStringLiteral("40.00 EUR"), 15'000);
+        const auto* rows = place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->model();
+        QStringList references;
+        for (int row = 0; row < rows->rowCount(); ++row) references << rows->index(row, 0).data().toString();
+        references.sort();
+        QCOMPARE(references.join(u' '), QStringLiteral("OLD-1 OLD-2 OLD-3 OLD-4"));
     }
 
     // Done with, or for a colleague who calls them tomorrow.
