@@ -53,6 +53,18 @@ class ShortXidTest : public QObject {
         for (const std::uint64_t counter : m_alike) QCOMPARE(resolve(host, xid(counter).text()).value(), xid(counter));
     }
 
+    void a_reference_that_an_evicted_payment_shares_is_ambiguous() {
+        tests::RecordedHost host;
+        keep(host, m_alike[0]);
+        const tests::FollowedHistory history(host);
+        host.feed(tests::committed(m_alike[1], "OLD"));
+        for (const char* text : {"OLD", "OL"}) {
+            const auto named = resolve(host, text);
+            QVERIFY2(!named.ok(), text);
+            QCOMPARE(named.error().code, base::ErrorCode::failed_precondition);
+        }
+    }
+
     void the_only_one_is_taken_from_memory_or_a_log() {
         tests::RecordedHost host;
         keep(host, m_alike[0] + 1);

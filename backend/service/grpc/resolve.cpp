@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <chrono>
-#include <limits>
 #include <set>
 
 #include "base/spelling.h"
@@ -23,7 +22,6 @@ namespace {
 using grpc::Status;
 
 constexpr std::size_t named_most = 8, looked_at_most = 100, exact_matches_max = 1000;
-constexpr std::size_t ranked_min = 1000;  // matches that are ranked before a text counts as ambiguous
 constexpr auto lookup_time_max = std::chrono::seconds(3);
 
 struct XidEnds {
@@ -87,15 +85,16 @@ Status resolve_ends(Host& host, const std::string& text, const XidEnds& ends, v1
     return only_one(host, text, found, reply);
 }
 
-// A capture and its refunds bear the reference of the authorisation that they continue: whoever quotes it means the first of them.
-void keep_first_of_chains(const view::View& view, std::vector<Xid>& found) {
-    std::set<std::string> keys;
-    for (const Xid& xid : found)
-        if (const auto one = view.find(xid); one->payment) keys.insert(one->payment->idempotency_key);
-    std::erase_if(found, [&](const Xid& xid) {
-        const auto one = view.find(xid);
-        return one->payment && !one->payment->follows.empty() && keys.contains(one->payment->follows);
-    });
+// A capture and its refunds bear the reference of the authorisation that they continue, so the reference means the authorisation.
+std::vector<Xid> first_of_chains(const std::vector<view::TransactionPtr>& payments) {
+    std::set<std::string_view> keys;
+    for (const auto& one : payments)
+        if (one->payment) keys.insert(one->payment->idempotency_key);
+    std::vector<Xid> first;
+    for (const auto& one : payments)
+        if (first.size() < named_most && (!one->payment || one->payment->follows.empty() || !keys.contains(one->payment->follows)))
+            first.push_back(one->xid);
+    return first;
 }
 
 bool equal_but_for_case(std::string_view a, std::string_view b) {
@@ -117,9 +116,8 @@ struct ExactMatches {
     bool in_memory = false;  // a match is in memory, so every newer one is too
 };
 
-// The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart. The
-// history is searched if `all` is set or memory has no match.
-ExactMatches exact_matches(Host& host, const std::string& text, bool all, const GivenUp& given_up) {
+// The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart.
+ExactMatches exact_matches(Host& host, const std::string& text, const GivenUp& given_up) {
     ExactMatches found;
     auto& payments = found.payments;
     const auto fits = [&](const view::Transaction& one) { return one.payment && has_name(*one.payment, text, equal_but_for_case); };
@@ -129,17 +127,15 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
         if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
             payments.push_back(seen.find(one.xid));
     found.in_memory = !payments.empty();
-    if (all || std::ranges::none_of(payments, same_case)) {
-        std::set<Xid> known;
-        for (const auto& one : payments) known.insert(one->xid);
-        const GivenUp late = with_time_limit(host, given_up);
-        found.searched = search_history(host, view::with_reference(text), late, [&](view::TransactionPtr one) {
-            if (payments.size() >= exact_matches_max) return false;
-            if (fits(*one) && !known.contains(one->xid)) payments.push_back(std::move(one));
-            return true;
-        });
-        found.timed_out = !found.searched && late();
-    }
+    std::set<Xid> known;
+    for (const auto& one : payments) known.insert(one->xid);
+    const GivenUp late = with_time_limit(host, given_up);
+    found.searched = search_history(host, view::with_reference(text), late, [&](view::TransactionPtr one) {
+        if (payments.size() >= exact_matches_max) return false;
+        if (fits(*one) && !known.contains(one->xid)) payments.push_back(std::move(one));
+        return true;
+    });
+    found.timed_out = !found.searched && late();
     const auto keep_if_any = [&](const auto& wanted) {
         if (std::ranges::any_of(payments, wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
     };
@@ -151,7 +147,7 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
 
 Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
     host.hub().catch_up();
-    const ExactMatches found = exact_matches(host, text, true, given_up);
+    const ExactMatches found = exact_matches(host, text, given_up);
     if (found.payments.empty() && found.searched)
         return to_status(base::not_found(msg("no payment has exactly the XID, key or reference '%1'", text)));
     // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
@@ -165,49 +161,17 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
     return Status::OK;
 }
 
-// The exact matches that continue no other one of them.
-std::vector<Xid> first_of_exact(Host& host, const std::string& text, const GivenUp& given_up) {
-    const ExactMatches found = exact_matches(host, text, false, given_up);
-    std::set<std::string_view> keys;
-    for (const auto& one : found.payments) keys.insert(one->payment->idempotency_key);
-    std::vector<Xid> first;
-    for (const auto& one : found.payments)
-        if (first.size() < named_most && (one->payment->follows.empty() || !keys.contains(one->payment->follows)))
-            first.push_back(one->xid);
-    return first;
-}
-
-// Lower is better: a text of the payment equals the needle, begins with it, or neither. A follow-up comes after the payment it continues.
-int rank_of(const events::Payment& payment, const view::Needle& needle) {
-    int rank = 4;
-    const auto compare = [&](std::string_view text) {
-        if (needle.begins(text)) rank = std::min(rank, needle.equals(text) ? 0 : 2);
-    };
-    for (const events::ReferenceKind& kind : events::reference_kinds) compare(payment.refs.*kind.text);
-    compare(payment.idempotency_key);
-    compare(payment.remark.english());
-    for (const events::Party* party : {&payment.debtor, &payment.creditor}) {
-        compare(party->name);
-        compare(party->account);
-    }
-    return payment.follows.empty() ? rank : rank + 1;
-}
-
-// Adds the newest payments of the history that fit the text best.
-Result<> add_best_matches(Host& host, const std::string& text, const GivenUp& given_up, std::vector<Xid>& best) {
+// The newest payments that the text fits in any way. Those in memory are found even if the history cannot be searched.
+Result<> add_partial_matches(Host& host, const std::string& text, const GivenUp& given_up, std::vector<view::TransactionPtr>& found) {
+    const view::View seen = host.hub().snapshot();
+    const std::vector<Xid> in_memory = seen.search(text, looked_at_most);
+    for (const Xid& xid : in_memory) found.push_back(seen.find(xid));
     const view::SearchQuery query(text);
     const auto filter = view::Filter::parse(view::SearchQuery::as_filter(text));
-    if (query.empty() || !filter) return base::Ok{};
-    const view::Needle needle(text);
-    int best_rank = std::numeric_limits<int>::max();
-    std::size_t ranked = 0;
-    return search_history(host, *filter, with_time_limit(host, given_up), [&](const view::TransactionPtr& one) {
-        if (!one->payment || one->duplicates_another() || !query.fits(*one)) return true;
-        const int rank = rank_of(*one->payment, needle);
-        if (rank < best_rank) best.clear();
-        best_rank = std::min(best_rank, rank);
-        if (rank == best_rank && best.size() < named_most) best.push_back(one->xid);
-        return ++ranked < ranked_min || best.size() < named_most;
+    if (query.empty() || !filter || found.size() >= looked_at_most) return base::Ok{};
+    return search_history(host, *filter, with_time_limit(host, given_up), [&](view::TransactionPtr one) {
+        if (query.fits(*one) && std::ranges::find(in_memory, one->xid) == in_memory.end()) found.push_back(std::move(one));
+        return found.size() < looked_at_most;
     });
 }
 
@@ -237,23 +201,14 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
         const Status status = list_exact(host, text, reply, given_up);
         return !status.ok() && whole ? to_status(of_another_cluster(*whole, host.facts().shape)) : status;
     }
-    if (const auto exact = first_of_exact(host, text, given_up); !exact.empty()) return only_one(host, text, exact, reply);
-    std::vector<Xid> repetitions;
-    auto found = host.hub().with_view([&](const view::View& view) {
-        auto all = view.search(text, looked_at_most);
-        keep_first_of_chains(view, all);
-        if (all.size() > named_most) all.resize(named_most);
-        const auto paid =
-            std::stable_partition(all.begin(), all.end(), [&](const Xid& xid) { return !view.find(xid)->duplicates_another(); });
-        repetitions.assign(paid, all.end());
-        all.erase(paid, all.end());
-        return all;
-    });
-    if (found.empty()) {
-        const auto searched = add_best_matches(host, text, given_up, found);
-        if (found.empty() && repetitions.empty() && !searched && !whole) return to_status(searched.error());
-    }
-    if (found.empty()) found = std::move(repetitions);
+    if (const auto exact = first_of_chains(exact_matches(host, text, given_up).payments); !exact.empty())
+        return only_one(host, text, exact, reply);
+    std::vector<view::TransactionPtr> partial;
+    const auto searched = add_partial_matches(host, text, given_up, partial);
+    if (partial.empty() && !searched && !whole) return to_status(searched.error());
+    const auto repeats = [](const view::TransactionPtr& one) { return one->duplicates_another(); };
+    if (!std::ranges::all_of(partial, repeats)) std::erase_if(partial, repeats);
+    const std::vector<Xid> found = first_of_chains(partial);
     if (found.empty() && whole) return to_status(of_another_cluster(*whole, host.facts().shape));
     return only_one(host, text, found, reply);
 }
