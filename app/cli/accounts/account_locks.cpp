@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // account locks: who waits behind whose lock.
 #include <array>
+#include <limits>
 #include <unordered_map>
 
 #include "base/duration_text.h"
@@ -56,9 +57,8 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
 }
 
 void show_locks(Context& context, client::OperatorClient& client) {
-    constexpr std::size_t most = 100'000;
     // Those that wait, and those that keep them waiting, as of one moment.
-    auto found = client.list("is:open (is:waiting or waiting>0)", most);
+    auto found = client.list("is:open (is:waiting or waiting>0)", std::numeric_limits<std::size_t>::max());
     if (!context.take(found)) return;
     const auto queues = view::lock_queues(found->transactions, found->now_hlc);
     References references;

@@ -2,6 +2,7 @@
 // branches list|show|resolve: what is prepared at the attached databases, whose it is, and what to do with it.
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <map>
 #include <memory>
 #include <set>
@@ -292,12 +293,11 @@ void show_branch(Context& context, const BranchOptions& options) {
 
 // As the program that stands for the servers names it. Another manager may have given the same id, and a plain name is one server's own.
 base::Result<view::TransactionPtr> named_there(client::OperatorClient& client, const Global& found) {
-    constexpr std::size_t most = 1000;
     const std::string& name = found.maker().global;
     const auto manager = base::NodeId::of(databases::node_name(found.maker().manager));
     // The second filter finds a Narayana transaction that an earlier version recorded under its unsigned name.
     for (const std::string& filter : {name.empty() ? "is:open" : "is:open ref:" + quoted(name), std::string("is:open")}) {
-        const auto all = client.list(filter, most);
+        const auto all = client.list(filter, std::numeric_limits<std::size_t>::max());
         if (!all) return all.error();
         for (const auto& transaction : all->transactions) {
             if (transaction->xid.coordinator != manager || id_of(transaction->xid) != found.id) continue;

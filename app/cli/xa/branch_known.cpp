@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/xa/branch_known.h"
 
+#include <limits>
 #include <utility>
 
 #include "cli/common/find_payment.h"
@@ -21,6 +22,8 @@ std::string id_of(const base::Xid& xid) {
 
 namespace {
 
+constexpr std::size_t every_match = std::numeric_limits<std::size_t>::max();
+
 bool is_short(const std::string& typed) {
     constexpr std::size_t shown = 4, between = 2;
     return typed.size() == shown + between + shown && typed.find("..") == shown &&
@@ -36,11 +39,10 @@ client::OperatorClient* databases_client(Context& context) {
 }  // namespace
 
 std::multimap<std::string, RecordedDecision> recorded_decisions(Context& context) {
-    constexpr std::size_t most = 100'000;
     std::multimap<std::string, RecordedDecision> all;
     auto* const client = databases_client(context);
     if (!client) return all;
-    const auto open = client->list("is:open", most);
+    const auto open = client->list("is:open", every_match);
     if (!open) {
         context.message("the recorded decisions could not be read: " + open.error().message);
         context.fail_expectation();
@@ -67,12 +69,15 @@ base::Result<std::string> listed_id(Context& context, const std::string& typed) 
 }
 
 std::vector<EndedApart> ended_apart(Context& context) {
-    constexpr std::size_t most = 100'000;
     std::vector<EndedApart> all;
     auto* const client = databases_client(context);
     if (!client) return all;
-    const auto found = client->list("is:uncorrected", most);
-    if (!found) return all;
+    const auto found = client->list("is:uncorrected", every_match);
+    if (!found) {
+        context.message("the transactions with heuristic damage could not be read: " + found.error().message);
+        context.fail_expectation();
+        return all;
+    }
     for (const auto& t : found->transactions) {
         EndedApart one{
             id_of(t->xid), t->payment ? t->payment->refs.reference : std::string(), t->xid, t->decision == events::Outcome::commit, {}};
