@@ -404,7 +404,7 @@ class FilterCompiler {
             to = std::max(to, range.to);
         }
         // The enclosing range is what the index is searched for.
-        const std::string sql = sql_and(sql_between(column, from, to), parts.size() > 1 ? sql_any(std::move(parts)) : "1");
+        const std::string sql = sql_and(sql_between(column, from, to), parts.size() > 1 ? sql_any(parts) : "1");
         return exactly(sql, sql == "0" ? FewIds() : probe("payment_" + column, sql));
     }
 
