@@ -141,7 +141,7 @@ std::optional<PaymentKey> key_of_token(std::string_view token) {
     if (!xid) return std::nullopt;
     PaymentKey key{pieces[1] == "-", std::string(token.substr(pieces[0].size() + pieces[1].size() + 2)), 0, *xid};
     const char* end = pieces[1].data() + pieces[1].size();
-    const auto read = std::from_chars(pieces[1].data(), end, key.number);
+    const auto read = std::from_chars(pieces[1].data(), pieces[1].data() + pieces[1].size(), key.number);
     if (!key.missing && (read.ec != std::errc() || read.ptr != end)) return std::nullopt;
     return key;
 }
