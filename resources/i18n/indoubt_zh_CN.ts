@@ -3687,6 +3687,10 @@ The history goes back to %1.</source>
         <source>If it has voted in the meantime, nothing changes.</source>
         <translation>如果它在此期间已经投票，则不会有任何改变。</translation>
     </message>
+    <message>
+        <source>Finished earlier; nothing is left to do.</source>
+        <translation>此前已结束，无需处理。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -5040,10 +5044,6 @@ The history goes back to %1.</source>
         <translation>中止</translation>
     </message>
     <message>
-        <source>On each of these payments, under your name. It stays in the log and cannot be taken back.</source>
-        <translation>写在每一笔支付上，署您的名字。它留在日志中，无法撤回。</translation>
-    </message>
-    <message>
         <source>Write it down</source>
         <translation>写下</translation>
     </message>
@@ -5166,6 +5166,14 @@ The history goes back to %1.</source>
     <message>
         <source>Customers who were told that it is not settled stay listed, for everybody, until they know more.</source>
         <translation>曾被告知尚未了结的客户会继续对所有人列出，直到他们得知结果。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 listed</source>
+        <translation>已列出 %1 笔，共 %2 笔</translation>
+    </message>
+    <message>
+        <source>The note is recorded under your name on every selected payment (%1). It cannot be removed.</source>
+        <translation>备注将以你的名义记录在所选的每笔支付上（共 %1 笔），且无法删除。</translation>
     </message>
 </context>
 <context>
@@ -5454,6 +5462,10 @@ The history goes back to %1.</source>
     <message>
         <source>Searching...</source>
         <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Each number counts the queue and the finished payments listed below it</source>
+        <translation>每个数字包含队列中的支付及其下方列出的已结束支付</translation>
     </message>
 </context>
 <context>
@@ -13104,6 +13116,10 @@ It is kept in the memory of this window alone.</source>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>Sorts by currency, then by amount</source>
+        <translation>先按币种排序，再按金额排序</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::PaymentsPane</name>
@@ -13403,6 +13419,14 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>The payments could not be listed.</source>
         <translation>无法列出支付。</translation>
+    </message>
+    <message>
+        <source>by currency, then %1</source>
+        <translation>先按币种，再按%1</translation>
+    </message>
+    <message>
+        <source>The order is reversed: the end of the list is now at the top.</source>
+        <translation>顺序已反转：列表末尾现在位于顶部。</translation>
     </message>
 </context>
 <context>

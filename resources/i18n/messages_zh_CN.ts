@@ -6052,8 +6052,8 @@
         <translation>look_again_ns：该时间已过；请指定将来的时间</translation>
     </message>
     <message>
-        <source>the payment is over, and in no list of what waits: nobody would be told to look at it again</source>
-        <translation>该支付已结束，不在任何待处理列表中：不会有人收到再次查看的提示</translation>
+        <source>the payment has finished and needs no further work; to set a reminder, claim it</source>
+        <translation>该支付已结束，无需进一步处理；如需设置提醒，请先认领</translation>
     </message>
     <message>
         <source>payment: name it by its idempotency key, or by a reference</source>
@@ -6378,6 +6378,10 @@
     <message>
         <source>the search of the history took too long; try again</source>
         <translation>搜索历史记录耗时过长；请重试</translation>
+    </message>
+    <message>
+        <source>it is not in memory, and %1; this lasts until that log is repaired or restored</source>
+        <translation>它不在内存中，且%1；在该日志修复或恢复之前将一直如此</translation>
     </message>
     <message>
         <source>the history cannot be written (%1)</source>
