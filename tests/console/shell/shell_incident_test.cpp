@@ -5,6 +5,7 @@
 #include "shell/reports/incident_span.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
+#include "view/fold/history_gaps.h"
 
 using namespace indoubt;
 using console::shell::incidentAt;
@@ -60,6 +61,16 @@ class ShellIncidentTest : public QObject {
     }
 
   private slots:
+    void an_outage_of_the_daemon_is_an_incident_or_prolongs_one() {
+        const auto outage = [](std::int64_t from_s, std::int64_t until_s) {
+            return view::outage_event(base::NodeId::of("T"), {from_s * 1'000'000'000, until_s * 1'000'000'000, false});
+        };
+        const std::vector marks{mark(1000, EventKind::crash, "B"), mark(1005, EventKind::restart, "B"), outage(1010, 1020),
+                                outage(1200, 1216)};
+        QCOMPARE(proposed(marks, 1100), QStringLiteral("1000-1020"));
+        QCOMPARE(proposed(marks, 2000), QStringLiteral("1200-1216"));
+    }
+
     // C and T were back long before the link was whole.
     void an_incident_ends_with_the_last_thing_that_was_wrong() {
         const std::vector marks{mark(1007, EventKind::crash, "C"),

@@ -84,6 +84,7 @@ void Feed::contact(const QString& trouble) {
     const bool was = m_connection.isEmpty();
     const std::int64_t now = runningHlc();
     m_connection = trouble;
+    if (trouble.isEmpty() && !was) m_inside->untilSpan = 0;  // the daemon may have recorded an outage
     if (trouble.isEmpty() && std::exchange(m_rejectedPayments, false) && m_attached) m_inside->ask.start();
     m_lostHlc = m_connection.isEmpty() ? 0 : was && m_lastHlc ? now : m_lostHlc;
     emit connectionChanged(m_connection);

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "events/alert_names.h"
 #include "events/notes.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/obstacles.h"
 #include "view/queries/waited.h"
 #include "view/summary/incidents.h"
@@ -50,6 +51,7 @@ std::vector<Trouble> troublesOf(std::vector<Event> marks, const view::View& newe
     std::stable_sort(marks.begin(), marks.end(), [](const Event& a, const Event& b) { return a.hlc < b.hlc; });
     std::vector<Trouble> troubles;
     for (auto mark = marks.begin(); mark != marks.end(); ++mark) {
+        if (const auto outage = view::daemon_outage(*mark)) troubles.push_back({outage->from_hlc, outage->until_hlc});
         const bool fault = mark->kind == EventKind::fault_on && mark->note();
         if (!fault && mark->kind != EventKind::crash && mark->kind != EventKind::suspend) continue;
         if (fault && !view::cut_of(mark->note()->text.english())) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/reports/report_window.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
 #include <QDir>
 #include <QHBoxLayout>
@@ -61,14 +62,20 @@ ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDia
 
 QWidget* ReportWindow::makeSpan() {
     auto* row = new QWidget(this);
-    auto* line = theme::padded<QHBoxLayout>(row, {14, 8, 14, 8}, 8);
+    auto* lines = theme::padded<QVBoxLayout>(row, {14, 8, 14, 8}, 8);
+    const auto addLine = [&] {
+        auto* added = new QHBoxLayout;
+        added->setSpacing(lines->spacing());
+        lines->addLayout(added);
+        return added;
+    };
+    QHBoxLayout* line = addLine();
     const auto field = [&](const char* name, const QString& words) {
         auto* label = new QLabel(words, row);
         auto* edit = new QLineEdit(row);
         edit->setObjectName(QLatin1String(name));
         edit->setAccessibleName(words);
         edit->setMaximumWidth(180);
-        edit->setToolTip(tr("Both ends can be dragged on the time bar, too."));
         label->setBuddy(edit);
         line->addWidget(label);
         line->addWidget(edit, 1);
@@ -77,10 +84,16 @@ QWidget* ReportWindow::makeSpan() {
     };
     m_from = field("reportFrom", tr("From", "a time"));
     m_until = field("reportUntil", tr("until", "a time"));
+    line->addWidget(
+        new widgets::TextLabel(tr("Both ends can be dragged on the time bar, too."), theme::TextRole::Small, widgets::Ink::Muted, row), 2);
+    line = addLine();
+    auto* listLabel = new QLabel(tr("Past incidents"), row);
+    line->addWidget(listLabel);
     m_incidentList = new QComboBox(row);
+    listLabel->setBuddy(m_incidentList);
     m_incidentList->setObjectName(QStringLiteral("reportIncidents"));
     m_incidentList->setAccessibleName(tr("Past incidents"));
-    m_incidentList->setPlaceholderText(tr("Past incidents"));
+    m_incidentList->view()->setTextElideMode(Qt::ElideRight);
     m_incidentList->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     line->addWidget(m_incidentList, 2);
     connect(m_incidentList, &QComboBox::activated, this, [this](int index) {
@@ -160,6 +173,7 @@ void ReportWindow::loadIncidents() {
 void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& found) {
     const std::int64_t now = m_context.feed->liveHlc();
     const auto shown = [&](std::int64_t hlc) { return feed::momentText(hlc, now, m_context.session->zone()); };
+    constexpr int beside_text = 180;  // the margins, the label and the arrow of the list
     m_incidents.clear();
     m_incidentList->clear();
     if (found) m_incidents.assign(found->incidents.rbegin(), found->incidents.rend());
@@ -168,11 +182,12 @@ void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& foun
         if (m_of == ReportOf::Incident && incident.from_hlc >= m_span.from_hlc && incident.from_hlc <= m_span.until_hlc)
             current = m_incidentList->count();
         const QString until = incident.until_hlc == 0 ? tr("ongoing") : shown(incident.until_hlc);
-        m_incidentList->addItem(tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::orderText(report::causes_text(incident))));
+        const QString text = tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::orderText(report::causes_text(incident)));
+        m_incidentList->addItem(m_incidentList->fontMetrics().elidedText(text, Qt::ElideRight, width() - beside_text));
     }
     m_incidentList->setPlaceholderText(!found                ? tr("Past incidents are unknown")
                                        : m_incidents.empty() ? tr("No past incidents")
-                                                             : tr("Past incidents"));
+                                                             : tr("Choose one to open its report"));
     m_incidentList->setCurrentIndex(current);
     if (!std::exchange(m_offerIncidents, false) || m_incidents.empty()) return;
     m_incidentList->setFocus(Qt::OtherFocusReason);
