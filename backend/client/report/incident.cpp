@@ -63,6 +63,8 @@ Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
 Table outcomes_table(const RangeSummary& range) {
     Table table = figures_table(msg("Payments that had to wait"));
     for (const summary::StateTotal& state : range.waited) add_row(table, state.state, state.figure);
+    if (!table.rows.empty())
+        table.remarks.push_back(msg("These took more than two seconds or were forced. Faster aborts are not included."));
     return table;
 }
 

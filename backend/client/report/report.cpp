@@ -151,6 +151,7 @@ constexpr const char* style =
     ".long, .facts td { overflow-wrap: anywhere; }\n"
     ".whole { white-space: nowrap; }\n"
     ".wide td, .wide th { font-size: 8pt; padding-right: 7px; }\n"
+    ".wide .number { padding-right: 16px; }\n"
     ".wide .dense { font-size: 7pt; }\n"
     "th { font-weight: 600; }\n"
     "thead { display: table-header-group; }\n"
