@@ -11038,6 +11038,10 @@ It is kept in the memory of this window alone.</source>
         <source>No past incidents</source>
         <translation>没有历史事故</translation>
     </message>
+    <message>
+        <source>Choose one to open its report</source>
+        <translation>选择一项以打开其报告</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::StartPage</name>

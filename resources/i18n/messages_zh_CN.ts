@@ -1220,6 +1220,10 @@
         <translation>受影响而等待的支付</translation>
     </message>
     <message>
+        <source>These took more than two seconds or were forced. Faster aborts are not included.</source>
+        <translation>这些支付耗时超过两秒或被强制处理；更快中止的支付不计入。</translation>
+    </message>
+    <message>
         <source>One by one</source>
         <translation>逐笔</translation>
     </message>
