@@ -23,7 +23,7 @@ constexpr view::PaymentOrder oldest_first{view::SortField::begun, false};  // so
 
 // Forced payments and due reminders are in a queue. "Mine" also lists later reminders above this pane.
 QString toTellFilter(Whose whose) {
-    const QString all = QStringLiteral("is:to-tell not is:uncompared,uncorrected,look-again");
+    QString all = QStringLiteral("is:to-tell not is:uncompared,uncorrected,look-again");
     if (whose == Whose::All) return all;
     return all + (whose == Whose::Mine ? QStringLiteral(" not is:reminder claimed:me") : QStringLiteral(" claimed:none"));
 }
