@@ -140,7 +140,8 @@ void Feed::drain() {
         return;
     }
     // Late events may have gone in before the cut: the same moment is now one place further, and knows more.
-    if (!m_far && !m_loading && (p.reordered || p.told) && m_shown > 0)
+    // A seek that is under way has left that moment, and must not be undone.
+    if (!m_far && !m_loading && m_shown == m_target && (p.reordered || p.told) && m_shown > 0)
         if (const auto place = placeOf({m_cut.node, m_cut.incarnation, m_cut.seq}); place && (p.told || *place + 1 != m_shown)) seek(*place + 1);
 }
 
