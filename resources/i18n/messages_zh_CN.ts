@@ -40,11 +40,11 @@
         <translation>已决定</translation>
     </message>
     <message>
-        <source>turned away 1 payment</source>
+        <source>rejected 1 payment</source>
         <translation>拒收 1 笔支付</translation>
     </message>
     <message>
-        <source>turned away %1 payments</source>
+        <source>rejected %1 payments</source>
         <translation>拒收 %1 笔支付</translation>
     </message>
     <message>
@@ -6172,7 +6172,7 @@
         <translation>没有在运行的节点能通知各窗口</translation>
     </message>
     <message>
-        <source>payments that were turned away before they began are left out, for the logs keep only their number: %1</source>
+        <source>payments that were rejected before they began are left out, because only their number is stored: %1</source>
         <translation>未计入开始之前就被拒收的支付，因为日志只记下了笔数：%1</translation>
     </message>
     <message>

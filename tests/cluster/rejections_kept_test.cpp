@@ -84,7 +84,7 @@ class RejectionsKeptTest : public QObject {
             const auto past = live.client().rules().attempt({"past", "party:mara", "refused>20%", 300, {}}, 0);
             return past ? past->missing : past.error().message;
         };
-        QTRY_VERIFY2_WITH_TIMEOUT(left_out().find("for the logs keep only their number: 30") != std::string::npos, left_out().c_str(),
+        QTRY_VERIFY2_WITH_TIMEOUT(left_out().find("because only their number is stored: 30") != std::string::npos, left_out().c_str(),
                                   20'000);
     }
 

@@ -62,7 +62,7 @@ class Trial {
         m_trial.missing = view::incomplete_text(m_trial.complete_until, view::local_zone);
         if (m_unfiltered != 0) {
             const Text left_out =
-                msg("payments that were turned away before they began are left out, for the logs keep only their number: %1", m_unfiltered);
+                msg("payments that were rejected before they began are left out, because only their number is stored: %1", m_unfiltered);
             m_trial.missing = m_trial.missing.empty() ? left_out : msg("%1 %2", m_trial.missing, left_out);
         }
         return std::move(m_trial);

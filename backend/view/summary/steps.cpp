@@ -68,8 +68,7 @@ base::Result<> add_steps(RangeSummary& result, Source& source, const std::vector
     const auto end_run = [&](base::NodeId node) {
         const Run run = std::exchange(runs[node], {});
         if (run.payments == 0) return;
-        steps.push_back(
-            {run.first_hlc, node, run.payments == 1 ? msg("turned away 1 payment") : msg("turned away %1 payments", run.payments)});
+        steps.push_back({run.first_hlc, node, run.payments == 1 ? msg("rejected 1 payment") : msg("rejected %1 payments", run.payments)});
     };
     std::map<Text, std::uint64_t> reasons;
     auto mark = marks.begin();

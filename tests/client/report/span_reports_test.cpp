@@ -137,7 +137,7 @@ class SpanReportsTest : public QObject {
         QCOMPARE(report.summary[2], std::string("1 payment was turned away: T was suspended."));
         const auto* steps = table(report, "What happened");
         QVERIFY2(steps && steps->rows.size() == 2, report.title.c_str());
-        QCOMPARE(steps->rows[0][2], std::string("turned away 1200 payments"));
+        QCOMPARE(steps->rows[0][2], std::string("rejected 1200 payments"));
     }
 
     void each_crash_has_its_own_payments_that_were_turned_away() {
@@ -151,8 +151,7 @@ class SpanReportsTest : public QObject {
         const report::Report report = incident(cluster, 0, 60);
         const auto* steps = table(report, "What happened");
         QVERIFY2(steps, report.title.c_str());
-        QCOMPARE(std::count_if(steps->rows.begin(), steps->rows.end(), [](const auto& row) { return row[2] == "turned away 5 payments"; }),
-                 2);
+        QCOMPARE(std::count_if(steps->rows.begin(), steps->rows.end(), [](const auto& row) { return row[2] == "rejected 5 payments"; }), 2);
     }
 
     void a_fault_ends_where_it_began() {

@@ -298,7 +298,7 @@ QString titleText(const events::Event& event) { return localized(events::title(e
 // The kind and what it is about; free text stands in the column beside it.
 QString kindText(const events::Event& event) {
     if (const auto payments = view::turned_away(event))  // as reports have it
-        return localized(payments == 1 ? msg("turned away 1 payment") : msg("turned away %1 payments", payments));
+        return localized(payments == 1 ? msg("rejected 1 payment") : msg("rejected %1 payments", payments));
     QString title = localized(events::short_title(event));
     return events::of_group(event) ? title.remove(QStringLiteral("RAFT-")) : title;  // the column is narrow
 }
