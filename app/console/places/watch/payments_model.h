@@ -52,7 +52,8 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
 
     bool answered() const { return grouped() ? m_groupsAnswered : m_pages->answered(); }  // the rows belong to this filter
     bool settled() const { return grouped() ? m_groupsAnswered : m_pages->settled(); }
-    bool hasMore() const { return m_pages->hasMore(); }  // further rows follow the last one
+    // Further rows follow the last one, or the first page is still to come.
+    bool hasMore() const { return m_pages->hasMore() || (m_pages->asked() && !m_pages->answered()); }
     bool counting() const { return grouped() ? !m_groupsAnswered : m_pages->counting(); }
     std::optional<std::uint64_t> total() const;    // all matches; absent until they are counted
     quint64 matching() const { return total().value_or(static_cast<std::uint64_t>(m_pages->size())); }  // a lower bound without a total

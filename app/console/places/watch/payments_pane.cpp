@@ -162,7 +162,9 @@ void PaymentsPane::makeTable() {
 
 void PaymentsPane::connectTable() {
     m_table->installEventFilter(this);
-    connect(m_field, &widgets::FilterField::filterChanged, this, &PaymentsPane::applyFilter);
+    connect(m_field, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
+        if (text.trimmed() != m_filter) applyFilter(text);  // the field also reports, with a delay, what setFilter() has applied
+    });
     connect(m_clear, &QPushButton::clicked, this, [this] { setFilter({}); });
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, &PaymentsPane::sortBy);
     connect(m_table, &widgets::DataTable::waitingWanted, m_table, &QAbstractItemView::scrollToTop);

@@ -194,6 +194,15 @@ class WatchHistoryTest : public QObject {
         QTRY_COMPARE(pane.model()->xidAt(0).counter, std::uint64_t{1});
     }
 
+    void end_is_not_lost_before_the_first_page_arrives() {
+        m_cluster->slow = true;
+        console::watch::PaymentsPane pane(m_parts->context);
+        pane.show();
+        QTest::keyClick(pane.table(), Qt::Key_End);
+        m_cluster->slow = false;
+        QTRY_COMPARE(pane.model()->xidAt(0).counter, std::uint64_t{1});
+    }
+
   private:
     tests::Script m_script;
     std::uint64_t m_count = 0;
