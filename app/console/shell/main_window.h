@@ -46,7 +46,7 @@ class MainWindow : public QMainWindow {
     void chooseLanguage(Language language);
 
     Language m_language;
-    DatabasesWindow m_databases;
+    DatabasesWindow m_databases{this};
     std::unique_ptr<Parts> m_parts;
     GuiStats* m_stats;
     ClusterConnection* m_cluster;

@@ -6,7 +6,7 @@
 
 namespace indoubt::console::feed {
 
-Executor::Executor(QObject* parent) : QObject(parent) {
+Executor::Executor(QObject* parent) : QObject(parent), m_pool(this) {
     // Few threads: a call mostly waits. Long calls (an import, an export, two for each list) must not hold up an action.
     m_pool.setMaxThreadCount(10);
     m_pool.setObjectName(QStringLiteral("executor"));

@@ -39,7 +39,7 @@ QString environmentIn(const std::vector<AttachedServer>& servers, const Options&
 
 }  // namespace
 
-DatabasesWindow::DatabasesWindow() { connect(&m_timer, &QTimer::timeout, this, &DatabasesWindow::look); }
+DatabasesWindow::DatabasesWindow(QObject* parent) : QObject(parent) { connect(&m_timer, &QTimer::timeout, this, &DatabasesWindow::look); }
 
 bool DatabasesWindow::ready(Options& options, QWidget* window) {
     m_window = window;

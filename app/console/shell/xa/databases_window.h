@@ -24,7 +24,7 @@ namespace indoubt::console::shell {
 class DatabasesWindow : public QObject {
     Q_OBJECT
   public:
-    DatabasesWindow();
+    explicit DatabasesWindow(QObject* parent);
     // Chooses the environment, and asks for a server where none is attached. False: nobody has named one.
     bool ready(Options& options, QWidget* window);
     QString readDecisions(QWidget* window);  // of a directory that is asked for; what came of it, empty: nothing was chosen
@@ -51,7 +51,7 @@ class DatabasesWindow : public QObject {
     std::vector<databases::AttachedServer> m_shown, m_reported;
     QSet<QString> m_notNow;  // URIs whose password nobody wanted to type
     QPointer<QInputDialog> m_question;
-    QTimer m_timer;
+    QTimer m_timer{this};
     std::shared_ptr<drill::Stuck> m_practice;
 };
 
