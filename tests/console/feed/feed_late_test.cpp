@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "client/fake_cluster.h"
+#include "console/support/barriers.h"
 #include "feed/stream/feed.h"
 #include "support/test_main.h"
 #include "view/script.h"
@@ -109,7 +110,7 @@ class FeedLateTest : public QObject {
         m_cluster->answers = false;
         QTRY_VERIFY(m_feed->outOfTouch());
         const std::int64_t at = m_feed->nowHlc();
-        QTest::qWait(20);
+        tests::drainEvents();  // a running clock is read again in each turn of the event loop
         QCOMPARE(m_feed->nowHlc(), at);
         m_cluster->answers = true;
         QTRY_VERIFY(m_feed->connected());

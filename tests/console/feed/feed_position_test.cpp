@@ -41,7 +41,8 @@ class FeedPositionTest : public QObject {
         QCOMPARE(feed.view().folded(), folded);
         QCOMPARE(feed.shownEvents(), shown);
         const auto then = feed.nowHlc();
-        QTest::qWait(30);
+        const auto live = feed.liveHlc();
+        QVERIFY(QTest::qWaitFor([&] { return feed.liveHlc() > live; }, 10000));
         QCOMPARE(feed.nowHlc(), then);
         feed.setLive();
         QVERIFY(feed.view().find(xid) != nullptr);

@@ -7,6 +7,7 @@
 
 #include "client/fake_cluster.h"
 #include "console/places/desk/desk_cases.h"
+#include "console/support/barriers.h"
 #include "console/support/pictures.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/desk_place.h"
@@ -114,7 +115,7 @@ class FeedReadingTest : public QObject {
         // Nor of the past, as far as it is only what has been told of now.
         parts.feed.pause();
         look();
-        QTest::qWait(50);
+        QVERIFY(tests::passSeconds(parts.context, 1));
         QCOMPARE(claim(watch), QString());
         QCOMPARE(claim(desk), QString());
         parts.feed.setLive();
@@ -143,8 +144,7 @@ class FeedReadingTest : public QObject {
         (*cluster->sink).events(tests::decidedNotTold()->takeEvents());
         const auto* others = desk.findChild<console::widgets::CountRow*>(QStringLiteral("deskOtherQueues"));
         QTRY_VERIFY(others->isVisible());
-        emit parts.feed.secondPassed();
-        QTest::qWait(100);
+        QVERIFY(tests::passSeconds(parts.context, 1));
         QVERIFY(parts.feed.partly());
         QCOMPARE(others->accessibleName(), QStringLiteral("Other queues...: ?"));
         desk.findChild<QAbstractButton*>(QStringLiteral("deskOtherQueues"))->click();

@@ -5,6 +5,7 @@
 #include <QSignalSpy>
 
 #include "console/feed/feed_support.h"
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "events/order.h"
 #include "shell/notifications/approval_notifier.h"
@@ -67,8 +68,7 @@ class ShellApprovalNotifierTest : public QObject {
         // Read once it is away, and a new start shows what is open still.
         for (auto* button : news->findChildren<QPushButton*>())
             if (button->accessibleName() == QStringLiteral("Dismiss")) QTest::mouseClick(button, Qt::LeftButton);
-        QSignalSpy looked(console.context().feed, &console::feed::Feed::secondPassed);
-        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(tests::passSeconds(console.context(), 2));
         QVERIFY(!news->isVisible());
         console.window().speak(console::shell::Language::Chinese);  // all parts are built anew
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("TWO-1")));
@@ -119,8 +119,7 @@ class ShellApprovalNotifierTest : public QObject {
         QVERIFY(!client.order(orderOf(xid, events::OrderKind::force_rollback, "Ben Roth", "the customer waits")).ok());
         Notice* news = nullptr;
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("TWO-4")));
-        looked.clear();
-        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(tests::passSeconds(console.context(), 2));
         QVERIFY(news->isVisible());  // until they have read it
         console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY(!news->isVisible());
@@ -179,14 +178,12 @@ class ShellApprovalNotifierTest : public QObject {
         QVERIFY(client.order(orderOf(xid, events::OrderKind::decline_request, "Ben Roth", "T is back in ten minutes")).ok());
         QTRY_VERIFY(payment()->request && payment()->request->end == view::ForceRequest::End::declined);
         QSignalSpy notified(fed.context().navigator, &console::feed::Navigator::notificationsRequested);
-        QSignalSpy looked(&fed.feed(), &console::feed::Feed::secondPassed);
         QWidget window;
         for (int start = 0; start < 2; ++start) {
             console::shell::Notifications news(fed.context(), &window);
             const console::shell::ApprovalNotifier here(fed.context(), &news);
             QTRY_COMPARE(notified.size(), 1);
-            looked.clear();
-            QTRY_VERIFY(looked.size() >= 4);
+            QVERIFY(tests::passSeconds(fed.context(), 4));
             delete news.notice();
         }
         QCOMPARE(notified.size(), 1);
@@ -211,14 +208,12 @@ class ShellApprovalNotifierTest : public QObject {
         QVERIFY(!client.order(orderOf(xid, events::OrderKind::force_rollback, me.c_str(), "it is not back")).ok());
         QTRY_VERIFY(payment()->to_approve() && payment()->request->reason == "it is not back");
         const QSignalSpy notified(fed.context().navigator, &console::feed::Navigator::notificationsRequested);
-        QSignalSpy looked(&fed.feed(), &console::feed::Feed::secondPassed);
         QWidget window;
         for (int start = 0; start < 2; ++start) {
             console::shell::Notifications news(fed.context(), &window);
             const console::shell::ApprovalNotifier here(fed.context(), &news);
             QTRY_COMPARE(notified.size(), 1);
-            looked.clear();
-            QTRY_VERIFY(looked.size() >= 4);
+            QVERIFY(tests::passSeconds(fed.context(), 4));
             delete news.notice();
         }
         QCOMPARE(notified.size(), 1);

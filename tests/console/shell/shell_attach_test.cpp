@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QInputDialog>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "shell/xa/attach_dialog.h"
 #include "support/test_main.h"
@@ -154,7 +155,14 @@ class ShellAttachTest : public QObject {
         question()->accept();
         QTRY_VERIFY_WITH_TIMEOUT(question() && question()->labelText().contains(QStringLiteral("authentication failed")), 20'000);
         question()->reject();
-        QTest::qWait(3000);
+        tests::drainEvents();  // deletes the dialog
+        const auto* databasesWindow = console->window().findChild<console::shell::DatabasesWindow*>();
+        QVERIFY(databasesWindow);
+        auto* timer = databasesWindow->findChild<QTimer*>();
+        QVERIFY(timer && timer->isActive());
+        QTimerEvent tick(timer->timerId());
+        for (int i = 0; i < 6; ++i) QCoreApplication::sendEvent(timer, &tick);
+        tests::drainEvents();
         QVERIFY(!question());
         QVERIFY(console->context().commands->run(QStringLiteral("databases.password")));
         QTRY_VERIFY(question());

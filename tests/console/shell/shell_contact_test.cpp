@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <QSettings>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "net/security/token.h"
 #include "support/live_cluster.h"
@@ -51,7 +52,8 @@ class ShellContactTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(claims(), QString(), 3000);
         QTRY_VERIFY2_WITH_TIMEOUT(map->asText().count(QStringLiteral("not known")) == 4, qPrintable(map->asText()), 3000);
         window.context().navigator->open(QStringLiteral("desk"));
-        QTest::qWait(50);
+        emit window.context().feed->secondPassed();
+        tests::drainEvents();
         QCOMPARE(claims(), QString());
         QVERIFY(bar->isVisible());
         QCOMPARE(feed.nowHlc(), at);  // what is shown is as of then, and does not grow older

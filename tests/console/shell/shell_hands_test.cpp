@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QTableView>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -64,10 +65,10 @@ class ShellHandsTest : public QObject {
         for (int i = 0; i < 2; ++i) {
             key(Qt::Key_1);
             watch->table()->setFocus(Qt::OtherFocusReason);
-            QTest::qWait(50);
+            QVERIFY(tests::drain(*console.context().executor));
             QCOMPARE(console.context().selection->xid(), one->xid);
             key(Qt::Key_2);
-            QTest::qWait(50);
+            QVERIFY(tests::drain(*console.context().executor));
             QCOMPARE(console.context().selection->xid(), one->xid);
         }
         // A filter goes on to its list with Enter, and Enter there chooses.

@@ -11,6 +11,7 @@
 #include <QSignalSpy>
 #include <QTimer>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -205,6 +206,7 @@ class ShellKeysTest : public QObject {
         QVERIFY(in_dialog("forceDialog"));
         QCOMPARE(focused(), QStringLiteral("forceReason"));  // else the first space would press the button that closes it
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("the coordinator is lost"));
+        const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);  // too early
         QVERIFY(tab_to("forceAmount"));
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("120.00"));
@@ -212,7 +214,8 @@ class ShellKeysTest : public QObject {
         QTRY_VERIFY(act->isEnabled());
         QVERIFY(tab_to("forceConfirm"));
         for (const auto key : {Qt::Key_Return, Qt::Key_Enter, Qt::Key_Space}) press(key);
-        QTest::qWait(50);
+        QVERIFY(tests::drain(*console.context().executor));
+        QCOMPARE(sent.size(), 0);
         QVERIFY(console.find<QWidget>(QStringLiteral("forceDialog")) &&
                 console.feed().newest().find(xid)->branch(NodeId::of("A"))->in_doubt());
         QString said;
@@ -236,10 +239,12 @@ class ShellKeysTest : public QObject {
         QVERIFY(in_dialog("answerDialog"));
         QVERIFY(tab_to("answerReason"));
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("I have called her"));
+        const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
         press(Qt::Key_Return);  // moves on
         QVERIFY(tab_to("answerConfirm"));
         for (const auto key : {Qt::Key_Return, Qt::Key_Enter, Qt::Key_Space}) press(key);
-        QTest::qWait(50);
+        QVERIFY(tests::drain(*console.context().executor));
+        QCOMPARE(sent.size(), 0);
         QVERIFY(console.feed().newest().find(xid)->to_approve());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
         QVERIFY(console.until(

@@ -3,6 +3,7 @@
 // The window is built anew in another language; what a person has asked for goes on.
 #include <QScopeGuard>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/queue_model.h"
@@ -111,7 +112,7 @@ class ShellLanguageTest : public QObject {
         QTRY_VERIFY(console.press(QStringLiteral("deskAll")));
         QTRY_COMPARE(title(), QStringLiteral("3 payments"));
         console.window().speak(Language::Chinese);
-        QTest::qWait(300);
+        QVERIFY(tests::passSeconds(console.context(), 1));
         QTRY_VERIFY2(title().startsWith(QStringLiteral("3 ")), qPrintable(title()));
     }
 

@@ -8,6 +8,7 @@
 #include <QSettings>
 #include <QStandardItemModel>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "shell/tour/first_run.h"
 #include "shell/frame/layout_keeper.h"
@@ -173,7 +174,7 @@ class ShellLayoutTest : public QObject {
             window->context().navigator->open(QLatin1String(place));
             const QStringList first = panes();
             QVERIFY(!first.isEmpty());
-            QTest::qWait(100);
+            QVERIFY(tests::drain(*window->context().executor));
             QCOMPARE(panes(), first);
         }
     }

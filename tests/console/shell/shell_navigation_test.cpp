@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/log/log_model.h"
 #include "places/log/log_pane.h"
@@ -52,7 +53,7 @@ class ShellNavigationTest : public QObject {
         QCOMPARE(shown.xid, xid);
         QCOMPARE(shown.lsn, console.feed().view().find(xid)->decision_lsn);
         QVERIFY(log->table()->viewport()->rect().intersects(log->table()->visualRect(log->table()->currentIndex())));
-        QTest::qWait(300);  // what comes meanwhile does not take it away
+        QVERIFY(tests::passSeconds(console.context(), 1));  // a refresh keeps the selection
         QCOMPARE(console.context().selection->event(), shown.ref());
         QCOMPARE(log->model()->eventAt(log->table()->currentIndex().row()).ref(), shown.ref());
     }

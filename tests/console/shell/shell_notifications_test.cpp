@@ -12,6 +12,7 @@
 
 #include "client/fake_cluster.h"
 #include "console/feed/feed_support.h"
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "events/order.h"
 #include "places/desk/many_pane.h"
@@ -117,8 +118,7 @@ class ShellNotificationsTest : public QObject {
         console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
         const auto* many = console.window().findChild<console::desk::ManyPane*>();
         QTRY_VERIFY(many->isVisible());
-        QSignalSpy looked(console.context().feed, &console::feed::Feed::secondPassed);
-        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(tests::passSeconds(console.context(), 2));
         QVERIFY(many->isVisible());
         QCOMPARE(std::set<base::Xid>(many->payments().begin(), many->payments().end()), handed);
         QVERIFY2(news->isVisible() && news->text().contains(QStringLiteral("The other one")), qPrintable(news->text()));
@@ -325,8 +325,7 @@ class ShellNotificationsTest : public QObject {
         const QSignalSpy notified(&again, &console::shell::HandedTo::notified);
         QTRY_COMPARE(notified.size(), 1);
         QVERIFY2(textOf(notified).contains(QStringLiteral("Ben Roth has released HAND-2 and names you")), qPrintable(textOf(notified)));
-        QSignalSpy looked(&fed.feed(), &console::feed::Feed::secondPassed);
-        QTRY_VERIFY_WITH_TIMEOUT(looked.size() >= 5, 10'000);
+        QVERIFY(tests::passSeconds(fed.context(), 5));
         QCOMPARE(notified.size(), 1);
     }
 
@@ -339,17 +338,11 @@ class ShellNotificationsTest : public QObject {
         fed.context().executor->setClient(cluster);
         const console::shell::HandedTo here(fed.context(), nullptr);
         const QSignalSpy notified(&here, &console::shell::HandedTo::notified);
-        const auto pass = [&](int seconds) {
-            for (int i = 0; i < seconds; ++i) {
-                emit fed.feed().secondPassed();
-                QTest::qWait(5);
-            }
-        };
         const auto whole = [&] {
             const auto from = cluster->from();
             return from.empty() ? 0 : std::count(from.begin(), from.end(), from.front());
         };
-        pass(10);
+        QVERIFY(tests::passSeconds(fed.context(), 10));
         view::GivenOrder release;
         release.xid = base::Xid(base::NodeId::of("T"), 1, 77);
         release.node = base::NodeId::of("T");
@@ -360,10 +353,10 @@ class ShellNotificationsTest : public QObject {
         release.reason = fed.session().actor() + " takes this";
         tests::add_facts(release);
         cluster->release(release);
-        pass(10);
+        QVERIFY(tests::passSeconds(fed.context(), 10));
         QCOMPARE(notified.size(), 1);
         QCOMPARE(whole(), 1);
-        pass(60);
+        QVERIFY(tests::passSeconds(fed.context(), 60));
         QCOMPARE(whole(), 2);
         QCOMPARE(notified.size(), 1);
     }

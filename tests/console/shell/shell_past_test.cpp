@@ -3,6 +3,7 @@
 // At a moment when A was down and a link was cut, no part of the window speaks as if it were now.
 #include <QLabel>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/watch/cluster_map.h"
 #include "support/test_main.h"
@@ -53,7 +54,7 @@ class ShellPastTest : public QObject {
         QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A")).contains(QStringLiteral("down")),
                      qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A"))));
         QTRY_COMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
-        QTest::qWait(1200);  // the live cluster's own answers have come
+        QVERIFY(tests::passSeconds(console.context(), 2));  // the live cluster's own answers have come
         QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
 
         feed.setLive();

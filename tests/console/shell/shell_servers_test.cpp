@@ -5,6 +5,7 @@
 #include <QClipboard>
 #include <thread>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "support/test_main.h"
 #include "xa/databases/postgres_connection.h"
@@ -127,7 +128,7 @@ class ShellServersTest : public QObject {
         note.idempotency_key = "note";
         QVERIFY(m_console->client().order(note).ok());
         QTRY_VERIFY(m_console->feed().view().find(undecided->xid)->order->actor == "ana");
-        QTest::qWait(1'100);
+        QVERIFY(tests::passSeconds(m_console->context(), 1));
         QCOMPARE(title(), QStringLiteral("Most likely: roll it back"));
     }
 

@@ -2,6 +2,7 @@
 // ctest: timeout=300
 // What the window of databases says while somebody settles what is stuck there, on two real servers: what to leave alone, what came of an
 // order, and what was put right by hand.
+#include "console/support/barriers.h"
 #include "console/support/painted_text.h"
 #include "console/support/story_support.h"
 #include "feed/actions/reports.h"
@@ -77,7 +78,7 @@ class ShellSettledWordsTest : public QObject {
     void what_is_decided_is_not_called_committing() {
         m_console->go(2);
         m_console->context().selection->selectPayment(of("atomikos", events::Outcome::commit)->xid);
-        QTest::qWait(1'100);
+        QVERIFY(tests::passSeconds(m_console->context(), 1));
         QTRY_VERIFY(painted().contains(QStringLiteral("not carried out")));
         const QString all = painted();
         QVERIFY2(all.contains(QStringLiteral("not carried out")) && !all.contains(QStringLiteral("committing")), qPrintable(all));
@@ -154,9 +155,9 @@ class ShellSettledWordsTest : public QObject {
         const QString reason = m_console->text(QStringLiteral("adviceReason"));
         QVERIFY2(reason.contains(QStringLiteral("row 3 updated by hand")) && !reason.contains(QStringLiteral("put the data right")),
                  qPrintable(reason));
-        QTest::qWait(1'100);
-        const QString all = painted();
-        QVERIFY2(!all.contains(QStringLiteral("has it prepared")), qPrintable(all));
+        QVERIFY(tests::passSeconds(m_console->context(), 1));
+        // The outcome at the other server may still be in transit.
+        QTRY_VERIFY2(!painted().contains(QStringLiteral("has it prepared")), qPrintable(painted()));
         m_console->shoot(QStringLiteral("databases-put-right"));
     }
 };

@@ -5,6 +5,7 @@
 #include <QPushButton>
 
 #include "base/reason_code.h"
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "shell/startup/gui_stats.h"
 #include "shell/startup/parts.h"
@@ -94,12 +95,14 @@ class ShellWindowTest : public QObject {
         QTRY_VERIFY(palette->isVisible());
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("abort the selected"));
         QTRY_VERIFY(palette->rows() > 0);
+        const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QWidget* dialog = nullptr;
         QTRY_VERIFY((dialog = console.find<QWidget>(QStringLiteral("abortDialog"))));
         auto* confirm = dialog->findChild<QPushButton*>(QStringLiteral("abortConfirm"));
         QVERIFY2(confirm && !confirm->isEnabled(), "it wants a reason");
-        QTest::qWait(300);
+        QVERIFY(tests::drain(*console.context().executor));
+        QCOMPARE(sent.size(), 0);
         QVERIFY2(console.feed().newest().find(reply->xid)->open() && !console.feed().newest().find(reply->xid)->order, "nothing was ordered yet");
         QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
         QVERIFY(console.press(QStringLiteral("abortConfirm")));

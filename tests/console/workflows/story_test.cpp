@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <QTimer>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
 #include "shell/tour/first_run.h"
@@ -307,8 +308,10 @@ class StoryTest : public QObject {
             if (qstrcmp(node, "A") == 0) console.shoot(QStringLiteral("force-2-dialog"));
             // Enter does not complete a forced outcome.
             auto* dialog = console.find<QWidget>(QStringLiteral("forceDialog"));
+            const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
             QTest::keyClick(dialog, Qt::Key_Return);
-            QTest::qWait(50);
+            QVERIFY(tests::drain(*console.context().executor));
+            QCOMPARE(sent.size(), 0);
             QVERIFY2(says(console, {{node, "prepared"}}), qPrintable(evidence(console)));
             QVERIFY(console.press(QStringLiteral("forceConfirm")));
             QTRY_VERIFY2(says(console, {{node, "forced ROLLBACK"}}), qPrintable(evidence(console)));

@@ -7,6 +7,7 @@
 #include <QSignalSpy>
 
 #include "console/feed/feed_support.h"
+#include "console/support/barriers.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/desk_place.h"
 #include "support/test_main.h"
@@ -47,8 +48,7 @@ class DeskFirstTest : public QObject {
         QVERIFY(fed.untilKnown(paid->xid));
         const auto* result = place.findChild<QLabel*>(QStringLiteral("adviceResult"));
         QTRY_VERIFY2(result->isVisible() && result->text().contains(QStringLiteral("Ben Roth")), qPrintable(result->text()));
-        QSignalSpy looked(&fed.feed(), &feed::Feed::secondPassed);
-        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(tests::passSeconds(fed.context(), 2));
         QVERIFY2(result->isVisible() && result->text().contains(QStringLiteral("Ben Roth")), qPrintable(result->text()));
     }
 

@@ -17,6 +17,7 @@
 #include "client/fake_cluster.h"
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
+#include "console/support/barriers.h"
 #include "feed/text/cause_words.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/desk_place.h"
@@ -266,7 +267,7 @@ class DeskPressedTest : public QObject {
         emit dialog->carriedOut();
         dialog->close();
         QVERIFY(!link->isEnabled());
-        QTest::qWait(50);
+        QVERIFY(tests::drain(*all.executor));
         QCOMPARE(bar->value(), 0);
     }
 

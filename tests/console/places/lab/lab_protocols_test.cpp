@@ -14,6 +14,7 @@
 #include <map>
 
 #include "console/feed/feed_support.h"
+#include "console/support/barriers.h"
 #include "console/support/painted_text.h"
 #include "places/lab/explore_page.h"
 #include "places/lab/lab_place.h"
@@ -296,7 +297,7 @@ class LabProtocolsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(!window->feed().isLive(), 5000);  // what has ended does not age
         QCOMPARE(window->feed().shownEvents(), window->feed().totalEvents());
         const std::int64_t end = window->feed().nowHlc();
-        QTest::qWait(20);
+        tests::drainEvents();  // a running clock is read again in each turn of the event loop
         QCOMPARE(window->feed().liveHlc(), end);  // nor while somebody replays it
         QCOMPARE(window->pane()->panel()->canvas()->scene().lanes.size(), std::size_t{3});
         QCOMPARE(m_fed.selection().xid(), shared);  // what is selected in the console stays

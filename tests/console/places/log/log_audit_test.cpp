@@ -5,6 +5,7 @@
 #include <QHeaderView>
 #include <QSettings>
 
+#include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/log/audit_model.h"
 #include "places/log/audit_page.h"
@@ -124,9 +125,12 @@ class LogAuditTest : public QObject {
         console.context().selection->clear();
         table->clearSelection();
         table->setCurrentIndex({});
+        const int interval = QApplication::doubleClickInterval();
+        const auto restore = qScopeGuard([interval] { QApplication::setDoubleClickInterval(interval); });
+        QApplication::setDoubleClickInterval(0);  // an action that waits for a second click is due at once
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 3)).center());
         QTRY_COMPARE(console.context().selection->xid(), paid->xid);
-        QTest::qWait(QApplication::doubleClickInterval() + 50);
+        QVERIFY(tests::drain(*console.context().executor));
         QVERIFY(table->isVisible());
         QVERIFY(console.press(QStringLiteral("audit.open")));
         QTRY_VERIFY(!table->isVisible());  // the timeline is in front

@@ -9,6 +9,7 @@
 
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
+#include "console/support/barriers.h"
 #include "feed/text/cause_words.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
@@ -74,7 +75,7 @@ class WatchPlaceTest : public QObject {
         place.resize(1208, 648);
         place.show();
         place.activate();
-        QTest::qWait(0);
+        tests::drainEvents();
         auto* alert = place.findChild<widgets::AlertBar*>(QStringLiteral("alertBar"));
         const auto top = [&](const char* name) { return place.findChild<QWidget*>(QLatin1String(name))->mapTo(&place, QPoint(0, 0)).y(); };
         const int before = top("watchSplit");
@@ -82,19 +83,19 @@ class WatchPlaceTest : public QObject {
         show(all, *made);
         place.activate();
         QTRY_VERIFY(!alert->isCalm() && alert->isVisible());
-        QTest::qWait(0);
+        tests::drainEvents();
         QCOMPARE(top("watchSplit"), before);
         emit alert->acknowledged();
         QVERIFY(alert->isCalm());
         QVERIFY2(alert->text().contains(QStringLiteral("1 that you acknowledged")), qPrintable(alert->text()));
-        QTest::qWait(0);
+        tests::drainEvents();
         QCOMPARE(top("watchSplit"), before);
         made->restart("T");
         made->passMs(3000);
         show(all, *made);
         place.activate();
         QTRY_COMPARE(alert->text().trimmed(), QStringLiteral("No alert."));
-        QTest::qWait(0);
+        tests::drainEvents();
         QCOMPARE(top("watchSplit"), before);
     }
 
@@ -247,7 +248,7 @@ class WatchPlaceTest : public QObject {
         place.hide();
         all.context().selection->selectPayment(model->xidAt(39));
         place.show();
-        QTest::qWait(50);
+        QVERIFY(tests::drain(*all.executor));
         QCOMPARE(bar->value(), 0);
         all.context().selection->selectPayment(model->xidAt(38));  // beside the list: it shows where the payment is
         QTRY_VERIFY(bar->value() > 0);

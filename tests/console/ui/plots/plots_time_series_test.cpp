@@ -3,6 +3,7 @@
 #include <QPainter>
 #include <cmath>
 
+#include "console/support/barriers.h"
 #include "console/ui/theme/theme_gallery.h"
 #include "ui/plots/plot_ticks.h"
 #include "ui/plots/plot_values.h"
@@ -88,11 +89,11 @@ void PlotsTimeSeriesTest::a_burst_of_data_is_one_replot() {
     plot.show();
     QVERIFY(QTest::qWaitForWindowExposed(&plot));
     QTRY_VERIFY(plot.replotCount() > 0);
-    QTest::qWait(20);
+    indoubt::tests::drainEvents();
     const int before = plot.replotCount();
     for (int i = 0; i < 100; ++i) plot.setData(commit, {0, 1000, 2000}, {1.0 * i, 2, 3});
     QTRY_VERIFY(plot.replotCount() > before);
-    QTest::qWait(20);
+    indoubt::tests::drainEvents();
     QVERIFY2(plot.replotCount() <= before + 2, qPrintable(QString::number(plot.replotCount() - before)));
 }
 
