@@ -117,12 +117,12 @@ base::Result<> Cluster::Impl::prepare() {
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
     m_hub.limit(hub_limits(m_options, shares));
     m_memory.emplace(m_hub, hub_limits(m_options, shares), m_options.memory_mb);
-    for (const auto& member : m_members.shape().members) add_node(member, *sockets, shares.ring_events);
+    for (const auto& member : m_members.shape().members) add_node(member, *sockets, shares.trace_events);
     m_desk = std::make_unique<LeaderDesk>(m_members.managers(), m_options.prepare_timeout_ms);
     return base::Ok{};
 }
 
-void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t ring_events) {
+void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t trace_events) {
     const base::NodeId id = member.node;
     LifeSettings settings{{}, m_directory.database(id), security::socket_address(sockets / (id.name() + ".sock")), m_token, nullptr, m_clock, m_faults, {}, {}, {}};
     settings.core.self = id;
@@ -136,7 +136,7 @@ void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const s
     settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
     settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
     settings.log_line = [this](const std::string& line) { m_log(Remark::trouble, line); };
-    Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, ring_events);
+    Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, trace_events);
     m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));
 }
 

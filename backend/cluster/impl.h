@@ -106,7 +106,7 @@ class Cluster::Impl : public operators::Host {
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
     base::Result<> begin(Submission submission);
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet
-    void add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t ring_events);
+    void add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t trace_events);
     base::Result<> open_first_accounts();
     base::Result<> serve();
 

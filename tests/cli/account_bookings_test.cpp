@@ -104,7 +104,7 @@ class AccountBookingsTest : public QObject {
         }
     }
 
-    void what_cannot_be_read_is_not_told_as_the_whole() {
+    void a_partial_read_is_not_reported_as_complete() {
         PagedCluster cluster;
         cluster.fails_at = 5'000;
         cli::AccountBookings bookings;

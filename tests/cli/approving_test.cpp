@@ -9,7 +9,7 @@ using tests::Answer;
 class ApprovingTest : public QObject {
     Q_OBJECT
   private slots:
-    void who_approves_their_own_request_is_refused_and_not_told_of_bad_input() {
+    void self_approval_is_refused_and_not_reported_as_bad_input() {
         tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"person", "second", "100EUR"}).code, 0);

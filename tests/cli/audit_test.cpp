@@ -95,7 +95,7 @@ class AuditTest : public QObject {
     }
 
     // Who pays stands in the record of the payment. Programs that pay name nobody.
-    void who_paid_by_hand_or_with_a_file_is_told_and_traffic_is_not() {
+    void manual_and_imported_payments_are_listed_and_traffic_is_not() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
@@ -185,7 +185,7 @@ class AuditTest : public QObject {
     }
 
     // Each of them has the withdrawal in its log.
-    void what_a_group_of_managers_has_agreed_on_is_told_once() {
+    void what_replicas_have_agreed_on_is_listed_once() {
         Daemon daemon({"--protocol", "raft-2pc", "--faults", "1"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);

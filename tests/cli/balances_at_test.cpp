@@ -65,7 +65,7 @@ class BalancesAtTest : public QObject {
     }
 
     // Why a payment waited then has nothing to do with who can be reached now.
-    void who_was_away_is_told_as_of_then() {
+    void a_node_that_was_away_is_reported_as_of_then() {
         EarlierCluster cluster;
         const auto add = [&](const char* node, events::EventKind kind) {
             events::Event event;

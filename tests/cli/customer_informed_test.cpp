@@ -21,7 +21,7 @@ class CustomerInformedTest : public QObject {
     }
 
   private slots:
-    void the_report_says_what_the_customer_was_told_last_by_whom_and_when() {
+    void the_report_says_how_the_customer_was_last_informed_by_whom_and_when() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);

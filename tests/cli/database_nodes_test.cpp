@@ -47,7 +47,7 @@ class DatabaseNodesTest : public QObject {
     }
 
     // An administrator at the server's own client.
-    void what_was_settled_elsewhere_is_told() {
+    void what_was_settled_elsewhere_is_reported() {
         const int first = m_stuck.stuck(1);
         std::string password;
         auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
@@ -70,7 +70,7 @@ class DatabaseNodesTest : public QObject {
     }
 
     // Each server tells only what it has prepared: nobody would hear of it.
-    void what_has_ended_both_ways_is_told_until_it_is_put_right() {
+    void a_mixed_outcome_is_reported_until_it_is_repaired() {
         const int first = m_stuck.stuck(1);
         const auto& daemon = m_stuck.daemon();
         const QString name = QString("t-%1").arg(first), xid = m_stuck.shown(first).value("xid").toString();

@@ -8,7 +8,7 @@
 class EarlierTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_stood_then_is_told_before_and_after_a_restart() {
+    void what_stood_then_is_reported_before_and_after_a_restart() {
         indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto now = [] {
@@ -46,7 +46,7 @@ class EarlierTest : public QObject {
     }
 
     // A refused payment is over, but only its manager's log says so: without that log nobody may call it open.
-    void what_only_an_unread_log_knows_is_not_told_as_open() {
+    void what_only_an_unread_log_knows_is_not_reported_as_open() {
         const indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (const char* node : {"A", "B", "C"})

@@ -87,7 +87,7 @@ class ExploreTest : public QObject {
             QVERIFY2(again.code == 0 && again.out.contains("BLOCKED") && !again.out.contains(" NO "), again.text());
         }
     }
-    void a_coordinator_that_died_before_it_decided_is_not_told_to_have_committed() {
+    void a_coordinator_that_died_before_it_decided_is_not_reported_to_have_committed() {
         const Answer played = m_nobody.ctl({"simulate", in_source("resources/scenarios/majority_settles_it.scenario.textproto")});
         QVERIFY2(played.code == 0 && played.out.contains("T:pre-committed") && !played.out.contains("T:committed"), played.text());
     }

@@ -56,7 +56,7 @@ class FoundElsewhereTest : public QObject {
             QVERIFY2(asked.err.contains(word), asked.text());
     }
 
-    void beside_one_of_this_session_the_others_are_told() {
+    void beside_one_of_this_session_the_others_are_reported() {
         Daemon first, second({"--name", "Second"}, &first);
         restart_under(first, session(first, "one"));
         QVERIFY2(first.up() && second.up(), qPrintable(first.problem()));

@@ -65,7 +65,7 @@ class HelpTest : public QObject {
             QVERIFY2(seen.contains(name), name);
     }
     // People plan a machine's memory by this.
-    void the_daemon_takes_600_MB_unless_told_otherwise() {
+    void the_daemon_takes_600_MB_by_default() {
         const cluster::ClusterOptions defaults;
         QCOMPARE(defaults.memory_mb, 600);
         QProcess daemon;

@@ -225,7 +225,7 @@ class ManyPaymentsTest : public QObject {
     }
 
     // B's votes are lost, and C only sleeps: what waits for C ends before somebody has said yes.
-    void those_that_ended_by_themselves_are_told_as_that() {
+    void those_that_ended_by_themselves_are_reported_as_that() {
         const Daemon daemon{{"--prepare-timeout-ms", "3600000"}};
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto client = client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}}).value();

@@ -12,7 +12,7 @@ using namespace indoubt::tests;
 class ManyReportsBenchTest : public QObject {
     Q_OBJECT
   private slots:
-    void five_thousand_are_told_of_in_a_short_text() {
+    void five_thousand_are_summarised_in_a_short_text() {
         StuckPayments stuck;
         const QString trouble = stuck.make();
         QVERIFY2(trouble.isEmpty(), qPrintable(trouble));

@@ -211,7 +211,7 @@ class PaymentsTest : public QObject {
         // So that some are under way when the time is over.
         for (const char* node : {"A", "B", "C"})
             QCOMPARE(m_daemon->ctl({"fault", "add", QString("delay 300ms YES from %1 to T always").arg(node)}).code, 0);
-        const auto mend = qScopeGuard([this] { m_daemon->ctl({"fault", "clear"}); });
+        const auto clear_faults = qScopeGuard([this] { m_daemon->ctl({"fault", "clear"}); });
         const Answer traffic = m_daemon->json({"traffic", "--rate", "100", "--seconds", "1"});
         QVERIFY2(traffic.code == 0, traffic.text());
         const QJsonObject said = traffic.json();

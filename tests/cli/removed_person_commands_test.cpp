@@ -8,7 +8,7 @@ using namespace indoubt;
 class RemovedPersonCommandsTest : public QObject {
     Q_OBJECT
   private slots:
-    void who_follows_events_is_told_and_tries_no_more() {
+    void a_client_that_follows_events_is_notified_and_stops_retrying() {
         const tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"submit", "--first"}).code, 0);

@@ -80,7 +80,7 @@ class ReportCommandsTest : public QObject {
     }
 
     // Whoever has paid again must not read that they may.
-    void who_paid_again_is_not_told_to_pay_again() {
+    void a_payer_who_paid_again_is_not_advised_to_pay_again() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop YES from B to T"}).code, 0);
@@ -97,7 +97,7 @@ class ReportCommandsTest : public QObject {
     }
 
     // T dies with a payment in doubt, comes back, and the payment ends: all that stands in the logs afterwards.
-    void an_incident_is_told_after_it_is_over() {
+    void an_incident_is_reported_after_it_is_over() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "BEFORE"}).code, 0);

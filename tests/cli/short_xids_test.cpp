@@ -30,7 +30,7 @@ class ShortXidsTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }
 
-    void whoever_looks_sees_the_newest_and_is_told_of_the_others() {
+    void a_query_shows_the_newest_and_mentions_the_others() {
         tests::FakeService service;
         service.host.feed(tests::committed(m_alike[0], "OLD"));
         service.host.feed(tests::committed(m_alike[1], "NEW"));
@@ -58,7 +58,7 @@ class ShortXidsTest : public QObject {
         QCOMPARE(service.host.orders_sent.load(), 0);
     }
 
-    void what_was_decided_is_told_to_the_only_one_that_needs_somebody_or_to_none() {
+    void a_decision_is_delivered_to_the_only_one_that_needs_an_operator_or_to_none() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(m_alike[0], "OPEN"));
         service.host.feed(tests::committed(m_alike[1], "OVER"));

@@ -39,7 +39,7 @@ class SlowPastTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }  // as in PagesTest
 
-    void a_payment_whose_end_is_told_late_is_no_alert() {
+    void a_payment_whose_end_is_delivered_late_is_no_alert() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(1, "INV-1"));
         service.host.begin(ended(1), minute_ns);
@@ -55,7 +55,7 @@ class SlowPastTest : public QObject {
     }
 
     // Else it would say of payments that a busy cluster has not told of yet that nobody knows them.
-    void traffic_waits_for_what_is_told_late_before_it_says_what_became_of_it() {
+    void traffic_waits_for_late_events_before_it_reports_outcomes() {
         tests::FakeService service;
         service.host.add_participants({base::NodeId::of("A"), base::NodeId::of("B")});
         service.host.begin({});

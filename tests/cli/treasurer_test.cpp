@@ -115,7 +115,7 @@ class TreasurerTest : public QObject {
         }
     }
 
-    void a_script_repeats_a_return_with_the_key_that_it_was_told() {
+    void a_script_repeats_a_return_with_the_key_that_it_was_given() {
         const QString key = m_daemon->json({"tx", "show", "INV-1"}).json().value("next_key").toString();
         QVERIFY(key.endsWith("/after/1"));
         const QStringList words{"submit", "--type", "return", "--of", "INV-1", "--key", key, "--wait", "applied"};

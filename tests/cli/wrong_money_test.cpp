@@ -11,7 +11,7 @@ using namespace indoubt;
 namespace {
 
 // The payment of in_doubt(1, ...), which nobody forced: T and A commit, B does not.
-std::vector<events::Event> ended_both_ways() {
+std::vector<events::Event> mixed_outcome_events() {
     using namespace events;
     std::vector<Event> list;
     for (const char* name : {"T", "A", "B"}) {
@@ -52,17 +52,17 @@ class WrongMoneyTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }  // as in PagesTest
 
-    void a_sum_that_proves_nothing_is_not_told_as_a_plain_yes() {
+    void a_sum_that_proves_nothing_is_not_reported_as_a_plain_yes() {
         const QByteArray damage = conservation("heuristic_damage"), right = conservation("first_payment");
         QVERIFY2(damage.contains(" yes, except ") && damage.endsWith("off by 120.00 EUR"), damage);
         QVERIFY2(right.endsWith(" yes"), right);
     }
 
-    void what_ended_both_ways_is_not_advised_on_as_settled() {
+    void a_mixed_outcome_is_not_advised_on_as_resolved() {
         tests::FakeService service;
         service.host.add_participants({base::NodeId::of("A"), base::NodeId::of("B")});
         service.host.feed(tests::in_doubt(1, "INV-1"));
-        service.host.feed(ended_both_ways());
+        service.host.feed(mixed_outcome_events());
         const QByteArray reported = printed_by_ctl(
             {"--connect", QString::fromStdString(service.address), "--token-file", service.token_file, "tx", "advise", "INV-1"});
         QVERIFY2(reported.count("1.00 EUR too little") == 2, reported);

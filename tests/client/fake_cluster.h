@@ -49,7 +49,7 @@ class FakeCluster : public client::OperatorClient {
         return sum;
     }
 
-    client::SubmitReply told(const events::Payment& payment) const {
+    client::SubmitReply comparison_for(const events::Payment& payment) const {
         const auto answer = compared.find(payment.refs.end_to_end_id);
         return answer == compared.end() ? client::SubmitReply{} : answer->second;
     }
@@ -180,7 +180,7 @@ class FakeCluster : public client::OperatorClient {
         }
         base::Result<std::vector<base::Result<client::SubmitReply>>> compare(const std::vector<events::Payment>& file) override {
             std::vector<base::Result<client::SubmitReply>> answers;
-            for (const auto& payment : file) answers.push_back(m_cluster.told(payment));
+            for (const auto& payment : file) answers.push_back(m_cluster.comparison_for(payment));
             return answers;
         }
         void allow_duplicates() override { m_cluster.allows_duplicates = true; }

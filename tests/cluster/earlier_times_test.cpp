@@ -26,7 +26,7 @@ std::map<std::string, std::int64_t> balances_of(const view::View& view) {
 class EarlierTimesTest : public QObject {
     Q_OBJECT
   private slots:
-    void every_earlier_time_is_told_as_it_was() {
+    void every_earlier_time_is_reported_as_it_was() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         std::vector<Then> seen;

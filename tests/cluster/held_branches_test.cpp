@@ -32,7 +32,7 @@ class HeldBranchesTest : public QObject {
         QVERIFY(all.empty());
     }
 
-    void each_branch_that_stands_and_is_gone_is_told_once() {
+    void each_branch_that_stands_and_is_gone_is_reported_once() {
         HeldByXid all{{m_xid, held({branch("a"), branch("b")}, true)}};
         const auto gone = cluster::take_listed(all, {{m_xid, held({branch("b")}, false)}});
         QCOMPARE(gone.size(), std::size_t{1});

@@ -289,7 +289,7 @@ class HubTest : public QObject {
         for (const auto& event : found) QCOMPARE(event.xid.counter, std::uint64_t{77});
     }
 
-    void a_reader_sees_all_or_nothing_of_what_is_told_late() {
+    void a_reader_sees_all_or_nothing_of_what_is_delivered_late() {
         std::atomic<std::int64_t> now{1'000'000};
         operators::Hub hub([&] { return ++now; });
         auto& source = hub.add_source();

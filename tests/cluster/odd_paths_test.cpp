@@ -91,7 +91,7 @@ class OddPathsTest : public QObject {
         QVERIFY2(started.error().message.find("comma") != std::string::npos, started.error().message.c_str());
     }
 
-    void a_name_that_nobody_could_be_told_is_refused_before_the_start() {
+    void a_name_that_cannot_be_published_is_refused_before_the_start() {
         for (const char* name : {"two\nlines", "M\xfcller"}) {
             tests::LiveCluster live;
             auto options = live.options();

@@ -133,7 +133,7 @@ class OlderBookingsTest : public QObject {
         QVERIFY(history->account.known_hlc != 0 && history->account.known_hlc <= history->postings.front().hlc);
     }
 
-    void a_log_that_cannot_be_read_is_not_told_as_the_whole_history() {
+    void a_log_that_cannot_be_read_is_not_reported_as_the_whole_history() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         QVERIFY(live.client().submit(tests::story_payment("INV-1", 100, 10), std::nullopt, client::Wait::applied).ok());

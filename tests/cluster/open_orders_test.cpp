@@ -40,7 +40,7 @@ class OpenOrdersTest : public QObject {
     }
 
   private slots:
-    void a_claim_is_told_where_the_indexes_cannot_be_made() {
+    void a_claim_is_reported_where_the_indexes_cannot_be_made() {
         tests::LiveCluster live;
         auto options = live.options();
         options.inquiry_first_ms = options.retry_first_ms = 600'000;  // nobody asks, and nobody repeats what is held back
@@ -94,12 +94,12 @@ class OpenOrdersTest : public QObject {
     }
 
     // The others know the payment, and not who has it: that is in the log of the node that was away.
-    void a_claim_in_the_log_of_a_node_that_starts_later_is_told_data() {
+    void a_claim_in_the_log_of_a_node_that_starts_later_is_reported_data() {
         QTest::addColumn<bool>("snapshots");
         QTest::newRow("a short history") << false;
         QTest::newRow("a long one") << true;
     }
-    void a_claim_in_the_log_of_a_node_that_starts_later_is_told() {
+    void a_claim_in_the_log_of_a_node_that_starts_later_is_reported() {
         QFETCH(bool, snapshots);
         tests::LiveCluster live;
         auto options = live.options();

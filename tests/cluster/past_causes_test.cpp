@@ -60,7 +60,7 @@ class PastCausesTest : public QObject {
 
     struct Stuck {
         std::int64_t at = 0;
-        QStringList told;
+        QStringList reported;
     };
     // Votes are collected for a minute, so that a payment waits for as long as something is broken.
     static base::Result<> start(tests::LiveCluster& live) {
@@ -114,12 +114,12 @@ class PastCausesTest : public QObject {
         live.stop();
         const std::int64_t between = wall_now();
         QVERIFY(start(live).ok());
-        QCOMPARE(read(live, then.at), then.told);
+        QCOMPARE(read(live, then.at), then.reported);
         // Nobody answered while no daemon ran.
         QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A down", "B down", "C down"}));
         // Whoever watches is not told of that time: it has to be asked for.
         const auto span = live.client().history_span();
-        QVERIFY(span.ok() && span->told_hlc > between);
+        QVERIFY(span.ok() && span->delivered_from_hlc > between);
         // Every fault has ended with its process.
         QTRY_COMPARE(read(live, wall_now()).mid(0, 4), (QStringList{"T up", "A up", "B up", "C up"}));
         const QStringList now = read(live, wall_now());
@@ -191,10 +191,10 @@ class PastCausesTest : public QObject {
         live.stop();
         for (const char* part : {"", "-wal", "-shm"}) QFile::remove(QString::fromStdString(live.path()) + "/journal.sqlite" + part);
         QVERIFY(start(live).ok());
-        const QStringList told = read(live, then.at);
-        QCOMPARE(told.size(), 5);
-        QCOMPARE(told.mid(0, 4), (QStringList{"T unknown", "A unknown", "B unknown", "C unknown"}));
-        QVERIFY2(told[4].startsWith("not-known.T.") && told[4].contains("not known: "), qPrintable(told[4]));
+        const QStringList reported = read(live, then.at);
+        QCOMPARE(reported.size(), 5);
+        QCOMPARE(reported.mid(0, 4), (QStringList{"T unknown", "A unknown", "B unknown", "C unknown"}));
+        QVERIFY2(reported[4].startsWith("not-known.T.") && reported[4].contains("not known: "), qPrintable(reported[4]));
     }
 
     // As if the process had been killed: T went down before, and the others with the process.
@@ -208,7 +208,7 @@ class PastCausesTest : public QObject {
         QVERIFY(forget_after(live.path(), then.at));
         const std::int64_t between = wall_now();
         QVERIFY(start(live).ok());
-        QCOMPARE(read(live, then.at).mid(4), then.told.mid(4));  // the cause
+        QCOMPARE(read(live, then.at).mid(4), then.reported.mid(4));  // the cause
         QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A down", "B down", "C down"}));
     }
 

@@ -76,8 +76,8 @@ class PaxosLiveTest : public QObject {
         // What a branch and the acceptor beside it tell each other is no message, and no invariant is broken for want of one.
         for (const auto& xid : {paid->xid, refused->xid}) {
             auto events = live.client().timeline(xid);  // the last of them come behind the answer
-            const auto told = [&] { return events = live.client().timeline(xid), events.ok() && events->size() > 30; };
-            QTRY_VERIFY_WITH_TIMEOUT(told(), patience_ms);
+            const auto delivered = [&] { return events = live.client().timeline(xid), events.ok() && events->size() > 30; };
+            QTRY_VERIFY_WITH_TIMEOUT(delivered(), patience_ms);
             checks::CheckContext context;
             context.parts = true;
             context.managers = live.cluster().shape().managers();

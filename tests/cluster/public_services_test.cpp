@@ -121,7 +121,7 @@ class PublicServicesTest : public QObject {
         QCOMPARE(stranger.unary("/grpc.health.v1.Health/Check", "\x0a\x04none", true).first.error_code(), grpc::StatusCode::NOT_FOUND);
     }
 
-    void whoever_has_no_token_or_a_wrong_one_is_told_so_by_every_service() {
+    void every_service_reports_a_missing_or_wrong_token() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         Stranger stranger(live);

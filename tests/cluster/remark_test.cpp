@@ -60,7 +60,7 @@ class RemarkTest : public QObject {
     }
 
     // The service has nothing in memory of it but the note of today: the rest is read from the log.
-    void notes_of_before_and_after_a_restart_are_told_with_their_payment() {
+    void notes_of_before_and_after_a_restart_are_delivered_with_their_payment() {
         tests::LiveCluster live;
         auto options = live.options();
         options.retold_events_max = 0;  // as after a start of large logs

@@ -211,7 +211,7 @@ class UsersTest : public QObject {
                      (std::vector<std::string>{"Ana Ruiz: force ROLLBACK", "Ana Ruiz: approve", "Ana Ruiz: approve", "Ben Roth: approve"}));
     }
     // The owner asked as Ben, to practise: Ben with a token of his own cannot be somebody else.
-    void who_has_a_token_is_not_told_to_practise_under_another_name() {
+    void a_user_with_a_token_is_not_advised_to_practise_under_another_name() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(10000));
         const base::Xid xid = fixture.in_doubt("OWN");
@@ -348,7 +348,7 @@ class UsersTest : public QObject {
         QVERIFY2(ben->order(right).ok(), "the one that was read");
         QVERIFY(fixture.live.show(xid)->branch(NodeId::of("A"))->heuristic == events::Heuristic::commit);
     }
-    void of_two_who_approve_at_once_one_wins_and_the_other_is_told() {
+    void of_two_who_approve_at_once_one_wins_and_the_other_is_notified() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.add({"Dora Wolf", true, true, false}) && fixture.second_above(0));
         const base::Xid xid = fixture.in_doubt("RACE");
@@ -415,7 +415,7 @@ class UsersTest : public QObject {
                  reported.c_str());
         QTRY_COMPARE(fixture.refused(*xid), std::vector<std::string>{hers ? "Ben Roth: deliver" : "Ana Ruiz: deliver"});
     }
-    void who_lets_go_of_what_another_has_claimed_is_told_and_that_is_written_down() {
+    void releasing_the_claim_of_another_user_is_reported_and_recorded() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people());
         const auto paid = fixture.live.client().submit(tests::story_payment("CLAIM"), std::nullopt, client::Wait::applied);

@@ -96,7 +96,7 @@ class WindowHoursTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("settled"), 20'000);
     }
 
-    void a_window_that_could_not_be_closed_is_told_and_tried_again() {
+    void a_window_that_could_not_be_closed_is_reported_and_tried_again() {
         QVERIFY(order(Action::agent, c).ok() && paid(tests::story_payment("INV-1")) && order(Action::fund, a, {12'000, eur}).ok());
         QVERIFY(m_live->client().add_fault("drop PREPARE from T to C always", "ana").ok());
         run_scheduler_at(10, 0);

@@ -248,9 +248,9 @@ def xa(cluster):
             def prepare_in_mariadb(xid, row):
                 mariadb(f"XA START {xid}; UPDATE bank.account SET cents = 1 WHERE id = {row}; XA END {xid}; XA PREPARE {xid}")
 
-            both_ways = f"4711_{b64encode(b'ended-both-ways').decode()}_{b64encode(b'1').decode()}"  # an XA id as the JDBC driver writes it
+            mixed_xid = f"4711_{b64encode(b'ended-both-ways').decode()}_{b64encode(b'1').decode()}"  # an XA id as the JDBC driver writes it
             postgres("BEGIN; UPDATE orders SET paid = true WHERE id = 20; PREPARE TRANSACTION 'ended-at-server'")
-            postgres(f"BEGIN; UPDATE orders SET paid = true WHERE id = 21; PREPARE TRANSACTION '{both_ways}'")
+            postgres(f"BEGIN; UPDATE orders SET paid = true WHERE id = 21; PREPARE TRANSACTION '{mixed_xid}'")
             postgres("BEGIN; UPDATE orders SET paid = true WHERE id = 22; PREPARE TRANSACTION 'committed-by-operator'")
             prepare_in_mariadb("'end-unknown'", 20)
             prepare_in_mariadb("'ended-both-ways', '2', 4711", 21)
@@ -269,7 +269,7 @@ def xa(cluster):
             cluster.wait_for_note("Look at its data there")
             cluster.do_when_allowed("tx resolve end-unknown --commit --branch drill-my --reason 'the row has the new value'")
             do("tx resolve ended-both-ways --rollback --branch drill-my --reason 'the transfer was cancelled'")
-            postgres(f"COMMIT PREPARED '{both_ways}'")
+            postgres(f"COMMIT PREPARED '{mixed_xid}'")
             cluster.wait_for_payment("ended-both-ways", damage=True)
             postgres("BEGIN; UPDATE orders SET paid = false WHERE id = 20; PREPARE TRANSACTION 'ended-at-server'")
             cluster.wait_for_note("a transaction of the same name")

@@ -23,7 +23,7 @@ class AccountPagesTest : public QObject {
     };
 
   private slots:
-    void a_read_error_is_not_told_as_the_whole_history() {
+    void a_read_error_is_not_reported_as_the_whole_history() {
         tests::Script s;
         s.commit(s.xid(1), s.payment("INV-1"));
         Host host(s.log);

@@ -74,7 +74,7 @@ class AlertEventsTest : public QObject {
     }
 
     // The hub and the keyframes of the history tell a state in place of old events.
-    void a_state_that_is_told_anew_has_it() {
+    void a_state_that_is_delivered_again_has_it() {
         operators::Folded folded;
         folded.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));
         folded.fold(delivered({"over", 6, true, "25 % were refused", ""}));

@@ -345,7 +345,7 @@ class DuplicatesTest : public QObject {
         QCOMPARE(of(DuplicateKind::none), std::ptrdiff_t{1});
     }
 
-    void an_older_importer_told_the_date_in_its_own_way() {
+    void an_older_importer_sent_the_date_in_its_own_format() {
         events::Payment old = payment({});
         old.execution_date.clear();
         old.idempotency_key = "import-0123456789abcdef0123456789abcdef";

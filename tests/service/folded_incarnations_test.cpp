@@ -29,11 +29,11 @@ class FoldedIncarnationsTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void the_state_is_told_again_as_it_was_data() {
+    void the_state_is_delivered_again_as_it_was_data() {
         QTest::addColumn<int>("twelfths");
         for (const int part : {5, 8, 12}) QTest::addRow("after %d of 12 parts of each life", part) << part;
     }
-    void the_state_is_told_again_as_it_was() {
+    void the_state_is_delivered_again_as_it_was() {
         QFETCH(int, twelfths);
         std::size_t open = 0, over = 0;
         for (std::uint64_t seed = 1; seed <= lives; ++seed) {

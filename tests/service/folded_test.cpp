@@ -93,7 +93,7 @@ class FoldedTest : public QObject {
         QVERIFY(view::gap_label(*gap).ends_with(" times more: COMMIT to B"));
     }
 
-    void an_abort_that_one_branch_never_hears_of_is_told_with_what_it_holds() {
+    void an_abort_that_one_branch_never_hears_of_is_reported_with_what_it_holds() {
         Script s;
         Folded folded;
         const auto pay = s.payment("INV-1", 1000);
@@ -132,7 +132,7 @@ class FoldedTest : public QObject {
             std::any_of(causes.begin(), causes.end(), [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::damage; }));
     }
 
-    void what_is_told_of_a_payment_after_its_end_does_not_stay() {
+    void events_of_a_payment_after_its_end_are_not_kept() {
         Script s;
         Folded folded;
         std::vector<Event> late;

@@ -24,18 +24,18 @@ class LateTest : public QObject {
         service.host.feed(tests::in_doubt(1, "INV-1"));
         const auto before = service.client->clock();
         QVERIFY(before.ok());
-        QCOMPARE(before->told_hlc, before->now_hlc);
-        QVERIFY(before->newest_hlc != 0 && before->newest_hlc < before->told_hlc);
+        QCOMPARE(before->watermark_hlc, before->now_hlc);
+        QVERIFY(before->newest_hlc != 0 && before->newest_hlc < before->watermark_hlc);
         service.host.begin({});  // what ends the payment may be among what it does now
         service.host.pass(5 * second);
         const auto late = service.client->clock();
         QVERIFY(late.ok());
         QCOMPARE(late->now_hlc, before->now_hlc + 5 * second);
-        QVERIFY(late->told_hlc < before->now_hlc + second);
+        QVERIFY(late->watermark_hlc < before->now_hlc + second);
         QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{0});
         service.host.end();
         QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{1});  // nobody has ended it
-        QTRY_COMPARE(service.client->clock()->told_hlc, service.client->clock()->now_hlc);
+        QTRY_COMPARE(service.client->clock()->watermark_hlc, service.client->clock()->now_hlc);
     }
 
     // Whoever comes back after too long learns that he has missed something, and from when on he has everything.

@@ -149,7 +149,7 @@ class OrdersTest : public QObject {
         QCOMPARE(QString::fromStdString(plan_order(Action::force_rollback, A, "reason", payment, all_up()).error().message),
                  QStringLiteral("branch A has already committed at 2026-11-20 18:00:31 UTC; nothing is left to do at A"));
     }
-    void where_nobody_knows_the_decision_and_branches_were_forced_both_ways_somebody_says_which_stands() {
+    void an_operator_chooses_between_mixed_forced_outcomes_if_the_decision_is_unknown() {
         view::Transaction payment = in_doubt();
         payment.state = view::PaymentState::committed;  // as it is when no decision will come
         for (int i : {0, 1}) payment.branches[i].decided_lsn = 8 + i;

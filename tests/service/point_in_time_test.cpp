@@ -326,7 +326,7 @@ class PointInTimeTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(counted(), host.records_of_all.size(), 20'000);
     }
 
-    void a_damaged_record_is_named_and_all_others_are_told() {
+    void a_damaged_record_is_named_and_all_others_are_delivered() {
         const auto life = random_life(5);
         for (const std::size_t together : {1, 7}) {
             LogHost host(life);

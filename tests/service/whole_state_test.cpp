@@ -65,7 +65,7 @@ class WholeStateTest : public QObject {
     }
 
     // The hub tells the state in place of events that it no longer keeps: once, and then what follows.
-    void a_past_that_is_no_longer_kept_is_told_once() {
+    void a_past_that_is_no_longer_kept_is_reported_once() {
         tests::FakeService service({.events = 40});
         for (std::uint64_t i = 1; i <= 60; ++i) service.host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
         QTRY_VERIFY(service.host.hub().read(0).lost > 0);

@@ -277,7 +277,7 @@ class PackingTest : public QObject {
         }
     }
 
-    void what_a_damaged_block_held_is_named_and_the_rest_is_told() {
+    void what_a_damaged_block_held_is_named_and_the_rest_is_delivered() {
         const std::string file = packed("hurt.db");
         QVERIFY(!file.empty());
         QCOMPARE(sql(file, "UPDATE blocks SET bytes = substr(bytes, 1, 50) || x'00ff' || substr(bytes, 53) WHERE last_lsn = 160"), -1);

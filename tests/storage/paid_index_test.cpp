@@ -167,7 +167,7 @@ class PaidIndexTest : public QObject {
     }
 
     // Its records are read behind the commits; a key that the index does not know is no new one before that is done.
-    void an_older_file_is_read_for_what_it_has_paid_before_anybody_is_told_that_a_key_is_new() {
+    void an_older_file_is_read_for_what_it_has_paid_before_a_key_is_reported_as_new() {
         const QString path = fresh();
         {
             tests::WaitedLog older(path.toStdString());

@@ -149,7 +149,7 @@ class CauseOrderTest : public QObject {
         s.note(EventKind::fault_off, s.T, {}, cut());
         s.wait_ns(100'000'000);
         const Cause link = cause_at(s, "cut-link.T.B");
-        QVERIFY(link.mended_hlc != 0);
+        QVERIFY(link.repaired_hlc != 0);
         QCOMPARE(link.payments.size(), std::size_t(3));
         QCOMPARE(view::still_collected(fold(s.log), link), std::size_t(2));
     }

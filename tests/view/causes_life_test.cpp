@@ -228,8 +228,8 @@ static view::Broken broken_in(const View& view) {
 // What is said of one payment of this cause names another one, or somebody who is done with the payment; empty: neither.
 static std::string contradiction(const View& view, const view::Broken& broken, const Cause& cause) {
     const bool node = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
-    if (cause.mended_hlc != 0 || (!node && cause.kind != Cause::Kind::cut_link)) return {};
-    const std::string said = node ? cause.node.name() + " is " : view::cut_text({cause.node, cause.peer, cause.both_ways}).english();
+    if (cause.repaired_hlc != 0 || (!node && cause.kind != Cause::Kind::cut_link)) return {};
+    const std::string said = node ? cause.node.name() + " is " : view::cut_text({cause.node, cause.peer, cause.bidirectional}).english();
     for (const auto& xid : cause.payments) {
         const auto payment = view.find(xid);
         const std::string why = view::why(*payment, broken);

@@ -67,7 +67,7 @@ const std::string informed = events::request_reason(events::OrderKind::note, {},
 class CustomersToInformTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_claimed_payment_waits_after_its_end_until_the_customer_was_told() {
+    void a_claimed_payment_waits_after_its_end_until_the_customer_is_informed() {
         Claimed at;
         at.order("ana", "claim");
         at.order("ana", "note", informed);  // that it is not settled yet, says the Desk then
@@ -169,12 +169,12 @@ class CustomersToInformTest : public QObject {
         }
     }
     // "Please do not pay again until we confirm": whoever was told so waits for that, whoever has the payment.
-    void a_customer_who_was_told_before_the_end_waits_for_word_data() {
+    void a_customer_who_was_informed_before_the_end_waits_for_the_outcome_data() {
         QTest::addColumn<QStringList>("claims");
         QTest::newRow("never claimed") << QStringList();
         QTest::newRow("released without a remark") << QStringList{"claim", "release claim"};
     }
-    void a_customer_who_was_told_before_the_end_waits_for_word() {
+    void a_customer_who_was_informed_before_the_end_waits_for_the_outcome() {
         QFETCH(QStringList, claims);
         Claimed at;
         at.order("ana", "note", events::request_reason(events::OrderKind::note, {}, {"Please do not pay again until we confirm."}));

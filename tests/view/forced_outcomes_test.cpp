@@ -39,7 +39,7 @@ class ForcedOutcomesTest : public QObject {
         QCOMPARE(view::why(tx, {}), std::string("COMMIT was forced at B; A and C rolled back"));
     }
 
-    void both_ways_are_named_with_their_places() {
+    void both_outcomes_are_named_with_their_places() {
         const auto tx = ended({{BranchPhase::aborted, Heuristic::rollback},
                                {BranchPhase::committed, Heuristic::commit},
                                {BranchPhase::aborted, Heuristic::rollback}});

@@ -103,9 +103,9 @@ class HistoryTest : public QObject {
         QCOMPARE(rest.folded_away(), whole.folded_away() + whole.size() - (rest.size() - gaps(rest)));
         // However often that is done, and whoever draws it counts them all.
         for (int i = 0; i < 3; ++i) rest = rest.after(rest.size() - 1);
-        std::vector<Event> told;
-        for (const auto id : rest.events().rows_of(s.xid(1))) told.push_back(rest.events().event(id));
-        const auto model = view::make_timeline(s.xid(1), told);
+        std::vector<Event> retained;
+        for (const auto id : rest.events().rows_of(s.xid(1))) retained.push_back(rest.events().event(id));
+        const auto model = view::make_timeline(s.xid(1), retained);
         QCOMPARE(model.messages.back().label, "asks T x" + std::to_string(tries));
     }
 
@@ -179,7 +179,7 @@ class HistoryTest : public QObject {
         QCOMPARE(picture(rest.now()), before);
     }
 
-    void what_was_asked_for_first_and_is_told_by_the_stream_then_counts() {
+    void what_was_asked_for_first_and_is_delivered_by_the_stream_then_counts() {
         Script s;
         s.commit(s.xid(1), s.payment("INV-1", 1000));
         History wanted, asked;

@@ -257,7 +257,7 @@ class LastingCausesTest : public QObject {
                 if (cause.over() && (always_late || !cause.payments.empty())) wrong = "not over, " + said;
                 if (now <= healed_at + delay + lasting_causes_second) return;
                 afterwards.insert(text);
-                if (!cause.over() || cause.mended_hlc > simulation::epoch_ns + healed_at + delay + lasting_causes_second)
+                if (!cause.over() || cause.repaired_hlc > simulation::epoch_ns + healed_at + delay + lasting_causes_second)
                     wrong = "over, " + said;
                 if (simulation::epoch_ns + now > cause.leaves_hlc) wrong = "it was to leave, " + said;
             });

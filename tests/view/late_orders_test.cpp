@@ -106,12 +106,12 @@ class LateOrdersTest : public QObject {
         QVERIFY(!at.seen().open() && at.seen().look_again_ns == 0);
         QCOMPARE(at.seen().claimed_by, std::string("ben"));
     }
-    void the_customer_was_told_when_they_last_were() {
+    void the_latest_time_the_customer_was_informed_is_kept() {
         DeliveredLate at;
         const std::string received = events::request_reason(events::OrderKind::note, {}, {"We are looking into it."});
         at.order(at.s.T, "ana", "note", received);
         const std::int64_t last = at.order(at.s.A, "ben", "note", received);
-        QCOMPARE(at.seen().told_hlc, last);
+        QCOMPARE(at.seen().informed_hlc, last);
     }
     void a_request_that_was_declined_does_not_stand_again() {
         DeliveredLate at;

@@ -50,7 +50,7 @@ class LinkAndFlowTest : public QObject {
             s.note(EventKind::fault_off, s.T, {}, rule(text, 7));
             Cause left = fold(s.log).causes(s.now)[0];
             QCOMPARE(left.id(), causes[0].id());  // what it left behind is its own until it has been tried again
-            QCOMPARE(left.mended_hlc, s.log.back().hlc);
+            QCOMPARE(left.repaired_hlc, s.log.back().hlc);
             s.wait_ns(13 * one_second);
             left = fold(s.log).causes(s.now)[0];
             QCOMPARE(left.kind, Cause::Kind::no_answer);
@@ -159,7 +159,7 @@ class LinkAndFlowTest : public QObject {
         QCOMPARE(causes.size(), std::size_t{1});
         QCOMPARE(view::word(causes[0].kind), std::string_view("node-down"));
         QCOMPARE(causes[0].node, s.T);
-        QVERIFY(causes[0].since_hlc < started && causes[0].mended_hlc >= started);
+        QVERIFY(causes[0].since_hlc < started && causes[0].repaired_hlc >= started);
     }
 
     // Between two events of a branch that asks now and then lie seconds without any: it was in doubt in each of them.

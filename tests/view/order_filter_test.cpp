@@ -65,7 +65,7 @@ class OrderFilterTest : public QObject {
         QCOMPARE(with_key("1766-many/" + xid.text()), std::string("1766-many"));
         QCOMPARE(with_key("1766"), std::string());
     }
-    void only_orders_are_told_not_what_came_of_them() {
+    void only_actions_are_listed_not_their_results() {
         QVERIFY(view::given_order(record_of(events::RecordKind::order, "abort")));
         QVERIFY(view::given_order(record_of(events::RecordKind::lost, "go on without lost records")));
         QVERIFY(!view::given_order(record_of(events::RecordKind::heuristic, "force commit")));  // its ORDER stands before it
@@ -78,7 +78,7 @@ class OrderFilterTest : public QObject {
         for (const auto& event : m_script.log) QVERIFY(!view::given_order(event));
     }
 
-    void a_payment_is_told_if_a_person_made_it_by_hand() {
+    void a_payment_is_listed_if_a_user_made_it_by_hand() {
         events::Payment payment = *m_script.payment("INV-9", 12000);
         const auto received = [&](events::RecordKind kind) {
             auto event = record_of(kind, "", kind == events::RecordKind::begin ? m_script.xid(9) : base::Xid());

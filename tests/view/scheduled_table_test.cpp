@@ -84,7 +84,7 @@ class ScheduledTableTest : public QObject {
         QVERIFY(table.lose(keeper, lost, 3));
         QVERIFY(table.find("own")->end() == ParkedEnd::refused && !table.find("the group's")->over);
     }
-    void what_others_know_to_be_paid_nobody_is_told_to_submit_again() {
+    void resubmission_is_not_advised_for_what_others_know_to_be_paid() {
         view::View view;
         std::uint64_t seq = 0;
         const auto fold = [&](events::EventKind kind, events::Payload payload, const base::Xid& xid = {}) {

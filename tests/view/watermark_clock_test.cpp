@@ -66,7 +66,7 @@ class WatermarkClockTest : public QObject {
     }
 
     // The cluster itself may be late with its events.
-    void what_the_cluster_has_not_told_is_not_judged() {
+    void what_the_cluster_has_not_delivered_is_not_judged() {
         WatermarkClock time;
         time.heard(zero, 0);
         time.answered({zero + 8 * s, zero + s, zero}, 8 * s, 8 * s);

@@ -119,7 +119,7 @@ class AttachedTest : public QObject {
         }
     }
 
-    void nobody_is_told_the_password_of_an_address_that_is_refused() {
+    void the_password_of_a_refused_address_is_not_revealed() {
         QTemporaryDir directory;
         auto attached = Attached::read(directory.filePath("databases.json").toStdString());
         QVERIFY(attached);

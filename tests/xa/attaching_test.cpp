@@ -183,7 +183,7 @@ class AttachingTest : public QObject {
     }
 
     // The application of the branch's owner may be the manager, and still at it.
-    void who_is_still_connected_is_told() {
+    void a_client_that_is_still_connected_is_reported() {
         at_postgres("BEGIN; CREATE TABLE a (n int); PREPARE TRANSACTION 'held'");
         std::string password;
         const auto application = PostgresConnection::open({.uri = m_postgres->uri() + "&application_name=payroll"}, {}, password);
@@ -229,7 +229,7 @@ class AttachingTest : public QObject {
     }
 
     // Last: they change the servers for good.
-    void a_replica_is_told_apart_from_its_primary() {
+    void a_replica_is_distinguished_from_its_primary() {
         at_mariadb({"CHANGE MASTER TO master_host = '127.0.0.1', master_port = 1, master_user = 'x'"});
         const auto mariadb = try_out({"second", m_mariadb->uri(), "test"}, {});
         QVERIFY(mariadb.asked.look && mariadb.asked.look->replica);

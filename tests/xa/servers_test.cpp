@@ -119,8 +119,8 @@ class ServersTest : public QObject {
         QCOMPARE(at->look()->branches.size(), std::size_t{0});
     }
 
-    void what_a_branch_has_locked_and_who_waits_is_told_data() { engines(); }
-    void what_a_branch_has_locked_and_who_waits_is_told() {
+    void what_a_branch_has_locked_and_who_waits_is_reported_data() { engines(); }
+    void what_a_branch_has_locked_and_who_waits_is_reported() {
         QFETCH(int, engine);
         const auto kind = static_cast<Engine>(engine);
         const auto at = server(kind);
@@ -151,7 +151,7 @@ class ServersTest : public QObject {
     }
 
     // To count rows reads the table, and would have to wait behind that session.
-    void who_waits_to_have_a_table_alone_is_told_while_it_waits() {
+    void who_waits_to_have_a_table_alone_is_reported_while_it_waits() {
         const auto at = server(Engine::postgresql);
         prepare(Engine::postgresql, "holds");
         const Branch branch = only(*at);
@@ -194,7 +194,7 @@ class ServersTest : public QObject {
     }
 
     // It hangs, and so does everybody who wants the same row.
-    void who_waits_for_a_branch_whose_connection_is_open_is_told() {
+    void who_waits_for_a_branch_whose_connection_is_open_is_reported() {
         const auto at = server(Engine::mariadb);
         auto connection = mariadb();
         for (const char* query :

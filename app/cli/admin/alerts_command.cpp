@@ -43,14 +43,14 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     if (view::settles_itself(cause.node)) return "none: leave it alone";
     const auto fault = view::fault_behind(view, cause);
     std::string heal = fault ? "indoubtctl fault clear (a fault is on: " + fault->rule + ")" : std::string();
-    const bool away = cause.mended_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
+    const bool away = cause.repaired_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
     if (fault && !away) return heal;
     if (const std::size_t votes = view::still_collected(view, cause); votes > 0) {
         const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
         return "wait: " + (votes < cause.payments.size() ? "what is decided is told again, and " : std::string()) + count_text(votes) +
                (votes == 1 ? " is " : " are ") + (aborts ? "aborted" : "decided") + " when the coordinator's time for votes runs out";
     }
-    if (cause.mended_hlc != 0) return "wait: it is tried again by itself";
+    if (cause.repaired_hlc != 0) return "wait: it is tried again by itself";
     switch (cause.kind) {
         case Kind::node_down:
             return "indoubtctl node restart " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
@@ -91,13 +91,13 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {"kind", std::string(view::word(cause.kind))},
             {"node", cause.node.name()},
             {"peer", cause.peer.empty() ? Json() : Json(cause.peer.name())},
-            {"both_ways", cause.both_ways},
+            {"both_ways", cause.bidirectional},
             {"text", view::text_at_the_door(view, cause)},
             {"rule", nullable(cause.rule)},
             {"filter", cause.kind == view::Cause::Kind::rule ? Json(cause.filter) : Json("cause:" + cause.id())},
             {"since", cause.since_hlc},
             {"begin", std::string(view::word(view.begin_of(cause)))},
-            {"mended", nullable(cause.mended_hlc)},
+            {"mended", nullable(cause.repaired_hlc)},
             {"over", cause.over()},
             {"first_due", nullable(cause.first_due_ns)},
             {"payments", list_of(cause.payments, [](const base::Xid& xid) { return xid.text(); })},
@@ -133,7 +133,7 @@ void show_alerts(Context& context, client::OperatorClient& client) {
                  {"BEST NEXT STEP", Align::left, 0}});
     for (const auto& cause : causes)
         table.row({begin_text(view, cause),
-                   view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.mended_hlc) : ""),
+                   view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.repaired_hlc) : ""),
                    count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor),
                    remedy(view, cause, context.actor)});
     table.print();

@@ -62,8 +62,8 @@ void tell_left(Context& context, const EventOptions& options, const char* which,
 // What has left the cluster's memory is in the logs.
 void tell_older(Context& context, client::OperatorClient& client) {
     const auto span = client.history_span();
-    if (span && span->told_hlc != 0 && span->first_hlc != 0 && span->first_hlc < span->told_hlc)
-        context.message("Older events than of " + local_time(span->told_hlc) + " were not looked at: --from TIME reads on from any time, and --csv reads all.");
+    if (span && span->delivered_from_hlc != 0 && span->first_hlc != 0 && span->first_hlc < span->delivered_from_hlc)
+        context.message("Older events than of " + local_time(span->delivered_from_hlc) + " were not looked at: --from TIME reads on from any time, and --csv reads all.");
 }
 
 // Those that the cluster still has, to the last one: a pause is not their end.

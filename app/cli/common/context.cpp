@@ -128,7 +128,7 @@ std::int64_t now_ns() {
 }
 
 std::int64_t now_ns_of(client::OperatorClient& client) {
-    if (const auto clock = client.clock(); clock && clock->told_hlc != 0) return clock->told_hlc;
+    if (const auto clock = client.clock(); clock && clock->watermark_hlc != 0) return clock->watermark_hlc;
     const auto newest = client.list({}, 1);  // an older service
     return newest && newest->now_hlc != 0 ? newest->now_hlc : now_ns();
 }

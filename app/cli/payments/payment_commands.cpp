@@ -319,7 +319,7 @@ Became became_of(Context& context, client::OperatorClient& client, const std::st
     for (bool reported = false;;) {
         const auto clock = client.clock();
         Became now = became_now(client, run);
-        now.indexing |= ended && clock && clock->told_hlc < ended->now_hlc;
+        now.indexing |= ended && clock && clock->watermark_hlc < ended->now_hlc;
         if (!now.indexing || g_stopped || std::chrono::steady_clock::now() - start > std::chrono::minutes(1)) return now;
         if (!reported) context.message("Waiting until the payments are indexed; Ctrl+C ends it.");
         reported = true;

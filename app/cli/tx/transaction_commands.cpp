@@ -120,7 +120,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
         say("{}: what is still in doubt can be told so, which forces nothing: indoubtctl tx deliver {}\n", proof.text, tx.xid.text());
     if (!payment.remark.empty()) say("{}\n", payment.remark);
     if (tx.look_again_ns != 0) say("look at it again: {}\n", local_time(tx.look_again_ns));
-    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.told_hlc == 0 ? ", or tx release" : "");
+    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.informed_hlc == 0 ? ", or tx release" : "");
     const auto line = [](std::string_view name, const std::string& value) {
         if (!value.empty()) say("  {:<22} {}\n", name, value);
     };

@@ -36,7 +36,7 @@ constexpr CalledSo calledSo[] = {
     {"payment.new", "pay transfer send money 转账 汇款 付款"},
     {"payment.file", "import upload open file batch 导入 上传 批量"},
     {"payment.note", "comment remark 评论 注释"},
-    {"payment.told", "customer called phone 客户 电话"},
+    {"payment.informed", "customer called phone 客户 电话"},
     {"payments.export", "download save csv excel 下载 另存 表格"},
     {"parked.withdraw", "cancel scheduled 取消 定期"},
     {"copy.ticket", "clipboard 剪贴板"},
@@ -63,11 +63,12 @@ constexpr CalledSo calledSo[] = {
 
 // Show, write or ask something, and change at most how the window looks. Whatever is not listed counts as acting: who forgets a new command
 // here makes it harder to run, never easier.
-constexpr const char* harmless[] = {
-    "open.",        "view.",           "theme.",        "language.",       "zone.",           "time.",       "help.",        "story.",
-    "window.",      "person.",         "people.",       "timeline.",       "desk.",           "log.",        "money.",       "news.",
-    "report.",      "watch.",          "rule.",         "copy.",           "payments.export", "payment.new", "payment.file", "payment.note",
-    "payment.told", "payment.history", "payment.claim", "payment.release", "payment.take",    "file.report"};
+constexpr const char* harmless[] = {"open.",           "view.",         "theme.",          "language.",    "zone.",
+                                    "time.",           "help.",         "story.",          "window.",      "person.",
+                                    "people.",         "timeline.",     "desk.",           "log.",         "money.",
+                                    "news.",           "report.",       "watch.",          "rule.",        "copy.",
+                                    "payments.export", "payment.new",   "payment.file",    "payment.note", "payment.informed",
+                                    "payment.history", "payment.claim", "payment.release", "payment.take", "file.report"};
 
 }  // namespace
 

@@ -29,7 +29,7 @@ class MergedClient final : public OperatorClient {
             const auto one = part->clock();
             if (!one) error = one.error();
             if (!one) continue;
-            all.told_hlc = all.now_hlc == 0 ? one->told_hlc : std::min(all.told_hlc, one->told_hlc);
+            all.watermark_hlc = all.now_hlc == 0 ? one->watermark_hlc : std::min(all.watermark_hlc, one->watermark_hlc);
             all.now_hlc = std::max(all.now_hlc, one->now_hlc);
             all.newest_hlc = std::max(all.newest_hlc, one->newest_hlc);
         }
@@ -166,9 +166,9 @@ class MergedClient final : public OperatorClient {
     template <class Answer, class Call>
     Result<Answer> together(const Call& call) {
         Coverages coverage;
-        auto answers = everyone<Answer>(&coverage, [&](OperatorClient& part, Coverages* told) {
+        auto answers = everyone<Answer>(&coverage, [&](OperatorClient& part, Coverages* covered) {
             Result<Answer> answer = call(part);
-            if (answer) *told = answer->coverage;
+            if (answer) *covered = answer->coverage;
             return answer;
         });
         if (!answers) return answers.error();

@@ -181,16 +181,16 @@ struct HistorySpan {
     std::int64_t first_hlc = 0, last_hlc = 0;  // 0: nothing was written yet
     std::int64_t indexed_hlc = 0;              // activity and marks are known up to here; the rest follows behind the commits
     std::vector<std::pair<std::int64_t, std::uint64_t>> activity = {};  // begin of a minute (seconds since 1970), records in it
-    std::int64_t told_hlc = 0;                 // a new watch() tells every event from here on; 0: all that there is
+    std::int64_t delivered_from_hlc = 0;       // a new watch() delivers every event from here on; 0: all that there is
     std::vector<events::Event> marks = {};     // crashes, restarts and faults, in the one order
     Coverages coverage = {};
 };
 
 // How late the events of watch() are (view/fold/watermark_clock.h).
 struct ClusterClock {
-    std::int64_t now_hlc = 0;     // what time it is there
-    std::int64_t told_hlc = 0;    // what was made before this is in the stream
-    std::int64_t newest_hlc = 0;  // of its newest event; 0: there is none
+    std::int64_t now_hlc = 0;        // what time it is there
+    std::int64_t watermark_hlc = 0;  // every earlier event is in the stream
+    std::int64_t newest_hlc = 0;     // of its newest event; 0: there is none
 };
 
 class EventSink {

@@ -26,10 +26,10 @@ view::Cause cause_from(const v1::Cause& message) {
         if (view::word(kind) == message.kind()) cause.kind = kind;
     if (const auto node = base::NodeId::parse(message.node())) cause.node = *node;
     if (const auto peer = base::NodeId::parse(message.peer())) cause.peer = *peer;
-    cause.both_ways = message.both_ways();
+    cause.bidirectional = message.both_ways();
     cause.late = message.late();
     cause.since_hlc = message.since_hlc();
-    cause.mended_hlc = message.mended_hlc();
+    cause.repaired_hlc = message.mended_hlc();
     cause.leaves_hlc = message.leaves_hlc();
     cause.in_time = message.in_time();
     for (const auto& held : message.held()) cause.held_minor[base::Currency::of(held.currency())] = held.minor();

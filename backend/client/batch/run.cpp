@@ -110,7 +110,7 @@ class Run {
         if (!now) return std::this_thread::sleep_for(without_clock);  // an older service has none
         const auto is_delivered = [&] {
             const auto clock = m_client.clock();
-            return clock && clock->told_hlc >= now->now_hlc;
+            return clock && clock->watermark_hlc >= now->now_hlc;
         };
         const auto until = std::chrono::steady_clock::now() + delivered_within;
         while (go_on() && !is_delivered() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(between_questions);

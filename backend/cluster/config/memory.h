@@ -15,7 +15,7 @@ inline constexpr int memory_mb_min = 100;
 
 struct MemoryShares {
     operators::HubLimits hub;
-    std::size_t ring_events = 0;       // of each node's trace
+    std::size_t trace_events = 0;      // of each node's trace
     std::size_t snapshot_records = 0;  // between two snapshots of a node: a start holds these of all nodes at once
 };
 MemoryShares share_out(int memory_mb, std::size_t nodes);

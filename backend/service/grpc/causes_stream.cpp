@@ -35,10 +35,10 @@ void describe(const view::View& view, const view::Cause& cause, v1::Cause& out) 
     to_fields(view::text_at_the_door(view, cause), out.mutable_text(), out.mutable_text_ids());
     out.set_node(cause.node.name());
     out.set_peer(cause.peer.name());
-    out.set_both_ways(cause.both_ways);
+    out.set_both_ways(cause.bidirectional);
     out.set_late(cause.late);
     out.set_since_hlc(cause.since_hlc);
-    out.set_mended_hlc(cause.mended_hlc);
+    out.set_mended_hlc(cause.repaired_hlc);
     out.set_leaves_hlc(cause.leaves_hlc);
     out.set_in_time(cause.in_time);
     for (const auto& [currency, minor] : cause.held_minor) to_message(events::Amount{minor, currency}, *out.add_held());

@@ -66,8 +66,8 @@ view::TransactionPtr with_trace(const view::View& view, const view::Transaction&
     if (!seen || seen->open() || view.seen_records(row.xid).first_hlc != row.begun_hlc || !seen->payment) return nullptr;
     const bool agrees = seen->state == row.state && seen->refusal == row.refusal && seen->heuristic == row.heuristic &&
                         seen->damage == row.damage && seen->faulted == row.faulted && seen->claimed_by == row.claimed_by &&
-                        seen->look_again_ns == row.look_again_ns && seen->told_hlc == row.told_hlc && seen->last_hlc >= row.order_hlc &&
-                        !seen->order == !row.order;
+                        seen->look_again_ns == row.look_again_ns && seen->informed_hlc == row.informed_hlc &&
+                        seen->last_hlc >= row.order_hlc && !seen->order == !row.order;
     return agrees ? dated(std::move(seen), row.begun_hlc) : nullptr;
 }
 

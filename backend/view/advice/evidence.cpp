@@ -100,7 +100,7 @@ commit::Quorum quorum_of(const view::View& view, const view::Transaction& t) {
     for (const auto node : nodes) quorum.keepers.push_back({node, reached(view, node), view.accepted(t, node)});
     for (const auto& link : view.cuts()) {
         quorum.cut.emplace_back(link.from, link.to);
-        if (link.both_ways) quorum.cut.emplace_back(link.to, link.from);
+        if (link.bidirectional) quorum.cut.emplace_back(link.to, link.from);
     }
     quorum.size = commit::quorum_size(kind, nodes.size());
     quorum.binds = kind != commit::Keepers::operational_branches;

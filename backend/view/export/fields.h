@@ -153,7 +153,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.number(38, "pre_committed_lsn", x.pre_committed_lsn);
     v.shared(39, "request", x.request);
     v.fixed(40, "look_again_ns", x.look_again_ns);
-    v.fixed(41, "told_hlc", x.told_hlc);
+    v.fixed(41, "told_hlc", x.informed_hlc);
     v.fixed(42, "order_hlc", x.order_hlc);
     v.shared(43, "manager_log", x.manager_log);
     v.ids(44, "reason_ids", x.reason);

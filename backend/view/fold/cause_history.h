@@ -17,7 +17,7 @@ class Diagnosis;
 struct Outage {
     Cause::Kind kind;
     NodeId node, peer;  // As in Cause.
-    bool both_ways = false;
+    bool bidirectional = false;
     std::uint64_t fault = 0;  // The fault that cuts the link.
     std::string xid = {};     // The payment whose messages are lost; empty for all payments.
     std::int64_t since_hlc = 0, repaired_hlc = 0;

@@ -57,7 +57,7 @@ Text text(const View& view, const Cause& cause) {
     const bool foreign = is_other_program(view, cause.node);
     const Text name = foreign ? program_name(view, cause) : name_in(view, cause.node);
     if (cause.over()) return over_text(name, cause);
-    const bool repaired = cause.mended_hlc != 0;
+    const bool repaired = cause.repaired_hlc != 0;
     if (cause.node == own_node) return msg("a decision has yet to be carried out by a server");
     if (foreign && settles_itself(cause.node))
         return msg("a PostgreSQL subscription has prepared transactions: leave them alone, it ends them by itself");
@@ -78,8 +78,9 @@ Text text(const View& view, const Cause& cause) {
             const std::string from = cause.node.name(), to = cause.peer.name();
             if (repaired) return msg("the link between %1 and %2 is whole again, and what waited for it is not over yet", from, to);
             // cut_text() adds that both nodes are up.
-            if (!view.is_away(cause.node) && !view.is_away(cause.peer)) return cut_text({cause.node, cause.peer, cause.both_ways});
-            return cause.both_ways ? msg("the link between %1 and %2 is cut", from, to) : msg("the link from %1 to %2 is cut", from, to);
+            if (!view.is_away(cause.node) && !view.is_away(cause.peer)) return cut_text({cause.node, cause.peer, cause.bidirectional});
+            return cause.bidirectional ? msg("the link between %1 and %2 is cut", from, to)
+                                       : msg("the link from %1 to %2 is cut", from, to);
         }
         case Kind::lock_wait:
             return msg("payments wait behind a lock at %1", name);
@@ -104,14 +105,14 @@ Text text(const View& view, const Cause& cause) {
 }
 
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc) {
-    const bool link = cause.kind == Cause::Kind::cut_link && cause.mended_hlc == 0;
+    const bool link = cause.kind == Cause::Kind::cut_link && cause.repaired_hlc == 0;
     const bool node = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
     if (!cause.payments.empty() || cause.over() || (!link && !node)) return false;
     const auto open = view.open_transactions();
     return std::ranges::any_of(open, [&](const Xid& xid) {
         const TransactionPtr tx = view.find(xid);
         if (!tx || !tx->stuck(now_hlc)) return false;
-        if (link) return keeps_apart({cause.node, cause.peer, cause.both_ways}, *tx, coordinator_life(view, xid));
+        if (link) return keeps_apart({cause.node, cause.peer, cause.bidirectional}, *tx, coordinator_life(view, xid));
         const Branch* branch = tx->branch(cause.node);
         return branch ? branch->in_doubt() || vote_missing(*tx, *branch) : tx->xid.coordinator == cause.node;
     });
@@ -128,7 +129,7 @@ WaitsBesides waits_besides(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
     const bool node = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;
     WaitsBesides besides;
-    if (cause.mended_hlc != 0 || (!node && cause.kind != Kind::cut_link)) return besides;
+    if (cause.repaired_hlc != 0 || (!node && cause.kind != Kind::cut_link)) return besides;
     std::vector<NodeId> away;
     for (const NodeRow& row : view.nodes())
         if (view.is_away(row.node) && !(node && row.node == cause.node)) away.push_back(row.node);
@@ -185,7 +186,7 @@ AlsoWait also_wait(const View& view, std::string_view written, std::int64_t now_
 }
 
 std::size_t still_collected(const View& view, const Cause& cause) {
-    if (cause.mended_hlc == 0 || cause.kind != Cause::Kind::cut_link) return 0;
+    if (cause.repaired_hlc == 0 || cause.kind != Cause::Kind::cut_link) return 0;
     return static_cast<std::size_t>(std::ranges::count_if(cause.payments, [&](const Xid& xid) {
         const TransactionPtr tx = view.find(xid);
         const NodeRow* coordinator = view.node(xid.coordinator);
@@ -201,10 +202,10 @@ std::string cause_id(std::string_view written) {
 
 Text cut_text(const CutLink& cut) {
     const std::string from = cut.from.name(), to = cut.to.name();
-    return cut.both_ways ? msg("the link between %1 and %2 is cut: both are up and cannot talk", from, to)
-                         : msg("the link from %1 to %2 is cut: %2 does not hear %1", from, to);
+    return cut.bidirectional ? msg("the link between %1 and %2 is cut: both are up and cannot talk", from, to)
+                             : msg("the link from %1 to %2 is cut: %2 does not hear %1", from, to);
 }
 
-std::string text(const CutLink& cut) { return cut.from.name() + (cut.both_ways ? " - " : " -> ") + cut.to.name(); }
+std::string text(const CutLink& cut) { return cut.from.name() + (cut.bidirectional ? " - " : " -> ") + cut.to.name(); }
 
 }  // namespace indoubt::view

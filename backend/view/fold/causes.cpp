@@ -145,8 +145,8 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
         if (group.broken != none) {
             const Outage& broken = state.causes.outages()[group.broken];
             cause.peer = broken.peer;
-            cause.both_ways = broken.both_ways;
-            cause.mended_hlc = broken.repaired_hlc;
+            cause.bidirectional = broken.bidirectional;
+            cause.repaired_hlc = broken.repaired_hlc;
             group.hurts = broken.hurts || !group.members.empty();
         } else if (const Episode* episode = state.causes.episode(cause.kind, cause.node, cause.since_hlc)) {
             cause.since_hlc = episode->since_hlc;
@@ -156,7 +156,7 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
             const auto unsure = [episode](const Transaction* tx) { return under_way(*episode, *tx); };
             const bool goes_on = slow && !episode->in_time;  // the next payment is as slow
             if (group.members.empty() && !goes_on && (episode->in_time || std::none_of(well.begin(), well.end(), unsure))) {
-                cause.mended_hlc = episode->until_hlc;
+                cause.repaired_hlc = episode->until_hlc;
                 cause.leaves_hlc = episode->until_hlc + quiet_ns;
                 cause.in_time = episode->in_time;
             }
@@ -222,8 +222,8 @@ std::vector<CutLink> View::cuts() const {
     for (const Outage& one : m_state->causes.outages()) {
         if (!one.lasts() || one.kind != Kind::cut_link || !one.xid.empty()) continue;
         const auto same = std::find_if(cuts.begin(), cuts.end(), [&](const CutLink& cut) { return (cut.from == one.node && cut.to == one.peer) || (cut.from == one.peer && cut.to == one.node); });
-        if (same == cuts.end()) cuts.push_back({one.node, one.peer, one.both_ways, one.since_hlc});
-        else same->both_ways = same->both_ways || one.both_ways || same->from != one.node;
+        if (same == cuts.end()) cuts.push_back({one.node, one.peer, one.bidirectional, one.since_hlc});
+        else same->bidirectional = same->bidirectional || one.bidirectional || same->from != one.node;
     }
     return cuts;
 }

@@ -19,7 +19,7 @@ std::optional<Reason> Diagnosis::broken_node(NodeId id) const {
 }
 
 static bool keeps_apart(const Outage& cut, const Transaction& tx, const NodeRow* coordinator) {
-    return keeps_apart(CutLink{cut.node, cut.peer, cut.both_ways, cut.since_hlc, cut.xid}, tx, coordinator ? coordinator->incarnation : 0);
+    return keeps_apart({cut.node, cut.peer, cut.bidirectional, cut.since_hlc, cut.xid}, tx, coordinator ? coordinator->incarnation : 0);
 }
 
 // The payment still needs a message to or from the node or link of the outage.

@@ -184,7 +184,7 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
 void NodeFold::fold_fault(const events::Note& note, std::int64_t hlc) {
     if (!m_faults.activate({note.count, note.text.english(), true, hlc})) return;
     m_causes.end_cut(m_diagnosis, note.count, hlc);
-    if (const auto cut = cut_of(note.text.english())) m_causes.begin(m_diagnosis, {Cause::Kind::cut_link, cut->from, cut->to, cut->both_ways, note.count, cut->xid, hlc});
+    if (const auto cut = cut_of(note.text.english())) m_causes.begin(m_diagnosis, {Cause::Kind::cut_link, cut->from, cut->to, cut->bidirectional, note.count, cut->xid, hlc});
 }
 
 void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin known) {

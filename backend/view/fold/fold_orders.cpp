@@ -25,7 +25,7 @@ bool is_plain_note(const events::OperatorNote& order) {
 bool follow(Transaction& tx, const std::vector<Said>& all) {
     bool handed_over = false;
     tx.claimed_by.clear();
-    tx.look_again_ns = tx.told_hlc = 0;
+    tx.look_again_ns = tx.informed_hlc = 0;
     const auto end = [&] {  // between two people: its customer may wait for a call
         if (handed_over && tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
         handed_over = false;
@@ -46,7 +46,7 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
             tx.look_again_ns = order.look_again_ns == events::OperatorNote::look_no_more ? 0 : order.look_again_ns;
         else if (said.hlc >= tx.look_again_ns && (releases || kind == events::NoteKind::remark))
             tx.look_again_ns = 0;  // the time had come, and somebody has looked
-        if (!order.facts.informed.empty()) tx.told_hlc = said.hlc;
+        if (!order.facts.informed.empty()) tx.informed_hlc = said.hlc;
     }
     if (!tx.open()) end();
     return handed_over;

@@ -96,7 +96,7 @@ bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life) {
     const NodeId answer = answer_at(tx);
     const bool collects = tx.decision == Outcome::none && life == tx.xid.incarnation;
     const auto loses = [&](NodeId from, NodeId to) {
-        return (link.from == from && link.to == to) || (link.both_ways && link.from == to && link.to == from);
+        return (link.from == from && link.to == to) || (link.bidirectional && link.from == to && link.to == from);
     };
     return std::ranges::any_of(tx.branches, [&](const Branch& branch) {
         return (loses(answer, branch.node) && needs(tx, branch, true, collects)) ||
@@ -125,7 +125,7 @@ std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
     const bool silent = cause.kind == Kind::not_delivered || cause.kind == Kind::no_answer;
     const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is tried again now
-    const bool whole = cause.kind == Kind::cut_link && cause.mended_hlc != 0;
+    const bool whole = cause.kind == Kind::cut_link && cause.repaired_hlc != 0;
     if ((!silent && !away && !whole) || cause.over()) return std::nullopt;
     const auto ended = [](const Branch& branch) {
         return branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && !branch.in_doubt();

@@ -14,7 +14,7 @@ namespace indoubt::view {
 bool turns_payments_away(const View& view, const Cause& cause) {
     const auto* shape = view.shape();
     const bool away = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
-    if (!shape || !away || cause.mended_hlc != 0 || !shape->manages(cause.node)) return false;
+    if (!shape || !away || cause.repaired_hlc != 0 || !shape->manages(cause.node)) return false;
     const auto managers = shape->managers();
     return std::ranges::all_of(managers, [&](NodeId node) { return view.is_away(node); });
 }

@@ -65,7 +65,7 @@ CauseBegin View::begin_of(const Cause& cause) const {
     switch (cause.kind) {
         case Kind::node_down:
             for (const Outage& one : state.causes.outages())
-                if (one.kind == cause.kind && one.node == cause.node && one.repaired_hlc == cause.mended_hlc) return one.begin;
+                if (one.kind == cause.kind && one.node == cause.node && one.repaired_hlc == cause.repaired_hlc) return one.begin;
             return CauseBegin::known;
         case Kind::lost_records: {
             const auto& times = state.logs.loss_times(cause.node);

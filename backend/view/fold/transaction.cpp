@@ -39,7 +39,7 @@ std::string_view Branch::state() const {
     return word(phase);
 }
 
-bool Transaction::to_tell() const { return !open() && payment && (!claimed_by.empty() || told_hlc != 0) && told_hlc < ended_hlc; }
+bool Transaction::to_tell() const { return !open() && payment && (!claimed_by.empty() || informed_hlc != 0) && informed_hlc < ended_hlc; }
 
 const Branch* Transaction::branch(NodeId node) const {
     for (const Branch& branch : branches)

@@ -116,7 +116,7 @@ struct Transaction {
     std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
     std::string claimed_by;                  // who works on it; empty: nobody has said so
     std::int64_t look_again_ns = 0;          // when somebody should look at it again, as a person has said; 0: nobody has, or somebody has looked since
-    std::int64_t told_hlc = 0;               // when the customer was last told how it stands; 0: nobody has written that down
+    std::int64_t informed_hlc = 0;           // when the customer was last informed; 0: not recorded
     std::shared_ptr<const ForceRequest> request;  // the last forced outcome that somebody asked a second person for; null: none
     std::shared_ptr<const events::ManagerLog> manager_log;  // XA: the finding that `reason` reports; null: none, or an operator has decided since
     NodeId unconfirmed_at;                   // XA: this server does not remember the outcome, so an operator has stated it

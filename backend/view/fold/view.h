@@ -123,7 +123,7 @@ struct FlowBucket {
 // A link that a fault cuts now: what `from` sends does not reach `to`.
 struct CutLink {
     NodeId from, to;
-    bool both_ways = false;
+    bool bidirectional = false;
     std::int64_t since_hlc = 0;
     std::string xid = {};                     // whose messages it takes; empty: everybody's
 };
@@ -133,14 +133,14 @@ struct Cause {
     enum class Kind : std::uint8_t { node_down, node_suspended, no_answer, held_message, cut_link, lock_wait, not_delivered, heuristic, damage, lost_records, not_known, rule } kind = Kind::no_answer;
     NodeId node;                              // what is broken, who does not answer, who has not been told; cut_link: whose messages are lost
     NodeId peer;                              // cut_link: on their way to this one; else empty
-    bool both_ways = false;                   // cut_link: and the other way round
+    bool bidirectional = false;               // cut_link: and the other way round
     bool late = false;                        // no_answer: it does answer, but late
     std::int64_t since_hlc = 0;
     // 0: it lasts; else it is over since then. Its payments, if any are left, have yet to be tried again; without any it is still listed for
     // a while, until `leaves_hlc`, for what comes back within that time is the same cause.
-    std::int64_t mended_hlc = 0, leaves_hlc = 0;
+    std::int64_t repaired_hlc = 0, leaves_hlc = 0;
     bool in_time = false;                     // over: and payments have gone through there in time since
-    bool over() const { return mended_hlc != 0 && payments.empty(); }  // nothing waits for it, and nobody has to do anything
+    bool over() const { return repaired_hlc != 0 && payments.empty(); }  // nothing waits for it, and nobody has to do anything
     std::vector<Xid> payments;                // oldest due first
     std::map<Currency, std::int64_t> held_minor;
     std::int64_t first_due_ns = 0;            // 0 = none

@@ -125,16 +125,16 @@ History History::after(std::size_t cut) const {
     std::size_t kept = 0;
     for (const RowId id : rows.node_rows())
         if (is_before(id)) kept += rest.m_store.append(rows.event(id)) ? 1 : 0;
-    std::vector<events::Event> told;
+    std::vector<events::Event> payment_events;
     for (std::size_t i = 0; i < base.size(); ++i) {
         const Transaction& tx = base.at(i);
         if (!tx.open() && tx.heuristic == events::Heuristic::none && !tx.damage) continue;
         if (std::find(m_delivered.begin(), m_delivered.end(), tx.xid) != m_delivered.end()) continue;  // it is told again below
-        told.clear();
+        payment_events.clear();
         for (const RowId id : rows.rows_of(tx.xid))
-            if (is_before(id)) told.push_back(rows.event(id));
-        leave_out_tries(told);
-        for (const events::Event& event : told)
+            if (is_before(id)) payment_events.push_back(rows.event(id));
+        leave_out_tries(payment_events);
+        for (const events::Event& event : payment_events)
             if (rest.m_store.append(event)) ++(tried_again(event).empty() ? kept : rest.m_tries);
     }
     const auto aside = static_cast<std::size_t>(std::count_if(m_aside.begin(), m_aside.end(), is_before));  // no event of the state
@@ -152,9 +152,9 @@ History History::after(std::size_t cut) const {
         return true;
     });
     for (const Xid& xid : m_delivered) {
-        told.clear();
-        for (const RowId id : rows.rows_of(xid)) told.push_back(rows.event(id));
-        rest.tell(xid, told);
+        payment_events.clear();
+        for (const RowId id : rows.rows_of(xid)) payment_events.push_back(rows.event(id));
+        rest.tell(xid, payment_events);
     }
     return rest;
 }

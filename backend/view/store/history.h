@@ -27,7 +27,6 @@ class History {
     // All that is known of one payment, because somebody asked. Its messages join a payment that was followed here. One that was over before the
     // earliest state, or has left the view, is folded alone: its money moved long ago. Then every view that is taken here finds it.
     void tell(const Xid& xid, const std::vector<events::Event>& events);
-    const std::vector<Xid>& told() const { return m_delivered; }  // such payments, newest last
 
     // What is left when the events before `cut` are folded away: the state at the cut, the events behind it, and of those before it what
     // tells of nodes and of payments that were open or forced; what these tried again and again stands there a few times (view/fold/retries.h). Where

@@ -29,7 +29,7 @@ std::vector<view::Cause> broken_now(const view::View& view, std::int64_t hlc) {
         cause.kind = view::Cause::Kind::cut_link;
         cause.node = cut.from;
         cause.peer = cut.to;
-        cause.both_ways = cut.both_ways;
+        cause.bidirectional = cut.bidirectional;
         cause.since_hlc = cut.since_hlc;
         causes.push_back(std::move(cause));
     }
@@ -74,8 +74,8 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
             Text text = view::text_at_the_door(view, cause);
             if (known == lasting.end())
                 all.push_back({total_of(cause, std::move(text), 0), cause});
-            else if (cause.both_ways != all[place].cause.both_ways || view::turns_payments_away(view, cause))
-                all[place].text = std::move(text), all[place].cause.both_ways = cause.both_ways;
+            else if (cause.bidirectional != all[place].cause.bidirectional || view::turns_payments_away(view, cause))
+                all[place].text = std::move(text), all[place].cause.bidirectional = cause.bidirectional;
             still.push_back(place);
         }
         for (const std::size_t i : lasting)

@@ -98,7 +98,7 @@ class RuleTest : public QObject {
         QVERIFY(rules::with_channels_off(R"({"format": 99, "new": 1})").find("\"new\": 1") != std::string::npos);
     }
 
-    void who_was_told_is_read_as_it_was_written() {
+    void notified_channels_are_read_as_they_were_written() {
         rules::NotifiedChannels notified;
         notified.heard("one", 5, rules::ChannelKind::mail);
         notified.heard("one", 5, rules::ChannelKind::webhook);

@@ -96,7 +96,7 @@ class WhatIsWrongTest : public QObject {
         QVERIFY(delivered.ok());
         QVERIFY2(delivered->causes.size() >= 2, qPrintable(words_of(delivered->known, delivered->causes).join(u'\n')));
         QCOMPARE(words_of(delivered->known, delivered->causes),
-                 words_of(whole, whole.causes(std::max(client.clock()->told_hlc, whole.last_hlc()))));
+                 words_of(whole, whole.causes(std::max(client.clock()->watermark_hlc, whole.last_hlc()))));
         // The 150 payments that are over cost nothing.
         QVERIFY2(delivered->known.folded() * 10 < all, qPrintable(QString("%1 of %2").arg(delivered->known.folded()).arg(all)));
     }

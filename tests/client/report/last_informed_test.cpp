@@ -25,7 +25,7 @@ view::GivenOrder given(std::int64_t hlc, std::string action, const char* actor, 
 class LastInformedTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_was_told_before_an_approval_has_the_time_of_who_wrote_it() {
+    void information_given_before_an_approval_has_the_time_of_the_request() {
         const std::string reason = events::request_reason(OrderKind::force_rollback, "the customer waits", {"we call back"});
         const std::string forced(events::word(OrderKind::force_rollback));
         std::vector<view::GivenOrder> orders{given(100, "ask to force ROLLBACK at A", "ben", reason),

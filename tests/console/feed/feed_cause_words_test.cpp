@@ -208,8 +208,8 @@ class FeedCauseWordsTest : public QObject {
               rule = causeOf(Kind::rule);
         late.late = delivered_late.late = true;
         cut.peer = base::NodeId::of("C");
-        Cause both_ways = cut;
-        both_ways.both_ways = true;
+        Cause bidirectional = cut;
+        bidirectional.bidirectional = true;
         Cause slow = causeOf(Kind::not_known, "T");
         slow.said = "payments take 912 ms, usually 11 ms";
         rule.rule = "Slow banks";
@@ -222,7 +222,7 @@ class FeedCauseWordsTest : public QObject {
                                     {late, "B slow", "answers late"},
                                     {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
                                     {cut, "Link B → C cut", "the link from B to C is cut"},
-                                    {both_ways, "Link B - C cut", "the link between B and C is cut"},
+                                    {bidirectional, "Link B - C cut", "the link between B and C is cut"},
                                     {causeOf(Kind::lock_wait), "behind a lock", "behind a lock"},
                                     {causeOf(Kind::not_delivered), "Not delivered to B", "a decision does not reach %1"},
                                     {delivered_late, "B slow", "answers late"},
@@ -239,7 +239,7 @@ class FeedCauseWordsTest : public QObject {
                                              {Kind::node_suspended, "B back", "%1 goes on"},
                                              {Kind::cut_link, "Link B - C whole", "the link between B and C is whole again"}}) {
             Cause repaired = kind == Kind::cut_link ? cut : causeOf(kind);
-            repaired.mended_hlc = repaired.since_hlc + 1;
+            repaired.repaired_hlc = repaired.since_hlc + 1;
             Cause over = repaired;
             repaired.payments = {s.xid(1)};
             list.push_back({repaired, title, sentence});

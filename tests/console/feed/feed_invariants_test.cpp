@@ -176,8 +176,8 @@ class FeedInvariantsTest : public QObject {
     }
 
     void what_is_broken_covers_nothing_in_the_head_of_a_payment_at_any_width() {
-        struct Told : feed::Invariants {
-            explicit Told(std::string_view name) {
+        struct Fixed : feed::Invariants {
+            explicit Fixed(std::string_view name) {
                 m_verdict.results.resize(1);
                 m_verdict.payments = 1;
                 m_verdict.summary.broken = 3;
@@ -186,11 +186,11 @@ class FeedInvariantsTest : public QObject {
         };
         tests::Surroundings around;
         for (const auto name : checks::check_names()) {
-            Told told(name);
+            Fixed fixedResult(name);
             QWidget window;
             window.resize(1400, 64);
             timeline::PaymentHead head(&window);
-            auto* badge = new feed::InvariantsBadge(around.context(), &told, &head);
+            auto* badge = new feed::InvariantsBadge(around.context(), &fixedResult, &head);
             head.setInvariants(badge);
             head.addRight(new QPushButton(QStringLiteral("Report")));
             head.setText({QStringLiteral("REFUND-1993-31G"), QStringLiteral("12,000.00"), QStringLiteral("EUR"),

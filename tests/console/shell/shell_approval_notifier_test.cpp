@@ -50,7 +50,7 @@ class ShellApprovalNotifierTest : public QObject {
   private slots:
     void cleanupTestCase() { QSettings().clear(); }
 
-    void who_may_approve_is_told_wherever_they_are_and_who_asked_hears_the_answer() {
+    void approvers_are_notified_in_every_view_and_the_requester_gets_the_answer() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto& client = console.client();
@@ -106,7 +106,7 @@ class ShellApprovalNotifierTest : public QObject {
     }
 
     // They may look elsewhere when it comes: the request is announced, and the key leads to it for as long as it waits.
-    void who_has_the_payment_open_already_is_told_of_a_new_request() {
+    void a_user_who_has_the_payment_open_is_notified_of_a_new_request() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto& client = console.client();
@@ -129,7 +129,7 @@ class ShellApprovalNotifierTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("requestBox")));
     }
 
-    void what_was_answered_while_the_console_was_closed_is_told_at_its_next_start() {
+    void what_was_answered_while_the_console_was_closed_is_reported_at_its_next_start() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -164,7 +164,7 @@ class ShellApprovalNotifierTest : public QObject {
         QTRY_VERIFY(news.notice()->isVisibleTo(&window));
     }
 
-    void what_was_asked_for_in_a_terminal_and_answered_before_the_console_opened_is_told_once() {
+    void what_was_asked_for_in_a_terminal_and_answered_before_the_console_opened_is_reported_once() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -193,7 +193,7 @@ class ShellApprovalNotifierTest : public QObject {
     }
 
     // T is away, so that the cluster is asked for older requests at each start.
-    void an_older_answer_is_told_once_while_a_newer_request_for_the_same_payment_stands() {
+    void an_older_answer_is_reported_once_while_a_newer_request_for_the_same_payment_stands() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());

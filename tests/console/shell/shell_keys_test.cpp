@@ -97,7 +97,7 @@ bool shows_its_focus(QWidget& window, QWidget& widget) {
     };
     const QImage with = drawn();
     widget.clearFocus();
-    if (auto* ring = window.findChild<QFocusFrame*>()) ring->setWidget(nullptr);
+    if (auto* focusFrame = window.findChild<QFocusFrame*>()) focusFrame->setWidget(nullptr);
     const QImage without = drawn();
     widget.setFocus(Qt::TabFocusReason);
     return with != without;
@@ -268,8 +268,8 @@ class ShellKeysTest : public QObject {
         button("act.6")->setFocus(Qt::TabFocusReason);
         press(Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(focused(), QStringLiteral("act.4"), 10'000);  // deliver what that has proved
-        const auto* ring = console.window().findChild<QFocusFrame*>();
-        QVERIFY(ring && ring->isVisible() && ring->widget() == button("act.4"));
+        const auto* focusFrame = console.window().findChild<QFocusFrame*>();
+        QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == button("act.4"));
         press(Qt::Key_Return);
         QVERIFY(console.until(paid->xid, [](const view::Transaction& t) {
             return std::ranges::none_of(t.branches, [](const auto& branch) { return branch.in_doubt(); });
@@ -306,7 +306,7 @@ class ShellKeysTest : public QObject {
         for (const char* reference : {"MANY-0", "MANY-1", "MANY-2"})
             QVERIFY2(copied.contains(QLatin1String(reference)), qPrintable(copied));
         auto& commands = *console.context().commands;
-        for (const char* one : {"payment.claim", "payment.note", "payment.told", "payment.retry", "payment.abort", "copy.ticket"})
+        for (const char* one : {"payment.claim", "payment.note", "payment.informed", "payment.retry", "payment.abort", "copy.ticket"})
             QVERIFY2(!commands.find(QLatin1String(one))->whyNot().isEmpty(), one);
         console.keys(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
         const auto mine = [&] {
@@ -444,8 +444,8 @@ class ShellKeysTest : public QObject {
             press(Qt::Key_Escape);
             console.keys(Qt::Key_F6, {});
             QCOMPARE(focused(), to->objectName());
-            const auto* ring = console.window().findChild<QFocusFrame*>();
-            QVERIFY(ring && ring->isVisible() && ring->widget() == to);
+            const auto* focusFrame = console.window().findChild<QFocusFrame*>();
+            QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == to);
         }
         // Round and round, whatever else is pressed on the way.
         page->setCurrentIndex(page->count() - 1);

@@ -49,7 +49,7 @@ class ShellLanguageTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(watched().empty(), 15000);  // told, and with that done
     }
 
-    void what_was_wrong_last_is_told_in_the_new_language() {
+    void the_last_incident_is_shown_in_the_new_language() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("crash before force COMMIT at T", "test").ok());

@@ -128,7 +128,7 @@ class ShellNotificationsTest : public QObject {
         QCOMPARE(console.context().selection->xid(), other->xid);
     }
 
-    void who_loses_a_payment_to_a_colleague_is_told_until_they_have_read_it() {
+    void the_notification_of_a_takeover_stays_until_it_is_read() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
@@ -269,7 +269,7 @@ class ShellNotificationsTest : public QObject {
         QTRY_VERIFY(news->isVisible() && news->text().contains(QStringLiteral("This is 2")));
     }
 
-    void whom_a_release_names_is_told_once() {
+    void the_user_named_in_a_release_is_notified_once() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -446,7 +446,7 @@ class ShellNotificationsTest : public QObject {
     }
 
     // Two colleagues share a computer: each has their own news, and what is told again before it was read stands there once.
-    void news_waits_for_the_person_it_was_told_to() {
+    void a_notification_waits_for_its_recipient() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());

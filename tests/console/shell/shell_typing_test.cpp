@@ -89,11 +89,11 @@ class ShellTypingTest : public QObject {
         QTRY_VERIFY(payment()->look_again_ns > m_console->feed().liveHlc());
     }
 
-    void what_the_customer_was_told_is_written_from_the_palette_by_whoever_sits_here() {
+    void the_palette_records_that_the_current_user_informed_the_customer() {
         QVERIFY(run("person.ben"));
         QCOMPARE(m_console->context().session->person(), QStringLiteral("Ben Roth"));
         QVERIFY(!run("person.ben"));  // that is you
-        QVERIFY(run("payment.told"));
+        QVERIFY(run("payment.informed"));
         const auto reported = [&] {
             const auto order = payment()->order;
             return order && order->actor == "Ben Roth" && !order->facts.informed.empty();

@@ -48,7 +48,7 @@ class PastCluster : public FakeCluster {
         client::HistorySpan span;
         span.first_hlc = m_log.front().hlc;
         span.last_hlc = m_log.back().hlc;
-        span.told_hlc = m_log[m_from].hlc;
+        span.delivered_from_hlc = m_log[m_from].hlc;
         span.activity = {{span.first_hlc / 60'000'000'000 * 60, m_log.size()}};
         return span;
     }

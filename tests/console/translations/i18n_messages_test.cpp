@@ -219,8 +219,8 @@ class I18nMessagesTest : public QObject {
                         cause.kind = kind;
                         cause.node = base::NodeId::of("T");
                         if (kind == Kind::cut_link) cause.peer = base::NodeId::of("B");
-                        cause.both_ways = cause.late = cause.in_time = other;
-                        cause.mended_hlc = repaired || over ? 17 : 0;
+                        cause.bidirectional = cause.late = cause.in_time = other;
+                        cause.repaired_hlc = repaired || over ? 17 : 0;
                         cause.leaves_hlc = over ? 18 : 0;
                         QVERIFY(!view::text({}, cause).empty());
                         expectChinese(view::text({}, cause));

@@ -387,7 +387,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(opened.size(), std::size_t(3));
     }
 
-    void the_money_of_a_selection_is_told_without_what_is_older() {
+    void the_money_of_a_selection_is_shown_without_what_is_older() {
         Surroundings all;
         all.show(Trace{twoAreDown().log, {}, 0});
         desk::ManyPane pane(all.context(), nullptr);
@@ -455,7 +455,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(groups(place), (QMap<QString, int>{{QStringLiteral("Over"), 3}}));
     }
 
-    void what_was_done_is_told_without_the_dots_of_its_button() {
+    void what_was_done_is_reported_without_the_dots_of_its_button() {
         FedCluster fed;
         QVERIFY(fed.start(cluster::TraceLevel::sampled, true));
         auto& client = fed.cluster().client();

@@ -80,7 +80,7 @@ class AdvisorTest : public QObject {
         advice = advise(readings, branches);
         QCOMPARE(advice.ground, Ground::quorum_out_of_reach);
     }
-    void what_ended_both_ways_is_not_settled() {
+    void a_mixed_outcome_is_not_resolved() {
         for (const auto other : {Fact::aborted, Fact::refused}) {
             const auto advice = advise({coordinator(Fact::committed), branch("A", Fact::committed), branch("B", other)});
             QCOMPARE(advice.verdict, Verdict::undetermined);

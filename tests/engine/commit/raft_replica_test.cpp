@@ -232,11 +232,11 @@ class RaftReplicaTest : public QObject {
         Group group = leader();  // its first entry is not acknowledged yet
         step(group, Timeout{TimerKind::heartbeat});
         const Effects effects = step(group, Timeout{TimerKind::election});
-        const bool told = std::any_of(effects.begin(), effects.end(), [](const Effect& effect) {
+        const bool notified = std::any_of(effects.begin(), effects.end(), [](const Effect& effect) {
             const auto* tell = std::get_if<Tell>(&effect);
             return tell && tell->told.kind == ToldKind::deposed && tell->xid.empty();
         });
-        QVERIFY(told);
+        QVERIFY(notified);
         QVERIFY(group.leadership().leader.empty());
         step(group, has(T3, 1, 1));  // too late
         QCOMPARE(group.committed(), std::uint64_t{0});

@@ -82,7 +82,7 @@ class CsvAmountsTest : public QObject {
         QCOMPARE(amounts_of(with_amounts({"812.450", "1.000,500"}, "KWD")), std::string("812450.000 KWD, 1000.500 KWD"));
     }
 
-    void else_the_file_is_refused_with_both_and_can_be_told() {
+    void else_the_file_is_refused_with_both_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = amounts_of(with_amounts({"500", "1.234"}), {}, &refusal);
         QCOMPARE(why, std::string("line 3: amount: \"1.234\" is 1.234 EUR or 1234.00 EUR, and the other rows do not tell which; say it "

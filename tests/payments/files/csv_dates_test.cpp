@@ -121,7 +121,7 @@ class CsvDatesTest : public QObject {
         QCOMPARE(days_of(dated({"05/05/2026", ""})), std::string("2026-05-05 "));
     }
 
-    void else_the_file_is_refused_with_both_and_can_be_told() {
+    void else_the_file_is_refused_with_both_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = days_of(dated({"05/05/2026", "03/04/2026"}), {}, &refusal);
         QCOMPARE(why, std::string("line 3: execution_date: \"03/04/2026\" is 2026-04-03 or 2026-03-04, and the other rows do not tell "

@@ -124,7 +124,7 @@ class CsvLayoutTest : public QObject {
                  std::string("no payment: line 4, \"Created on 17.12.2026\""));
     }
 
-    void words_below_a_list_are_told_from_accounts() {
+    void words_below_a_list_are_distinguished_from_accounts() {
         const std::string list = "IBAN;Betrag\n" + to_iban + ";24,00\n";
         const workload::Readings readings{from_iban, {}, {}};
         QCOMPARE(said(list + "Summe;24,00\n\nErstellt am 18.12.2026;\n", readings), from_iban + " > " + to_iban + " 24.00 EUR");

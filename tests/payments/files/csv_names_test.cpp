@@ -112,7 +112,7 @@ class CsvNamesTest : public QObject {
         QVERIFY(refusal.question && refusal.question->about == workload::Question::About::payer);
     }
 
-    void columns_that_mean_the_same_are_told_apart_or_named() {
+    void columns_that_mean_the_same_are_distinguished_or_named() {
         const std::string row = "\n" + from_iban + ";" + to_iban + ";1,50;2,50\n";
         QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Zahlbetrag" + row),
                  std::string("line 1: the columns \"Betrag\" and \"Zahlbetrag\" could both be the amount; delete one of them, or name the "

@@ -80,7 +80,7 @@ class Generator {
             if (!one_in(4)) tx.branches.push_back(branch(NodeId::of(node), tx));
         if (!one_in(25)) tx.payment = content(id.counter);
         if (one_in(10)) tx.claimed_by = word(operator_names);
-        if (one_in(12)) tx.told_hlc = tx.begun_hlc + below(2) * 100 * second_ns;
+        if (one_in(12)) tx.informed_hlc = tx.begun_hlc + below(2) * 100 * second_ns;
         if (one_in(12)) tx.look_again_ns = now_ns + (below(5) - 2) * 600 * second_ns;
         if (one_in(12)) tx.order = std::make_shared<const events::OperatorNote>(events::OperatorNote{word(operator_names), {}, {}, {}, {}});
         if (one_in(40)) tx.request = std::make_shared<const view::ForceRequest>();

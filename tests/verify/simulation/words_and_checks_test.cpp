@@ -320,7 +320,7 @@ class WordsAndChecksTest : public QObject {
         QVERIFY(fences > 0);
     }
     // What the lesson in majority votes comes to: COMMIT here, ABORT there, and nobody was forced.
-    void what_ended_both_ways_is_never_called_settled() {
+    void a_mixed_outcome_is_never_called_resolved() {
         int apart = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             const Life life = live("x-majority-2pc", seed, 0);

@@ -9,7 +9,7 @@ namespace indoubt::console::feed {
 
 // Who pays, moves money, makes faults or restarts nodes has nothing to do at databases of the user's own.
 static bool isForPayments(const QString& id) {
-    static constexpr const char* begins[] = {"payment.new", "payment.file", "payment.abort", "payment.retry", "payment.told", "timeline.customer", "timeline.continue",
+    static constexpr const char* begins[] = {"payment.new", "payment.file", "payment.abort", "payment.retry", "payment.informed", "timeline.customer", "timeline.continue",
                                              "file.", "money.", "parked.", "open.money", "open.lab", "traffic.", "drill.", "fault.", "node.", "story.", "person."};
     return std::any_of(std::begin(begins), std::end(begins), [&id](const char* begin) { return id.startsWith(QLatin1String(begin)); });
 }

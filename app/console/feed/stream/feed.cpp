@@ -141,8 +141,8 @@ void Feed::drain() {
     }
     // Late events may have gone in before the cut: the same moment is now one place further, and knows more.
     // A seek that is under way has left that moment, and must not be undone.
-    if (!m_far && !m_loading && m_shown == m_target && (p.reordered || p.told) && m_shown > 0)
-        if (const auto place = placeOf({m_cut.node, m_cut.incarnation, m_cut.seq}); place && (p.told || *place + 1 != m_shown)) seek(*place + 1);
+    if (!m_far && !m_loading && m_shown == m_target && (p.reordered || p.fetched) && m_shown > 0)
+        if (const auto place = placeOf({m_cut.node, m_cut.incarnation, m_cut.seq}); place && (p.fetched || *place + 1 != m_shown)) seek(*place + 1);
 }
 
 QString Feed::notKnown() const {

@@ -66,7 +66,7 @@ void Feed::askClock() {
 // Without an answer and without events the cluster is not there, although nothing has broken: its process may be suspended.
 void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs) {
     if (clock) {
-        m_watermark.answered({clock->now_hlc, clock->told_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);
+        m_watermark.answered({clock->now_hlc, clock->watermark_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);
         if (m_connection != m_stream) contact(m_stream);
     } else if (clock.error().code == base::ErrorCode::unimplemented) {
         m_inside->ask.stop();

@@ -246,7 +246,7 @@ void FeedEngine::tell(const base::Xid& xid, std::vector<events::Event> events) {
         m_draft.firstRow = std::min<quint64>(m_draft.firstRow, m_history.events().lower_bound(events::position(events.front())));
     }
     m_draft.endRow = m_history.size();
-    m_draft.any = m_draft.told = m_dirty = true;
+    m_draft.any = m_draft.fetched = m_dirty = true;
 }
 
 void FeedEngine::setMemory(std::size_t consoleBytes) {
@@ -388,7 +388,7 @@ void FeedEngine::publish() {
             p.firstRow = std::min(p.firstRow, m_draft.firstRow);
             p.endRow = m_draft.endRow;
             p.reordered = p.reordered || m_draft.reordered;
-            p.told = p.told || m_draft.told;
+            p.fetched = p.fetched || m_draft.fetched;
             p.marks.insert(p.marks.end(), m_draft.marks.begin(), m_draft.marks.end());
             for (const auto& second : m_draft.activity) addActivity(p.activity, second.second, second.events);
             p.lastHlc = m_draft.lastHlc;

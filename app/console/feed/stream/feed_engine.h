@@ -28,7 +28,7 @@ struct Publication {
     std::vector<base::Xid> changed;
     quint64 firstRow = 0, endRow = 0;
     bool any = false, reordered = false, restarted = false;   // restarted: the history began anew
-    bool told = false;                                         // somebody asked for a payment: views of the past may know it now
+    bool fetched = false;                                      // a payment was read on request: views of the past may know it now
     bool folded = false;                                       // old events went away: every place and row id is another one now
     quint64 generation = 0;                                    // of the rows: counts the times they were renumbered
     quint64 firstCut = 0, foldedAway = 0;                      // the earliest cut whose state is known; events no longer in rows

@@ -33,7 +33,7 @@ std::vector<base::NodeId> silentNodes(const Feed& feed) {
     for (const auto& cause : feed.causes()) {
         const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;
         if (view::is_foreign(feed.view(), cause.node) || cause.node == view::own_node) continue;  // nobody here asks them
-        if (cause.mended_hlc == 0 && (away || (cause.kind == Kind::no_answer && !cause.late))) silent.push_back(cause.node);
+        if (cause.repaired_hlc == 0 && (away || (cause.kind == Kind::no_answer && !cause.late))) silent.push_back(cause.node);
     }
     std::sort(silent.begin(), silent.end());
     silent.erase(std::unique(silent.begin(), silent.end()), silent.end());

@@ -224,8 +224,8 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     CauseWords words;
     const bool foreign = view::is_foreign(view, cause.node);
     const QString id = foreign ? localized(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
-    const std::int64_t from = cause.mended_hlc ? cause.mended_hlc : cause.since_hlc;
-    const view::CauseBegin begin = cause.mended_hlc ? view::CauseBegin::known : view.begin_of(cause);
+    const std::int64_t from = cause.repaired_hlc ? cause.repaired_hlc : cause.since_hlc;
+    const view::CauseBegin begin = cause.repaired_hlc ? view::CauseBegin::known : view.begin_of(cause);
     const QString since = beginText(begin, timeText(from, session.zone(), Precision::Seconds));
     const std::int64_t age = std::max<std::int64_t>(nowHlc - from, 0);
     words.key = keyOf(cause);
@@ -291,7 +291,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             break;
         case Kind::cut_link:
             words.glyph = theme::Glyph::Partition;
-            words.title = (cause.both_ways ? Causes::tr("Link %1 - %2 cut since %3") : Causes::tr("Link %1 → %2 cut since %3")).arg(id, peer, since);
+            words.title = (cause.bidirectional ? Causes::tr("Link %1 - %2 cut since %3") : Causes::tr("Link %1 → %2 cut since %3")).arg(id, peer, since);
             words.best = Causes::tr("Best next step: heal the link.");
             words.steps = {heal};
             if (!prospects.deliver_first()) {
@@ -377,7 +377,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     const auto fault = view::fault_behind(view, cause);
     if (cause.over()) {
         fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
-    } else if (cause.mended_hlc) {
+    } else if (cause.repaired_hlc) {
         words.glyph = theme::Glyph::Restart;
         words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 whole since %3").arg(id, peer, since) : Causes::tr("%1 back since %2").arg(id, since);
         words.best = Causes::tr("They are tried again by themselves within seconds.");
@@ -385,7 +385,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
         words.steps = {retry(Causes::tr("Try again now"))};
         fillWhole(words, view, cause);
     }
-    if (fault) fillFault(words, *fault, !cause.mended_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
+    if (fault) fillFault(words, *fault, !cause.repaired_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
     if (words.remark == Causes::tr("Nothing needs forcing."))
         if (const auto asked = std::count_if(cause.payments.begin(), cause.payments.end(), [&](const base::Xid& xid) {
                 const auto payment = view.find(xid);
@@ -403,7 +403,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
         const bool usual = words.remark.isEmpty() || words.remark == Causes::tr("Nothing needs forcing.");
         words.remark = usual ? too : words.remark + u' ' + too;
     }
-    if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.mended_hlc ? Causes::tr("Payments") : Causes::tr("Single payments"), {}};  // three have to fit
+    if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("Payments") : Causes::tr("Single payments"), {}};  // three have to fit
     words.spare = !fault && others.payments == 0 && (words.remark == Causes::tr("Nothing needs forcing.") || (cause.kind != Kind::node_down && words.remark != remarkOn(prospects)));
     return words;
 }

@@ -418,8 +418,8 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     for (auto* button : findChildren<QPushButton*>())
         if (button->hasFocus() && m_actions->indexOf(button) >= 0) focused = nameOf(button);
     const bool awaited = std::exchange(m_awaits, false) && same && m_result->hasFocus();
-    const auto* ring = window()->findChild<QFocusFrame*>();
-    const bool ringed = ring && ring->isVisible() && ring->widget() == QApplication::focusWidget();
+    const auto* focusFrame = window()->findChild<QFocusFrame*>();
+    const bool focusFrameShown = focusFrame && focusFrame->isVisible() && focusFrame->widget() == QApplication::focusWidget();
     clear(m_actions);
     bool first = !asked || m_request->hasSaferStep();
     QPushButton *begin = nullptr, *again = nullptr, *next = nullptr;
@@ -454,7 +454,7 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     const bool goesOn = !again && same && (m_order || awaited);
     m_awaits = goesOn && !next;
     QWidget* to = again ? again : goesOn && next ? next : restingPlace();
-    to->setFocus(ringed ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);
+    to->setFocus(focusFrameShown ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);
 }
 
 // Where Enter does nothing: what came of an order, else why it stands as it does.

@@ -70,18 +70,18 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
                         m_reference, context.session->person()));
     auto* words = addInput("Words", tr("Note"));
     words->setMaxLength(120);  // 500 bytes in any script
-    auto* told = new QCheckBox(tr("The customer was told this"), this);
-    told->setObjectName(QStringLiteral("noteTold"));
-    body()->addWidget(told);
-    told->setHidden(context.session->databases());
+    auto* informed = new QCheckBox(tr("The customer was told this"), this);
+    informed->setObjectName(QStringLiteral("noteInformed"));
+    body()->addWidget(informed);
+    informed->setHidden(context.session->databases());
     auto* ticket = addField(tr("Ticket"), false);
     auto* due = new DueField(context, this);
     setButtons(tr("Cancel"), tr("Write it down"), false);
-    connect(this, &DialogFrame::acted, this, [this, words, told, ticket, due] {
+    connect(this, &DialogFrame::acted, this, [this, words, informed, ticket, due] {
         const auto lookAgain = due->read();
         if (!lookAgain) return;
         const QString text = words->text().trimmed();
-        emit written(text, told->isChecked(), ticket->text().trimmed(), due->typed(), *lookAgain);
+        emit written(text, informed->isChecked(), ticket->text().trimmed(), due->typed(), *lookAgain);
         hide();  // it goes when the note is recorded
     });
 }

@@ -22,7 +22,7 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
     else
         addWords(Markup::of(tr("%1 has claimed <b>%2</b>. Once you have taken it over it is yours, and %1 reads your remark there."),
                             qs(from), m_reference));
-    if (mine && m_payment && m_payment->to_tell() && m_payment->told_hlc != 0)
+    if (mine && m_payment && m_payment->to_tell() && m_payment->informed_hlc != 0)
         addWords(
             Markup::of(tr("It is over, and its customer still waits for word. Once it is released everybody's Desk lists it, until "
                           "somebody has told them.")));

@@ -35,7 +35,7 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
         if (const auto payment = m_context.feed->view().find(m_context.selection->xid())) show(*payment);
         writeDown();
     };
-    m_context.commands->add(this, {QStringLiteral("payment.told"),
+    m_context.commands->add(this, {QStringLiteral("payment.informed"),
                                    tr("I told the customer this"),
                                    tr("writes down what the Desk says to tell them"),
                                    {},

@@ -634,7 +634,7 @@ void ManyPane::remark(client::Action action) {
         bool toTell = false, promised = false;  // word of how it ends: then a release alone does not end that
         for (const auto& xid : *m_payments)
             if (const auto payment = feed::findPayment(view, *m_evicted, xid); payment && payment->to_tell())
-                (payment->told_hlc != 0 ? promised : toTell) = true;
+                (payment->informed_hlc != 0 ? promised : toTell) = true;
         QString words =
             tr("Nobody works on them then. Whoever opens one of them next reads this. With a remark they are handed over: what "
                "ends before somebody has claimed it stands under \"to look at again\".");

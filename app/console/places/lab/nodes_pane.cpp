@@ -186,7 +186,7 @@ void NodesPane::showLinks() {
         for (const auto& cut : m_context.feed->view().cuts()) {
             const QString from = qs(cut.from.name()), to = qs(cut.to.name());
             cuts << QStringLiteral("%1 to %2").arg(from, to);
-            if (cut.both_ways) cuts << QStringLiteral("%1 to %2").arg(to, from);
+            if (cut.bidirectional) cuts << QStringLiteral("%1 to %2").arg(to, from);
         }
     }
     for (auto it = m_switches.begin(); it != m_switches.end(); ++it) {

@@ -31,7 +31,7 @@ QString mailText(const std::vector<std::string>& addresses) {
 }  // namespace
 
 ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
-    setObjectName(QStringLiteral("waysPane"));
+    setObjectName(QStringLiteral("channelsPane"));
     auto* head = new widgets::PaneHead(tr("Where alerts go"), this);
     head->setRemark(tr("a rule chooses among these"));
     m_trouble = widgets::wrappedLabel("ways.trouble", theme::TextRole::Body, widgets::Ink::Text, this);

@@ -30,8 +30,8 @@ static QString fitted(const QString& name, const QFontMetrics& metrics, int widt
     return metrics.elidedText(shorter, Qt::ElideRight, width);
 }
 
-QString cutName(const QString& from, const QString& to, bool bothWays) {
-    return (bothWays ? ClusterMap::tr("%1 - %2 cut") : ClusterMap::tr("%1 → %2 cut")).arg(from, to);
+QString cutName(const QString& from, const QString& to, bool bidirectional) {
+    return (bidirectional ? ClusterMap::tr("%1 - %2 cut") : ClusterMap::tr("%1 → %2 cut")).arg(from, to);
 }
 
 // One direction still works and the other ends at a bar: the two run side by side.

@@ -27,7 +27,7 @@ struct MapNode {
 };
 
 // "T → B cut": what T sends does not reach B; "T - B cut": neither way.
-QString cutName(const QString& from, const QString& to, bool bothWays);
+QString cutName(const QString& from, const QString& to, bool bidirectional);
 
 class ClusterMap : public QWidget {
     Q_OBJECT

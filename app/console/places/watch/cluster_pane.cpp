@@ -60,8 +60,8 @@ void showCuts(MapNode& node, const std::vector<view::CutLink>& cuts, base::NodeI
         const bool sends = cut.from == node.node;
         if (!sends && cut.to != node.node) continue;
         const base::NodeId other = sends ? cut.to : cut.from;
-        if (other == leader && !node.coordinator) node.cut = cut.both_ways ? MapNode::Cut::Both : sends ? MapNode::Cut::NotHeard : MapNode::Cut::Deaf;
-        else if (node.node != leader) apart << cutName(qs(cut.from.name()), qs(cut.to.name()), cut.both_ways);
+        if (other == leader && !node.coordinator) node.cut = cut.bidirectional ? MapNode::Cut::Both : sends ? MapNode::Cut::NotHeard : MapNode::Cut::Deaf;
+        else if (node.node != leader) apart << cutName(qs(cut.from.name()), qs(cut.to.name()), cut.bidirectional);
     }
     node.apart = apart.join(QStringLiteral(", "));
 }

@@ -43,12 +43,12 @@ void LastIncident::see(const view::View& view, const std::vector<view::Cause>& c
         return std::find_if(m_causes.begin(), m_causes.end(), [id = cause.id()](const Past& past) { return past.id == id; });
     };
     for (const auto& cause : causes)
-        if (known(cause) != m_causes.end()) m_lastedHlc = std::max(m_lastedHlc, cause.over() ? cause.mended_hlc : nowHlc);
+        if (known(cause) != m_causes.end()) m_lastedHlc = std::max(m_lastedHlc, cause.over() ? cause.repaired_hlc : nowHlc);
     for (const auto& cause : causes) {
         if (!keepsWaiting(cause.kind)) continue;
         auto past = known(cause);
         if (past == m_causes.end()) {
-            if (cause.mended_hlc != 0) continue;  // repaired before this console saw it, so there is no end to report
+            if (cause.repaired_hlc != 0) continue;  // repaired before this console saw it, so there is no end to report
             if (cause.since_hlc > m_lastedHlc) {
                 m_causes.clear();
                 m_listed = std::make_shared<Listed>();
@@ -68,10 +68,10 @@ void LastIncident::see(const view::View& view, const std::vector<view::Cause>& c
             past->id = cause.id();
         }
         past->cause.late = past->cause.late || cause.late;
-        past->cause.both_ways = past->cause.both_ways || cause.both_ways;
+        past->cause.bidirectional = past->cause.bidirectional || cause.bidirectional;
         past->votes = past->votes || view::lacks_votes(view, cause);
-        past->until_hlc = cause.mended_hlc != 0 ? cause.mended_hlc : nowHlc;  // its last payments end a while later
-        past->gone_hlc = cause.mended_hlc;
+        past->until_hlc = cause.repaired_hlc != 0 ? cause.repaired_hlc : nowHlc;  // its last payments end a while later
+        past->gone_hlc = cause.repaired_hlc;
         past->listed = true;
         list(cause);
         m_waited = {};
@@ -164,7 +164,7 @@ QString LastIncident::name(const Past& past) {
         case Kind::node_suspended:
             return tr("%1 suspended").arg(id);
         case Kind::cut_link:
-            return (cause.both_ways ? tr("link %1 - %2 cut") : tr("link %1 → %2 cut")).arg(id, peer);
+            return (cause.bidirectional ? tr("link %1 - %2 cut") : tr("link %1 → %2 cut")).arg(id, peer);
         case Kind::held_message:
             return tr("a message to %1 held").arg(id);
         case Kind::lock_wait:

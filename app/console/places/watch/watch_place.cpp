@@ -156,8 +156,8 @@ std::vector<view::Cause>::iterator WatchPlace::shownFirst(std::vector<view::Caus
         const auto waited = std::find_if(first, open.end(), [&](const auto& cause) { return !passing(cause) && !cause.payments.empty(); });
         return waited == open.end() ? first : waited;
     }
-    const auto told = std::find_if(open.begin(), open.end(), [this](const auto& cause) { return feed::keyOf(cause) == m_alerted; });
-    if (told != open.end() && passing(*told) && (!told->payments.empty() || first == open.end())) return told;
+    const auto current = std::find_if(open.begin(), open.end(), [this](const auto& cause) { return feed::keyOf(cause) == m_alerted; });
+    if (current != open.end() && passing(*current) && (!current->payments.empty() || first == open.end())) return current;
     return first == open.end() ? open.begin() : first;
 }
 
@@ -182,8 +182,8 @@ void WatchPlace::showAlert() {
     m_alerted = words.key;
     // It says so until it goes, and there is nothing to press.
     if (alerted->over()) {
-        const QString told = QStringList{words.sentence, words.best, words.remark}.join(u' ');
-        return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(told) : told);
+        const QString summary = QStringList{words.sentence, words.best, words.remark}.join(u' ');
+        return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(summary) : summary);
     }
     const auto count = alerted->payments.size();
     const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waits"), tr("%1 payments wait"));

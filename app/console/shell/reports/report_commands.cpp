@@ -65,7 +65,7 @@ report::Span ReportCommands::proposedSpan() const {
     auto cause = std::find_if(causes.begin(), causes.end(), [key = m_alerted()](const auto& one) { return feed::keyOf(one) == key; });
     if (cause == causes.end() && feed.isPast()) cause = causes.begin();  // the bar tells of now
     const auto rangeOf = [&](const view::Cause& one) {
-        return report::Span{one.since_hlc, wasDoneOnce(one) ? one.since_hlc : one.over() ? one.mended_hlc : shown};
+        return report::Span{one.since_hlc, wasDoneOnce(one) ? one.since_hlc : one.over() ? one.repaired_hlc : shown};
     };
     const bool firing = cause != causes.end() && cause->kind == view::Cause::Kind::rule;
     for (auto one = causes.begin(); one != causes.end(); ++one) {

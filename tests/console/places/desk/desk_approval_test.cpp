@@ -262,7 +262,7 @@ class DeskApprovalTest : public QObject {
         QVERIFY2(!result->isVisible(), qPrintable(result->text()));
     }
     // Whoever presses the button knows that it only asks, and whom; what came of it is said once, and has room.
-    void who_forces_above_the_set_amount_is_told_beforehand_that_it_is_asked_for() {
+    void forcing_above_the_set_amount_announces_that_approval_is_requested() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start().ok());
         auto& client = cluster.client();

@@ -52,7 +52,7 @@ class DeskFirstTest : public QObject {
         QVERIFY2(result->isVisible() && result->text().contains(QStringLiteral("Ben Roth")), qPrintable(result->text()));
     }
 
-    void who_waits_for_a_coordinator_is_told_that_it_is_back() {
+    void a_waiting_operator_is_notified_that_the_coordinator_is_back() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         auto& client = fed.cluster().client();

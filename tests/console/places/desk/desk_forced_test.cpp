@@ -89,7 +89,7 @@ class DeskForcedTest : public QObject {
         QVERIFY(!advice::at_stake(*read.payment, read.advice()).empty());
     }
 
-    void the_customer_is_told_what_was_forced_at_the_payers_bank() {
+    void the_customer_is_informed_of_what_was_forced_at_the_payers_bank() {
         const auto reported = [](std::initializer_list<std::pair<const char*, DeskCase::Order>> orders) {
             auto made = undetermined();
             for (const auto& [node, order] : orders) made->order(node, order);

@@ -53,15 +53,15 @@ class DeskHistoryTest : public QObject {
     void init() { QSettings().clear(); }
 
     void a_note_is_there_before_and_after_a_restart_data() {
-        QTest::addColumn<int>("retold");
+        QTest::addColumn<int>("replayLimit");
         QTest::newRow("told again") << 100'000;
         QTest::newRow("only on disk") << 0;
     }
     void a_note_is_there_before_and_after_a_restart() {
-        QFETCH(int, retold);
+        QFETCH(int, replayLimit);
         tests::LiveCluster cluster;
         auto options = cluster.options();
-        options.retold_events_max = static_cast<std::size_t>(retold);
+        options.retold_events_max = static_cast<std::size_t>(replayLimit);
         QVERIFY(cluster.start(options).ok());
         const auto paid = cluster.client().submit(tests::story_payment("NOTED"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok());
@@ -119,7 +119,7 @@ class DeskHistoryTest : public QObject {
         request.end = view::ForceRequest::End::declined;  // withdrawn since: that it had lapsed only this line tells
         QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
     }
-    void why_it_lapsed_is_told_in_chinese_too() {
+    void why_it_expired_is_shown_in_chinese_too() {
         console::shell::speak(console::shell::Language::Chinese);
         const auto english = qScopeGuard([] { console::shell::speak(console::shell::Language::English); });
         events::Event event;

@@ -22,7 +22,7 @@ class DeskInformedTest : public QObject {
         QVERIFY(m_fed.start());
     }
 
-    void one_click_writes_down_what_the_customer_was_told() {
+    void one_click_records_how_the_customer_was_informed() {
         QVERIFY(m_fed.cluster().client().add_fault("drop COMMIT from T to B always", "Ana").ok());
         const auto paid = m_fed.cluster().client().submit(tests::story_payment("INV-7", 100, 10), std::nullopt, client::Wait::decided);
         QVERIFY(paid.ok());

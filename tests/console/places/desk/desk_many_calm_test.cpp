@@ -141,8 +141,8 @@ class DeskManyCalmTest : public QObject {
         QTest::keyClick(button(), Qt::Key_Space);
         const auto* focus = QApplication::focusWidget();
         QVERIFY(focus && focus != button());
-        const auto* ring = m_pane->window()->findChild<QFocusFrame*>();
-        QVERIFY(ring && ring->isVisible() && ring->widget() == focus);
+        const auto* focusFrame = m_pane->window()->findChild<QFocusFrame*>();
+        QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == focus);
     }
 
     // "Nothing can be done about all of them together" stood above "2 of 2 done", for a colleague had claimed the third.

@@ -32,7 +32,7 @@ class DeskRemindersTest : public QObject {
     }
     void cleanupTestCase() { QSettings().clear(); }
 
-    void what_is_mine_stays_after_its_end_until_somebody_has_told_the_customer() {
+    void what_is_mine_stays_after_its_end_until_the_customer_is_informed() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         auto& client = fed.cluster().client();

@@ -213,7 +213,7 @@ class DeskStartFirstTest : public QObject {
     }
 
     // The payer's bank went down while it was asked: it may have the amount on hold.
-    void nobody_is_told_that_an_amount_is_released_which_may_be_on_hold() {
+    void an_amount_that_may_be_on_hold_is_not_reported_as_released() {
         DeskCase made;
         made.fault("A", "crash before receive PREPARE at A");
         made.pay("INV-2050");

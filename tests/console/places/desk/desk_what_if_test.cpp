@@ -202,7 +202,7 @@ class DeskWhatIfTest : public QObject {
         cause.kind = view::Cause::Kind::cut_link;
         cause.node = base::NodeId::of("T");
         cause.peer = base::NodeId::of("B");
-        cause.both_ways = true;
+        cause.bidirectional = true;
         cause.payments = {made->xid()};
         const auto words = feed::wordsOf(read.view, cause, read.view.last_hlc(), feed::Session());
         QVERIFY2(words.title.startsWith(QStringLiteral("Link T - B cut since")), qPrintable(words.title));

@@ -195,17 +195,17 @@ class LogAuditTest : public QObject {
         const auto shown = auditJoined({}, first, false, {});
         QCOMPARE(shown->heads.size(), std::size_t{1});
         const auto next = auditJoined(*shown, given(1, 3, "k", false), false, {});
-        const auto retold = auditRefreshed(*shown, *next);
-        QVERIFY(retold);
-        QCOMPARE(retold->heads.front().result, std::string("done"));
-        QCOMPARE(retold->shown, shown->shown);
+        const auto refreshed = auditRefreshed(*shown, *next);
+        QVERIFY(refreshed);
+        QCOMPARE(refreshed->heads.front().result, std::string("done"));
+        QCOMPARE(refreshed->shown, shown->shown);
         auto later = auditJoined(*shown, given(4, 3'003, "many", false), false, {});
         QCOMPARE(auditRowsAfter(*later, shown->orders.front().hlc), 1);
         later = auditJoined(*later, given(3'004, 3'005, "", false), false, {});
         QCOMPARE(auditRowsAfter(*later, shown->orders.front().hlc), 3);
     }
 
-    void orders_that_wait_are_still_told_of_when_a_row_is_opened() {
+    void waiting_actions_are_still_mentioned_when_a_row_is_opened() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         std::vector<base::Xid> paid;
@@ -269,7 +269,7 @@ class LogAuditTest : public QObject {
         console.shoot(QStringLiteral("audit-by-hand"));
     }
 
-    void how_a_payment_ended_is_told_in_the_row_under_the_hand() {
+    void how_a_payment_ended_is_shown_in_the_row_under_the_pointer() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("hold YES from B to T", "cem").ok());

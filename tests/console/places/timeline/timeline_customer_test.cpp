@@ -41,7 +41,7 @@ class TimelineCustomerTest : public QObject {
     }
 
     // Ctrl+K offered it, opened the Timeline and left the clipboard as it was: somebody else's words went to this customer.
-    void the_command_says_when_nothing_can_be_told() {
+    void the_command_says_when_there_is_no_text_for_the_customer() {
         Surroundings s;
         const auto* command = "timeline.customer";
         const auto whyNot = [&] {

@@ -53,7 +53,7 @@ class WidgetsFocusTest : public QObject {
     }
 
     // Whoever comes back by key from a dialog or a menu sees what the next Enter presses; a click needs no ring.
-    void the_ring_comes_back_with_the_focus() {
+    void the_focus_frame_comes_back_with_the_focus() {
         QWidget window;
         QVBoxLayout layout(&window);
         QPushButton button(QStringLiteral("Deliver"));
@@ -61,17 +61,17 @@ class WidgetsFocusTest : public QObject {
         window.show();
         window.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&window));
-        const auto ringed = [&](Qt::FocusReason reason) {
+        const auto focusFrameShown = [&](Qt::FocusReason reason) {
             QFocusEvent in(QEvent::FocusIn, reason);
             QCoreApplication::sendEvent(&button, &in);
-            const auto* ring = window.findChild<QFocusFrame*>();
-            return ring && ring->widget() == &button;
+            const auto* focusFrame = window.findChild<QFocusFrame*>();
+            return focusFrame && focusFrame->widget() == &button;
         };
         for (const auto reason : {Qt::ActiveWindowFocusReason, Qt::PopupFocusReason}) {
             QTest::keyClick(&button, Qt::Key_F1);
-            QVERIFY(ringed(reason));
+            QVERIFY(focusFrameShown(reason));
             QTest::mouseClick(&window, Qt::LeftButton);
-            QVERIFY(!ringed(reason));
+            QVERIFY(!focusFrameShown(reason));
         }
     }
 
