@@ -85,6 +85,48 @@ QStringList clock_violations(const QVector<SourceFile>& tree) {
     return wrong;
 }
 
+// The code of a file without comments, literals and the names that are exempt from the rule below.
+QString renamable_code(const SourceFile& file) {
+    static const QRegularExpression prose(
+        "//[^\\n]*|/\\*.*?\\*/|\\bR\"(\\w*)\\(.*?\\)\\1\"|\"(?:\\\\.|[^\"\\\\\\n]++)*+\"|(?<![0-9])'(?:\\\\.|[^'\\\\\\n])+'",
+        QRegularExpression::DotMatchesEverythingOption);
+    // Released protobuf fields may appear in their declarations and in calls of their generated accessors.
+    static const QString fields = "(both_ways|mended_hlc|rings?|told_hlc|ways)";
+    static const QRegularExpression declarations("\\b" + fields + " = \\d+;");
+    static const QRegularExpression accessors("[.>](set_|add_|has_|mutable_)?" + fields + "\\(|\\bAlertWays\\b");
+    // Newer files also use these names from the first release, whose code is not renamed.
+    static const QRegularExpression inherited(
+        "\\b(commit::Told(Kind)?|told_commit|told_abort|story\\.told|then\\.told|decidedNotTold|retold_events_max|"
+        "trace_ring_events_max|rule\\.both_ways|m_desk|asked_at_desk)\\b");
+
+    QString code = file.lines.join('\n');
+    code.replace(prose, " ").replace(accessors, " ").replace(inherited, " ");
+    if (file.path.endsWith(".proto")) code.replace(declarations, " ");
+    return code;
+}
+
+// Files newer than the first release use the standard terms of the glossary in their names and identifiers.
+QStringList term_violations(const QVector<SourceFile>& tree, const QStringList& first_release) {
+    static const QRegularExpression candidate("\\b(?=\\w*(told|ways|ring|rung|mend|upkeep|desk))\\w+",
+                                              QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression camel_case("([a-z0-9])([A-Z])");
+    static const QString words = "(un|re)?told|ways|ring(s|ed|ing)?|rung|mend(s|ed|ers?|ing)?|upkeep";
+    static const QRegularExpression everywhere("(?<![a-z])(" + words + ")(?![a-z])");
+    static const QRegularExpression in_backend("(?<![a-z])(" + words + "|desks?)(?![a-z])");  // The console has a view named Desk.
+    QStringList wrong;
+    for (const SourceFile& file : tree) {
+        if (first_release.contains(file.path)) continue;
+        QStringList names{file.path};
+        if (is_code(file.path))
+            for (auto matches = candidate.globalMatch(renamable_code(file)); matches.hasNext();) names << matches.next().captured(0);
+        names.removeDuplicates();
+        const QRegularExpression& refused = file.path.startsWith("backend/") ? in_backend : everywhere;
+        for (const QString& name : names)
+            if (refused.match(QString(name).replace(camel_case, "\\1_\\2").toLower()).hasMatch()) wrong << file.path + ": rename " + name;
+    }
+    return wrong;
+}
+
 QString listed(const QStringList& wrong) { return '\n' + wrong.join('\n'); }
 
 }  // namespace
@@ -125,6 +167,26 @@ class TidyTest : public QObject {
     void business_logic_uses_the_clock_of_its_host() {
         const QStringList wrong = clock_violations(m_tree);
         QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
+    }
+
+    void newer_files_use_standard_terms() {
+        QStringList first_release;
+        for (const SourceFile& file : m_tree)
+            if (file.path == "packaging/first_release_files.txt") first_release = file.lines;
+        QVERIFY(first_release.size() > 50);
+        const QStringList wrong = term_violations(m_tree, first_release);
+        QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
+    }
+
+    void the_rule_on_terms_can_fail() {
+        const QStringList bad{"int told_hlc = 1;", "bool bothWays;", "class SettlementDesk;", "Mender m;", "void ring();", "f(x.upkeep);"};
+        QCOMPARE(term_violations({{"backend/x.cpp", bad}}, {}).size(), 6);
+        QCOMPARE(term_violations({{"app/console/x.cpp", bad}}, {}).size(), 5);
+        QCOMPARE(term_violations({{"backend/x.cpp", bad}}, {"backend/x.cpp"}), QStringList());
+        QCOMPARE(term_violations({{"backend/upkeep/x.h", {}}, {"backend/x_desk.h", {}}}, {}).size(), 2);
+        QCOMPARE(term_violations({{"proto/x.proto", {"sfixed64 told_hlc = 2;", "bool told = 3;"}}}, {}).size(), 1);
+        const QStringList good{"QString always, during, recommended;  // told", "f(\"told\", reply->told_hlc());"};
+        QCOMPARE(term_violations({{"backend/x.cpp", good}}, {}), QStringList());
     }
 
     void the_top_level_is_fixed() {
