@@ -28,6 +28,17 @@ struct Causes {
     Q_DECLARE_TR_FUNCTIONS(Causes)
 };
 
+// The words of a cause while they are composed. Later steps depend on what the remark is about.
+struct CauseDraft : CauseWords {
+    enum class Remark { NothingToForce, Prospects, Specific };
+    Remark remarkKind = Remark::Prospects;
+    bool nothingToForce() const { return remarkKind == Remark::NothingToForce; }
+    void setRemark(QString text, Remark kind = Remark::Specific) {
+        remark = std::move(text);
+        remarkKind = kind;
+    }
+};
+
 QString payments(std::size_t count) { return count == 1 ? Causes::tr("1 payment") : Causes::tr("%1 payments").arg(countText(count)); }
 
 // Every payment is in one of these numbers: the groups of the Desk's selection have the same names.
@@ -43,7 +54,7 @@ QString prospectsText(const batch::Prospects& all) {
     return listed(parts);
 }
 
-// What the best next step leaves: nothing needs forcing only where an answer will tell how each payment ends.
+// What the best next step leaves: nothing needs forcing only where an answer will tell how each payment ends. Then it is empty.
 QString remarkOn(const batch::Prospects& all) {
     if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 was forced, and may turn out to be damage."), Causes::tr("%1 were forced, and may turn out to be damage."));
     const auto claimed = [](std::size_t count, std::size_t of) -> QString {
@@ -54,7 +65,7 @@ QString remarkOn(const batch::Prospects& all) {
         return counted(count, Causes::tr("1 is undetermined: a person may have to decide it."), Causes::tr("%1 are undetermined: a person may have to decide them.")) + claimed(all.claimed_for_a_person, count);
     if (const std::size_t count = all.undetermined + all.claimed_undetermined)
         return counted(count, Causes::tr("Until then 1 is undetermined."), Causes::tr("Until then %1 are undetermined.")) + claimed(all.claimed_undetermined, count);
-    return Causes::tr("Nothing needs forcing.");
+    return {};
 }
 
 // Where a majority of the managers keeps the decisions, and too few of them are there: how many have to come back, and not which.
@@ -70,45 +81,45 @@ QString tooFewManagers(const view::View& view) {
     return down - spare == 1 ? Causes::tr("%1: any one of them back is enough.").arg(so) : Causes::tr("%1: any %2 of them back are enough.").arg(so).arg(down - spare);
 }
 
-void fillDown(CauseWords& words, const view::View& view, const view::Cause& cause, const QString& id) {
+void fillDown(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id) {
     const view::NodeRow* row = view.node(cause.node);
     words.best = Causes::tr("Best next step: bring %1 back.").arg(id);
     const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
-    if (!quorum.isEmpty()) words.remark = quorum;
-    if (row && !row->why_not_started.empty()) words.remark = Causes::tr("It did not start: %1.").arg(localized(row->why_not_started));
+    if (!quorum.isEmpty()) words.setRemark(quorum);
+    if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("It did not start: %1.").arg(localized(row->why_not_started)));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
     if (!view.shape() || !view::has_databases(*view.shape())) return;
     words.best = Causes::tr("Best next step: bring that server back.");  // it is asked again every second
-    if (row) words.remark = localized(row->why_down);
+    if (row) words.setRemark(localized(row->why_down));
     words.steps.clear();
 }
 
 // One vote was lost on its way. Nobody is silent, and nothing decided is there to be passed on.
-void fillLost(CauseWords& words, const view::Cause& cause, const QString& id, const QString& since) {
+void fillLost(CauseDraft& words, const view::Cause& cause, const QString& id, const QString& since) {
     const QString coordinator = qs(cause.payments.front().coordinator.name());
     words.title = id == coordinator ? Causes::tr("Votes not received by %1 since %2").arg(id, since) : Causes::tr("Votes of %1 lost since %2").arg(id, since);
     words.best = Causes::tr("They end when %1's time for votes runs out.").arg(coordinator);
-    words.remark = Causes::tr("Or abort at the coordinator while it still collects.");
+    words.setRemark(Causes::tr("Or abort at the coordinator while it still collects."));
     words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};
 }
 
 // What is sent again gets lost again, and new payments get stuck, for as long as the fault is on. Who is away has to come back, too.
-void fillFault(CauseWords& words, const view::FaultRow& fault, bool away) {
+void fillFault(CauseDraft& words, const view::FaultRow& fault, bool away) {
     const QString rule = qs(fault.rule), sentence = faultText(rule);
     const QString on = Causes::tr("A fault is on: %1.").arg(sentence.isEmpty() ? rule : sentence);
     const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
     if (away) {
-        words.remark = words.remark == Causes::tr("Nothing needs forcing.") ? on : words.remark + u' ' + on;
+        words.setRemark(words.nothingToForce() ? on : words.remark + u' ' + on);
         words.steps << heal;
         return;
     }
     words.best = Causes::tr("Best next step: heal all.");
-    words.remark = on;
+    words.setRemark(on);
     words.steps = {heal};
 }
 
 // A link that is whole again brings no vote back that was lost: only what is decided is told again.
-void fillWhole(CauseWords& words, const view::View& view, const view::Cause& cause) {
+void fillWhole(CauseDraft& words, const view::View& view, const view::Cause& cause) {
     const std::size_t votes = view::still_collected(view, cause), delivered = cause.payments.size() - votes;
     if (votes == 0) return;
     const QString id = qs(cause.payments.front().coordinator.name());
@@ -116,28 +127,28 @@ void fillWhole(CauseWords& words, const view::View& view, const view::Cause& cau
     const QString end = aborts ? counted(votes, Causes::tr("1 is aborted when %1's time for votes runs out."), Causes::tr("%1 are aborted when %2's time for votes runs out."))
                                : counted(votes, Causes::tr("1 is decided when %1's time for votes runs out."), Causes::tr("%1 are decided when %2's time for votes runs out."));
     words.best = end.arg(id);
-    if (delivered > 0) words.remark = counted(delivered, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds."));
+    if (delivered > 0) words.setRemark(counted(delivered, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds.")));
     else words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
 }
 
 // Whoever settles these stops the subscription for good: nothing here leads there.
-void fillSubscription(CauseWords& words, const QString& since) {
+void fillSubscription(CauseDraft& words, const QString& since) {
     words.title = Causes::tr("A PostgreSQL subscription has prepared these since %1").arg(since);
     words.best = Causes::tr("Leave them alone: it ends them by itself.");
-    words.remark = Causes::tr("If they stay for long, look whether the publisher answers.");
+    words.setRemark(Causes::tr("If they stay for long, look whether the publisher answers."));
     words.detail.clear();
     words.steps.clear();
 }
 
 // What nothing waits for any more is still listed for a while. It says since when it is over and when it goes, and asks for nothing.
-void fillOver(CauseWords& words, const view::Cause& cause, const QString& id, const QString& since, const QString& leaves) {
+void fillOver(CauseDraft& words, const view::Cause& cause, const QString& id, const QString& since, const QString& leaves) {
     using Kind = view::Cause::Kind;
     words.glyph = theme::Glyph::Check;
     words.title = cause.kind == Kind::lock_wait ? Causes::tr("No wait behind a lock since %1").arg(since)
                   : cause.in_time               ? Causes::tr("%1 in time again since %2").arg(id, since)
                                                 : Causes::tr("Over since %1: nothing waits for %2").arg(since, id);
     words.best = Causes::tr("Nothing is to be done.");
-    words.remark = Causes::tr("This goes from the list at %1.").arg(leaves);
+    words.setRemark(Causes::tr("This goes from the list at %1.").arg(leaves));
     words.steps.clear();
 }
 
@@ -219,9 +230,9 @@ QString beginText(view::CauseBegin begin, const QString& time) {
     return begin == view::CauseBegin::known ? time : Causes::tr("%1 or earlier", "a time").arg(time);
 }
 
-static CauseWords wordsWith(const view::View& view, const view::Cause& cause, const batch::Prospects& prospects, std::int64_t nowHlc, const Session& session) {
+static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, const batch::Prospects& prospects, std::int64_t nowHlc, const Session& session) {
     using Kind = view::Cause::Kind;
-    CauseWords words;
+    CauseDraft words;
     const bool foreign = view::is_foreign(view, cause.node);
     const QString id = foreign ? localized(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
     const std::int64_t from = cause.repaired_hlc ? cause.repaired_hlc : cause.since_hlc;
@@ -237,14 +248,15 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     if (begin == view::CauseBegin::or_earlier)
         for (QString* text : {&words.age, &words.longestAge}) *text += u'+';
     if (begin == view::CauseBegin::not_known) words.age = words.longestAge = QStringLiteral("?");
-    words.size = view::waited_for_besides(view, cause, nowHlc) ? Causes::tr("nothing waits for it alone")
+    const bool besides = view::waited_for_besides(view, cause, nowHlc);
+    words.size = besides ? Causes::tr("nothing waits for it alone")
                  : cause.payments.empty() ? Causes::tr("nothing waits")
                  : cause.kind == Kind::damage && !cause.held_minor.empty() ? Causes::tr("%1, %2 at stake").arg(payments(cause.payments.size()), amountsText(cause.held_minor))
                  : cause.kind == Kind::heuristic && cause.held_minor.empty() ? payments(cause.payments.size())  // over: it waits for a person
                  : cause.held_minor.empty() ? (cause.payments.size() == 1 ? Causes::tr("1 payment waits") : Causes::tr("%1 wait").arg(payments(cause.payments.size())))
                                             : Causes::tr("%1, %2 on hold").arg(payments(cause.payments.size()), amountsText(cause.held_minor));
     const bool turnsAway = view::turns_payments_away(view, cause);
-    if (turnsAway && words.size == Causes::tr("nothing waits")) words.size = Causes::tr("new payments are turned away");
+    if (turnsAway && !besides && cause.payments.empty()) words.size = Causes::tr("new payments are turned away");
     else if (turnsAway) words.allSize = Causes::tr("%1; new ones are turned away", "how many payments wait").arg(words.size);
     if (words.allSize.isEmpty()) words.allSize = words.size;
     if (cause.first_due_ns) words.due = Causes::tr("first due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
@@ -254,7 +266,8 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
     words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("not known since when") : words.age);
     words.detail = prospectsText(prospects);
-    words.remark = remarkOn(prospects);
+    words.setRemark(remarkOn(prospects), CauseDraft::Remark::Prospects);
+    if (words.remark.isEmpty()) words.setRemark(Causes::tr("Nothing needs forcing."), CauseDraft::Remark::NothingToForce);
     const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};
     const SafeStep deliver{Causes::tr("Deliver again"), QStringLiteral("cause.deliver")};
     const auto settle = [](const QString& label) { return QList<SafeStep>{{label, QString::fromLatin1(settle_at_desk)}}; };
@@ -278,7 +291,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.steps = {retry(Causes::tr("Ask %1 again").arg(id))};
             if (cause.said.empty() || !cause.payments.empty()) break;
             words.size = words.allSize = localized(cause.said);  // nobody is stuck, and each payment takes long
-            words.remark.clear();
+            words.setRemark({});
             words.steps.clear();
             break;
         case Kind::held_message:
@@ -286,7 +299,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.title = Causes::tr("Message held since %1").arg(since);
             words.best = Causes::tr("Best next step: release it.");
             // Of a payment that is as good as decided, the coordinator collects no votes any more.
-            if (prospects.safe < cause.payments.size()) words.remark = Causes::tr("Or abort at the coordinator while it still collects.");
+            if (prospects.safe < cause.payments.size()) words.setRemark(Causes::tr("Or abort at the coordinator while it still collects."));
             words.steps = {heal};
             break;
         case Kind::cut_link:
@@ -300,20 +313,20 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
                 break;
             }
             words.best = Causes::tr("Best next step: deliver what is decided.");
-            words.remark = Causes::tr("An order needs no link. Then heal it.");
+            words.setRemark(Causes::tr("An order needs no link. Then heal it."));
             words.steps = {{Causes::tr("Deliver"), deliver.command}, heal};
             break;
         case Kind::lock_wait:
             words.glyph = theme::Glyph::Lock;
             words.title = Causes::tr("Waiting behind a lock since %1").arg(since);
             words.best = Causes::tr("Best next step: settle the payment that holds it.");
-            words.remark.clear();
+            words.setRemark({});
             break;
         case Kind::not_delivered:
             words.glyph = theme::Glyph::Committing;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("Not delivered to %1 since %2").arg(id, since);
             words.best = Causes::tr("Best next step: deliver it again.");
-            words.remark = Causes::tr("Passing it on is not forcing.");
+            words.setRemark(Causes::tr("Passing it on is not forcing."));
             words.steps = {deliver};
             if (!cause.late && view::lacks_votes(view, cause)) fillLost(words, cause, id, since);
             break;
@@ -321,7 +334,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.glyph = theme::Glyph::Heuristic;
             words.title = Causes::tr("Forced outcomes since %1").arg(since);
             words.best = Causes::tr("Best next step: compare with the coordinator, then forget.");
-            words.remark.clear();
+            words.setRemark({});
             words.detail.clear();  // each is looked at by itself
             words.steps = settle(Causes::tr("Compare"));
             break;
@@ -329,7 +342,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.glyph = theme::Glyph::Damage;
             words.title = Causes::tr("Damage since %1").arg(since);
             words.best = Causes::tr("Best next step: compensate.");
-            words.remark.clear();
+            words.setRemark({});
             words.detail.clear();
             words.steps = settle(Causes::tr("Compensate"));
             break;
@@ -337,7 +350,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.glyph = theme::Glyph::Undetermined;
             words.title = Causes::tr("Records of %1 lost").arg(id);
             words.best = Causes::tr("Best next step: settle each payment on the Desk.");
-            words.remark.clear();
+            words.setRemark({});
             words.steps = settle(Causes::tr("Settle"));
             break;
         case Kind::not_known:
@@ -345,21 +358,21 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.title = (cause.said.empty() ? Causes::tr("Cause not known since %1") : Causes::tr("Payments slow since %1")).arg(since);
             words.best = cause.said.empty() ? Causes::tr("Best next step: see how each payment stands now.")
                                             : Causes::tr("Best next step: see in the timeline of a payment where its time goes.");
-            words.remark.clear();
+            words.setRemark({});
             break;
         case Kind::rule:
             words.glyph = theme::Glyph::Bell;
             words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it began to ring").arg(ruleTitle(cause.rule), since);
             words.size = read;
             words.best = Causes::tr("Best next step: look at the payments that it counts.");
-            words.remark.clear();
+            words.setRemark({});
             words.steps = {SafeStep{Causes::tr("Single payments"), {}}, SafeStep{Causes::tr("The rule"), QStringLiteral("watch.rules")}};
             break;
     }
     if (foreign) {
         words.title = Causes::tr("%1 has not ended these since %2").arg(id, since);
         words.best = Causes::tr("Best next step: find out how each was to end.");
-        words.remark.clear();
+        words.setRemark({});
         words.steps = settle(Causes::tr("Settle"));
     }
     if (foreign && view::settles_itself(cause.node)) fillSubscription(words, since);
@@ -371,7 +384,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     if (cause.node == view::own_node) {
         words.title = Causes::tr("Decided, not carried out since %1").arg(since);
         words.best = Causes::tr("Best next step: deliver it to the servers.");
-        words.remark = Causes::tr("Passing it on is not forcing.");
+        words.setRemark(Causes::tr("Passing it on is not forcing."));
         words.steps = {deliver};
     }
     const auto fault = view::fault_behind(view, cause);
@@ -381,18 +394,18 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
         words.glyph = theme::Glyph::Restart;
         words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 whole since %3").arg(id, peer, since) : Causes::tr("%1 back since %2").arg(id, since);
         words.best = Causes::tr("They are tried again by themselves within seconds.");
-        words.remark.clear();
+        words.setRemark({});
         words.steps = {retry(Causes::tr("Try again now"))};
         fillWhole(words, view, cause);
     }
     if (fault) fillFault(words, *fault, !cause.repaired_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
-    if (words.remark == Causes::tr("Nothing needs forcing."))
+    if (words.nothingToForce())
         if (const auto asked = std::count_if(cause.payments.begin(), cause.payments.end(), [&](const base::Xid& xid) {
                 const auto payment = view.find(xid);
                 return payment && payment->to_approve();
             }))
-            words.remark = counted(static_cast<std::uint64_t>(asked), Causes::tr("1 request to force an outcome waits for approval."),
-                                   Causes::tr("%1 requests to force an outcome wait for approval."));
+            words.setRemark(counted(static_cast<std::uint64_t>(asked), Causes::tr("1 request to force an outcome waits for approval."),
+                                    Causes::tr("%1 requests to force an outcome wait for approval.")));
     const auto others = view::waits_besides(view, cause);
     if (others.payments > 0) {
         QStringList names;
@@ -400,11 +413,11 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
         const QString all = names.join(QStringLiteral(", "));
         const QString too = others.payments == 1 ? Causes::tr("1 also waits for %1.").arg(all)
                                                  : Causes::tr("%1 also wait for %2.").arg(countText(others.payments), all);
-        const bool usual = words.remark.isEmpty() || words.remark == Causes::tr("Nothing needs forcing.");
-        words.remark = usual ? too : words.remark + u' ' + too;
+        const bool usual = words.remark.isEmpty() || words.nothingToForce();
+        words.setRemark(usual ? too : words.remark + u' ' + too);
     }
     if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("Payments") : Causes::tr("Single payments"), {}};  // three have to fit
-    words.spare = !fault && others.payments == 0 && (words.remark == Causes::tr("Nothing needs forcing.") || (cause.kind != Kind::node_down && words.remark != remarkOn(prospects)));
+    words.spare = !fault && others.payments == 0 && (words.nothingToForce() || (cause.kind != Kind::node_down && words.remarkKind == CauseDraft::Remark::Specific));
     return words;
 }
 
