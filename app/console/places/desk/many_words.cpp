@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/many_words.h"
 
-#include <QRegularExpression>
 #include <QTextLayout>
 #include <algorithm>
 #include <numeric>
@@ -70,20 +69,6 @@ bool alike(const batch::Group& one, const batch::Group& other) {
 
 bool byItself(const batch::Outcome& outcome) { return outcome.by_itself != events::Outcome::none; }
 bool isFine(const batch::Outcome& outcome) { return outcome.end == batch::End::done || byItself(outcome); }
-
-// The service says "done: delivered to B", and the column beside it says so already.
-QString textOf(const batch::Outcome& outcome) {
-    QString text = feed::localized(outcome.text);
-    if (outcome.end != batch::End::done) return text;
-    const auto colon = text.indexOf(QRegularExpression(QStringLiteral("[:：]")));
-    return colon < 0 ? QString() : text.mid(colon + 1).trimmed();
-}
-
-// The whole reason stands above, beside the verdict: a row has room for what tells one from another.
-QString beginOf(const QString& reason) {
-    static const QRegularExpression next(QStringLiteral(", and |[:;] |[，：；]"));
-    return reason.left(reason.indexOf(next));  // -1: all of it
-}
 
 }  // namespace
 
@@ -244,9 +229,9 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
         addResults(true);
     }
     std::unordered_map<std::string, QString> translated;  // thousands of rows say the same few sentences
-    const auto once = [&](const std::string& text, auto&& make) -> const QString& {
-        const auto [at, fresh] = translated.try_emplace(text);
-        if (fresh) at->second = make();
+    const auto once = [&](const Text& text) -> const QString& {
+        const auto [at, fresh] = translated.try_emplace(text.english());
+        if (fresh) at->second = feed::localized(text);
         return at->second;
     };
     QList<widgets::CellRow> rows;
@@ -266,15 +251,13 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
                 widgets::Tone::Muted};
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
-            const bool done = outcome.end == batch::End::done;
             stands = {byItself(outcome) ? tr("ended by itself") : feed::localized(base::term(batch::word(outcome.end))),
                       isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
-            why.text = once((done ? "done " : "not ") + outcome.text.english(), [&] { return textOf(outcome); });
+            why.text = once(outcome.text);
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);
-            const Text& reason = group.reasons[place->second.member->reason].first;
-            why.text = once(reason.english(), [&] { return beginOf(feed::localized(reason)); });
+            why.text = once(group.reasons[place->second.member->reason].first);
         }
         rows.append({{{reference, widgets::Tone::Reference}, amount ? amountCell(*amount) : widgets::Cell{}, stands, why},
                      widgets::RowTint::None,
