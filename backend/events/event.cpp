@@ -45,11 +45,6 @@ std::uint64_t hash_value(const Event& event) {
     return hasher.add(event.causes.size()).add(event.payload.index()).add(payload_hash(event)).value();
 }
 
-Text Note::detail() const {
-    const std::size_t colon = text.english().find(": ");
-    return colon == std::string::npos ? Text() : text.substr(colon + 2);
-}
-
 bool is_trace(const Event& event) {
     switch (event.kind) {
         case EventKind::send:

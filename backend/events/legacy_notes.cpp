@@ -331,6 +331,12 @@ NoteTopic legacy_topic(std::string_view text) {
     return consume(text, "it is ") && day_of(text) ? NoteTopic::day_began : NoteTopic::none;
 }
 
+// The released format has no field for the detail. It follows the prefix that legacy_topic() reads.
+Text Note::detail() const {
+    const std::size_t colon = text.english().find(": ");
+    return colon == std::string::npos ? Text() : text.substr(colon + 2);
+}
+
 ManagerLog legacy_manager_log(std::string_view reason) {
     constexpr std::pair<std::string_view, Outcome> prefixes[] = {
         {"its manager decided to commit", Outcome::commit},

@@ -35,7 +35,7 @@ Vote vote_of(MessageKind kind) {
 
 // Tries that are not told one by one.
 void count_tries(const Event& gap, Transaction& tx) {
-    const std::string_view what = tried_again(gap);
+    const std::string what = tried_again(gap);
     if (what.empty()) return;
     const auto times = static_cast<std::uint32_t>(gap.note()->count);
     tx.events += times - 1;  // the gap itself has been counted

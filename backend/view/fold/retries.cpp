@@ -87,15 +87,13 @@ Event gap_at(const Event& first, const std::string& text) {
 
 }  // namespace
 
-std::string_view tried_again(const Event& event) {
+std::string tried_again(const Event& event) {
     if (event.kind != EventKind::gap || event.xid.empty() || event.topic() != events::NoteTopic::retries) return {};
-    const std::string_view text = event.note()->text.english();
-    const std::size_t colon = text.find(": ");
-    return colon == text.npos ? std::string_view() : text.substr(colon + 2);
+    return event.note()->detail().english();
 }
 
 std::optional<events::MessageKind> message_tried_again(const Event& event) {
-    const std::string_view what = event.peer.empty() ? std::string_view() : tried_again(event);
+    const std::string what = event.peer.empty() ? std::string() : tried_again(event);
     if (what.empty()) return std::nullopt;
     for (int i = 1; i <= events::message_kinds; ++i)
         if (const auto kind = static_cast<events::MessageKind>(i); events::word(kind) == what) return kind;
@@ -142,7 +140,7 @@ void leave_out_tries(std::vector<Event>& events) {
         Event& event = events[i];
         const bool out = leader[i] != alone ? goes[leader[i]] : goes[i];
         if (!out) {
-            if (const auto what = tried_again(event); !what.empty()) gaps[{event.node, event.peer, std::string(what)}] = kept.size();
+            if (const auto what = tried_again(event); !what.empty()) gaps[{event.node, event.peer, what}] = kept.size();
             kept.push_back(std::move(event));
             continue;
         }

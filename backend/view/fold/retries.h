@@ -5,7 +5,7 @@
 #pragma once
 #include <cstddef>
 #include <optional>
-#include <string_view>
+#include <string>
 #include <vector>
 
 #include "base/text.h"
@@ -21,7 +21,7 @@ void leave_out_tries(std::vector<events::Event>& events);
 
 // What such a gap stands for: a message ("COMMIT", to the event's peer), "ask", or a record; empty: it is no such gap. Note.count says how
 // often, Note.duration_ns for how long. It stands where the first of them was, and has its number.
-std::string_view tried_again(const events::Event& event);
+std::string tried_again(const events::Event& event);
 std::optional<events::MessageKind> message_tried_again(const events::Event& event);
 // Of any gap, for a diagram: "411 times more: COMMIT to B", "3 events missing".
 Text gap_label(const events::Event& gap);
