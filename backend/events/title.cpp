@@ -107,10 +107,8 @@ Text note_title(const Event& event, const Note& note) {
         case EventKind::submit: return note.payment ? titled_data(kind, best_reference(*note.payment)) : titled(kind, note.text);
         case EventKind::vote: return with_detail(titled_data(kind, word(note.vote)), refusal_words(note));
         case EventKind::decide: return with_detail(titled_data(kind, word(note.outcome)), refusal_words(note));
-        case EventKind::answer: {  // the commit path stores these two words without ids
-            const Text stage = note.topic == NoteTopic::applied ? msg("applied") : msg("decided");
-            return with_detail(titled_data(kind, word(note.outcome)), note.text == stage ? stage : note.text);
-        }
+        case EventKind::answer:  // the commit path stores its word without an id
+            return with_detail(titled_data(kind, word(note.outcome)), base::term(note.text.english()));
         case EventKind::apply: return and_money(titled_data(kind, mask_account(note.account)));
         case EventKind::undo:
         case EventKind::lock:

@@ -21,12 +21,6 @@ class MessageTextTest : public QObject {
         {"backend/client/api/convert.cpp", "any_of(ended,"},
         {"app/console/places/timeline/events_model.cpp", "detail().english()).section("},
         {"backend/verify/simulation/lost_disk.cpp", "answer.text != \"0\""},
-        // The API defines the detail of a note as a part of its text.
-        {"backend/events/event.cpp", "colon = text.english().find("},
-        // These only avoid showing the same words twice, or restore the id of a stored word.
-        {"app/cli/tx/many_payments.cpp", "outcome.text.starts_with(end)"},
-        {"app/console/places/log/facts.cpp", "find(std::to_string(n.count))"},
-        {"backend/events/title.cpp", "note.text == stage"},
     };
 
     static bool is_exempt(const QString& path, const QString& line) {
@@ -39,7 +33,7 @@ class MessageTextTest : public QObject {
         static const QRegularExpression search(
             "((\\.|->)message|error_message\\(\\)|english\\(\\)|\\b(note(\\(\\))?|over|outcome|reply|answer)(\\.|->)text)\\)*"
             "(\\.(starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf|section)\\([^']| [=!]= \")"
-            "|\\b(note(\\(\\))?|over)(\\.|->)text [=!]= | [=!]= (base::)?(msg|term)\\("
+            "|\\b(note(\\(\\))?|over)(\\.|->)text [=!]= | [=!]= (\\w+::)?(msg|term|tr|localized)\\("
             "|(_with|find|contains)\\(\\w+\\.english\\(\\)\\)");
         QStringList found;
         for (const SourceFile& file : tree) {
@@ -62,7 +56,7 @@ class MessageTextTest : public QObject {
              {"if (error.message.find(\"newer\") != npos)", "qs(reply.error().message).contains(word)",
               "status.error_message().starts_with(prefix)", "event.note()->text == \"applied\"", "event.note()->text == not_known",
               "row.over->text == events::after_loss", "name.starts_with(unknown.english())", "reason.english().rfind(\": \")",
-              "qs(text.english()).section(word, 0, 0)", "why == msg(\"stopped\")"})
+              "qs(text.english()).section(word, 0, 0)", "why == msg(\"stopped\")", "words.remark == Causes::tr(\"None.\")"})
             QVERIFY2(searches({{"app/cli/x.cpp", {line}}}).size() == 1, line);
         for (const char* line : {"say(error.message);", "if (error.message.empty())", "m_links.find(envelope.message->to)"})
             QVERIFY2(searches({{"app/cli/x.cpp", {line}}}).isEmpty(), line);

@@ -155,8 +155,8 @@ struct Results {
 std::string outcome_text(const batch::Outcome& outcome) {
     if (outcome.by_itself != events::Outcome::none) return outcome.text;
     const std::string end(batch::word(outcome.end));
-    if (outcome.text.starts_with(end)) return outcome.text;
-    return outcome.text.empty() ? end : end + ": " + outcome.text.english();
+    if (outcome.text.empty()) return end;
+    return outcome.end == End::done ? outcome.text.english() : end + ": " + outcome.text.english();
 }
 
 void add(Results& results, const Context& context, const batch::Group& group, std::size_t index, const batch::Outcome& outcome,

@@ -227,7 +227,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
     events::Note note;
     note.outcome = answer.outcome;
     note.refusal = answer.refusal;
-    note.text = base::verbatim(answer.applied ? "applied" : "decided");
+    note.text = base::verbatim(answer.applied ? translatable("applied") : translatable("decided"));
     if (answer.applied) note.topic = events::NoteTopic::applied;
     observe(key.xid, events::EventKind::answer, std::move(note), instance.released_by, token, outputs);
     const bool scheduled = m_scheduled.waiting() > 0 && key.coordinator && instance.key;

@@ -518,14 +518,14 @@ QWidget* CasePane::makeEvidence() {
     lines->addWidget(whole);
     auto* pane = new widgets::Pane(tr("Evidence"), body, m_case);
     pane->head()->setRemark(tr("durable facts only"));
-    m_tab = new widgets::SegmentedControl(
-        {tr("Evidence"), m_servers ? tr("At the servers") : tr("Money"), tr("Events"), tr("References"), tr("History")}, pane);
+    const QStringList titles{tr("Evidence"), m_servers ? tr("At the servers") : tr("Money"), tr("Events"), tr("References"), tr("History")};
+    m_tab = new widgets::SegmentedControl(titles, pane);
     m_tab->setObjectName(QStringLiteral("caseTab"));
     m_tab->setAccessibleName(tr("What to show of this payment"));
     pane->head()->addRight(m_tab);
-    connect(m_tab, &widgets::SegmentedControl::currentChanged, this, [this, pane](int tab) {
+    connect(m_tab, &widgets::SegmentedControl::currentChanged, this, [this, pane, titles](int tab) {
         m_stack->setCurrentIndex(tab);
-        pane->head()->setTitle(tab == Money ? m_tab->label(tab) : m_tab->label(tab).section(u' ', 0, 0));
+        pane->head()->setTitle(titles.value(tab));
         pane->head()->setRemark(tab == Evidence && !m_narrow ? tr("durable facts only") : QString());
         refresh();
     });

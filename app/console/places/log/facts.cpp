@@ -366,7 +366,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
             parts << forPeople(e);
         else if (n.refusal != events::Refusal::none)
             parts << Words::tr("reason \"%1\"").arg(termText(n.refusal));
-        if (e.kind == EventKind::restart && n.text.english().find(std::to_string(n.count)) == std::string::npos) parts << feed::counted(n.count, Words::tr("1 record replayed"), Words::tr("%1 records replayed"));
+        if (e.kind == EventKind::restart && (n.text.empty() || n.count == 0)) parts << feed::counted(n.count, Words::tr("1 record replayed"), Words::tr("%1 records replayed"));
         if (e.kind == EventKind::gap) parts << (n.topic == events::NoteTopic::folded || !view::tried_again(e).empty() ? feed::counted(n.count, Words::tr("1 event"), Words::tr("%1 events")) : feed::counted(n.count, Words::tr("1 event missing"), Words::tr("%1 events missing")));
         if (e.kind == EventKind::vote && n.vote == events::Vote::yes) parts << Words::tr("in doubt from the durable record on");
         if (n.order) parts << byText(*n.order);
