@@ -3,11 +3,13 @@
 #include "cluster/node/life.h"
 
 #include <QTemporaryDir>
+#include <algorithm>
 #include <future>
 
 #include "cluster/config/options.h"
 #include "storage/disk/vfs_shim.h"
 #include "support/test_main.h"
+#include "support/transfer.h"
 
 using namespace indoubt;
 using namespace std::chrono_literals;
@@ -26,6 +28,7 @@ class OneLife {
         options.environment = environment;
         cluster::LifeSettings settings{{}, path("A.db"), listen.empty() ? "unix:" + path("A.sock") : std::move(listen), std::string(64, 'a'), failing, clock, faults, {}, {}, {}};
         settings.core.self = NodeId::of("A");
+        settings.core.inquiry_first_ms = inquiry_first_ms;
         settings.core.shape = std::make_shared<const events::ClusterShape>(cluster::make_shape(options, 3));
         settings.ended = [this](base::Incarnation, const std::string&, bool) { over.set_value(); };
         settings.linked = [](NodeId) {};
@@ -45,6 +48,7 @@ class OneLife {
         });
     }
 
+    std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
     QTemporaryDir directory;
     cluster::HostClock clock;
     runtime::FaultBox faults;
@@ -108,6 +112,59 @@ class LifeTest : public QObject {
         QVERIFY((*life)->request(runtime::OperatorOrder{}, [](const runtime::OutAnswer&) {}).ok());
         (*life)->finish("it is enough", false);
         QCOMPARE(failed, static_cast<int>(taken));  // whoever was taken in hears of the end
+    }
+
+    // The inquiry timer is an hour long, so only the new link can cause the second inquiry.
+    void a_branch_that_has_backed_off_asks_when_the_link_to_its_coordinator_is_up() {
+        const NodeId branch = NodeId::of("A"), coordinator = NodeId::of("T");
+        OneLife one;
+        one.inquiry_first_ms = 3'600'000;
+        auto opened = one.open();
+        QVERIFY(opened.ok());
+        cluster::Life& life = **opened;
+        const auto shape = life.core().config().shape;
+        const std::string address = "unix:" + one.path("T.sock");
+        life.network().connect(coordinator, address, true);
+        life.go();
+        const auto succeeds = [&](auto request) {
+            auto answer = life.ask(std::move(request));
+            return answer && answer->get().code == base::ErrorCode::ok;
+        };
+        const base::Xid xid{coordinator, 1, 1, shape->tag()};
+        const auto sent = [&](events::MessageKind kind) {
+            const auto is_sent = [kind](const events::Event& event) { return event.kind == events::EventKind::send && event.message()->kind == kind; };
+            return static_cast<int>(std::ranges::count_if(one.hub.events_of(xid), is_sent));
+        };
+
+        runtime::OpenAccounts accounts;
+        accounts.lines.push_back({"A-1", "Mara Lindholm", base::Currency::of("EUR"), 1000, -1});
+        QVERIFY(succeeds(accounts));
+        auto prepare = std::make_shared<events::Message>();
+        prepare->kind = events::MessageKind::prepare;
+        prepare->xid = xid;
+        prepare->from = coordinator;
+        prepare->to = branch;
+        prepare->from_incarnation = 1;
+        prepare->to_incarnation = life.incarnation();
+        prepare->enrolled = {{branch, true, life.incarnation()}, {NodeId::of("B"), true, 1}};
+        prepare->payment = std::make_shared<const events::Payment>(events::branch_of(*tests::transfer("INV-1", "A", "A-1", "B", "B-1", 100), branch));
+        QVERIFY(life.post(events::Envelope{prepare, {}, 1, false}));
+        QTRY_COMPARE_WITH_TIMEOUT(sent(events::MessageKind::vote_yes), 1, 60'000);
+        runtime::OperatorOrder retry{};  // It causes the first inquiry, after which the branch backs off.
+        retry.xid = xid;
+        retry.kind = commit::OrderKind::retry;
+        QVERIFY(succeeds(retry));
+        QTRY_COMPARE_WITH_TIMEOUT(sent(events::MessageKind::inquiry), 1, 60'000);
+
+        struct Silent : transport::Receiver {
+            void received(std::vector<events::Envelope>&&) override {}
+            void connected(NodeId, base::Incarnation) override {}
+            void rejected(const std::string&) override {}
+        } silent;
+        const auto peer = transport::PeerNetwork::start({coordinator, 2, shape->name, std::string(64, 'a'), address}, silent);
+        QVERIFY(peer.ok());
+        life.network().hurry(coordinator);
+        QTRY_COMPARE_WITH_TIMEOUT(sent(events::MessageKind::inquiry), 2, 60'000);
     }
 
     void a_node_that_cannot_listen_is_told_as_down() {
