@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
 // Who did what, when and why, as `indoubtctl audit` tells it: everything that a person can order, before and after the daemon was killed.
+#include <algorithm>
+
 #include "cli/process.h"
+#include "client/api/operator_client.h"
 #include "formats/unpack.h"
 #include "support/test_main.h"
 
@@ -194,10 +197,17 @@ class AuditTest : public QObject {
         const Answer gone = daemon.ctl({"parked", "withdraw", "RENT-7", "--reason", "paid in cash"});
         QVERIFY2(gone.code == 0, gone.text());
         QCOMPARE(daemon.ctl({"tx", "list"}).code, 0);
-        for (int i = 0; i < 5; ++i) {
-            QCOMPARE(actions(orders(daemon)), (QStringList{"withdraw parked", "pay"}));
-            QTest::qWait(100);
-        }
+        const QStringList expected{"withdraw parked", "pay"};
+        QCOMPARE(actions(orders(daemon)), expected);
+        const auto reader = indoubt::client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}}).value();
+        const auto has_withdrawal = [&](const char* manager) {
+            const auto log = reader->records(indoubt::base::NodeId::of(manager), 1, 1000);
+            return log && std::ranges::any_of(*log, [](const indoubt::events::Event& event) {
+                       return event.record() && event.record()->kind == indoubt::events::RecordKind::scheduled_over;
+                   });
+        };
+        for (const char* manager : {"T", "T2", "T3"}) QTRY_VERIFY2_WITH_TIMEOUT(has_withdrawal(manager), manager, 60'000);
+        QCOMPARE(actions(orders(daemon)), expected);  // The audit reads every record that is on disk.
     }
 };
 

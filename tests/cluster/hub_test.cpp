@@ -18,8 +18,9 @@ namespace {
 
 struct Clock {
     std::atomic<std::int64_t> ns{1000};
+    std::atomic<int> reads{0};
     std::function<std::int64_t()> reader() {
-        return [this] { return ns.load(); };
+        return [this] { return ++reads, ns.load(); };
     }
 };
 
@@ -151,7 +152,9 @@ class HubTest : public QObject {
         a.push({event_at("A", 1, 1050), event_at("A", 2, 1150)});
         a.idle();
         QTRY_COMPARE(hub.next_index(), std::uint64_t{1});
-        QTest::qWait(20);
+        const int reads = clock.reads;
+        QTRY_VERIFY(clock.reads >= reads + 2);  // Each cycle begins by reading the clock, so a whole further cycle has run.
+        QCOMPARE(hub.watermark(), std::int64_t{1100});
         QCOMPARE(hub.next_index(), std::uint64_t{1});
         b.push({event_at("B", 1, 1120)});
         b.idle();

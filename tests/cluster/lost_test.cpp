@@ -4,6 +4,7 @@
 // acknowledged without having been booked, or made a second time.
 #include <algorithm>
 
+#include "cluster/inquiries.h"
 #include "cluster/node_files.h"
 #include "storage/backup/verify.h"
 #include "support/test_main.h"
@@ -155,7 +156,7 @@ class LostTest : public QObject {
                                              [](const auto& branch) { return branch.phase == view::BranchPhase::prepared; });
         };
         QVERIFY(live.until(paid->xid, in_doubt));
-        QTest::qWait(500);
+        QVERIFY(tests::until_branches_ask_again(live, paid->xid));
         QVERIFY(live.until(paid->xid, in_doubt));  // nobody presumes anything
         client::OrderRequest order;
         order.xid = paid->xid;
@@ -213,8 +214,8 @@ class LostTest : public QObject {
         const std::int64_t now = live.posted(tests::mara_account);
         live.stop();  // once: a restart finds it in the log
         QVERIFY(live.start().ok());
-        QTest::qWait(300);
-        QCOMPARE(live.posted(tests::mara_account), now);
+        QVERIFY(pays_again(live, "RESTARTED"));  // A votes YES only when it has nothing left to repair.
+        QCOMPARE(live.posted(tests::mara_account), now - 100);
     }
 
     void a_participant_without_a_copy_says_whose_openings_are_gone() {

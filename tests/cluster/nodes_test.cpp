@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "cluster/inquiries.h"
 #include "support/live_cluster.h"
 #include "view/filter/filter.h"
 #include "view/store/history.h"
@@ -24,14 +25,16 @@ class NodesTest : public QObject {
   private slots:
     void a_suspended_node_answers_nothing_and_goes_on_where_it_stood() {
         tests::LiveCluster live;
-        QVERIFY(live.start().ok());
+        auto options = live.options();
+        options.prepare_timeout_ms = 600'000;
+        QVERIFY(live.start(options).ok());
         auto paused = live.client().node(NodeId::of("B"), NodeAction::pause, "Ana");
         QVERIFY(paused.ok());
         QCOMPARE(paused->state, std::string("suspended"));
         auto submitted = live.client().submit(tests::story_payment("SLEEPY"), std::nullopt, Wait::none);
         QVERIFY(submitted.ok());
-        QVERIFY(live.until(submitted->xid, [](const view::Transaction& t) { return t.branch(NodeId::of("B")) != nullptr; }));
-        QTest::qWait(300);
+        QVERIFY(live.until(submitted->xid, [](const view::Transaction& t) { return t.branch(NodeId::of("B")) && std::ranges::count_if(t.branches, &view::Branch::in_doubt) >= 2; }, 60'000));
+        QVERIFY(tests::until_branches_ask_again(live, submitted->xid));
         auto shown = live.show(submitted->xid);
         QVERIFY(shown);
         QVERIFY(shown->decision == events::Outcome::none);

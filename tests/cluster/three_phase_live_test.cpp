@@ -3,6 +3,7 @@
 // themselves. It acts on reports alone: a coordinator that is only slow is waited for.
 #include <atomic>
 
+#include "cluster/inquiries.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -40,9 +41,10 @@ std::int64_t held(tests::LiveCluster& live) {
 class ThreePhaseLiveTest : public QObject {
     Q_OBJECT
 
-    static bool started(tests::LiveCluster& live) {
+    static bool started(tests::LiveCluster& live, std::int64_t prepare_timeout_ms = cluster::ClusterOptions().prepare_timeout_ms) {
         cluster::ClusterOptions options = live.options();
         options.protocol = {"3pc", false};
+        options.prepare_timeout_ms = prepare_timeout_ms;
         return live.start(options).ok();
     }
 
@@ -92,15 +94,17 @@ class ThreePhaseLiveTest : public QObject {
 
     void a_coordinator_that_is_only_suspended_is_not_reported_and_is_waited_for() {
         tests::LiveCluster live;
-        QVERIFY(started(live));
+        QVERIFY(started(live, 600'000));
         const std::int64_t before = live.posted(payer);
         QVERIFY(live.client().add_fault("hold YES from C to T", "Ana").ok());
         std::atomic<bool> told{false};
         auto session = live.client().submit_session();
         session->submit(tests::story_payment("INV-2042", amount, 10), Wait::applied, [&](const base::Result<client::SubmitReply>&) { told = true; });
         QTRY_COMPARE(in_doubt(live), std::uint64_t{3});
+        const auto xid = live.client().resolve_reference("INV-2042");
+        QVERIFY2(xid.ok(), xid.ok() ? "" : xid.error().message.c_str());
         QVERIFY(live.client().node(NodeId::of("T"), NodeAction::pause, "Ana").ok());
-        QTest::qWait(1000);  // several rounds of inquiries
+        QVERIFY(tests::until_branches_ask_again(live, *xid));
         QCOMPARE(in_doubt(live), std::uint64_t{3});
         QCOMPARE(held(live), amount);
         QVERIFY(live.client().node(NodeId::of("T"), NodeAction::resume, "Ana").ok());

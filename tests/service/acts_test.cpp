@@ -2,6 +2,9 @@
 // Orders that reach some nodes and not others, and keys that come twice.
 #include "service/grpc/acts.h"
 
+#include <unistd.h>
+
+#include <fstream>
 #include <thread>
 
 #include "service/fake_host.h"
@@ -21,6 +24,14 @@ using tests::FakeHost;
 namespace {
 
 Status status_of(const base::Result<>& result) { return result ? Status::OK : transport::to_status(result.error()); }
+
+// True if this thread of the process is blocked, for example on a condition variable.
+bool thread_is_blocked(pid_t thread) {
+    std::ifstream status("/proc/self/task/" + std::to_string(thread) + "/status");
+    for (std::string line; std::getline(status, line);)
+        if (line.starts_with("State:\tS")) return true;
+    return false;
+}
 
 Status order_as_owner(FakeHost& host, const v1::OrderRequest& request, v1::OrderReply& reply) {
     const operators::Users users("sandbox");
@@ -405,11 +416,16 @@ class ActsTest : public QObject {
         });
         while (!at_work) std::this_thread::yield();
         std::string got;
-        std::thread second([&] { got = table.run("key", "request", [] { return answer(ErrorCode::ok, "second"); }).reply.value(); });
-        QTest::qWait(20);
+        std::atomic<pid_t> caller{0};
+        std::thread second([&] {
+            caller = ::gettid();
+            got = table.run("key", "request", [] { return answer(ErrorCode::ok, "second"); }).reply.value();
+        });
+        const bool waited = QTest::qWaitFor([&] { return thread_is_blocked(caller); }, 60'000);
         go_on = true;
         first.join();
         second.join();
+        QVERIFY(waited);
         QCOMPARE(got, std::string("first"));
     }
 };

@@ -2,6 +2,8 @@
 #include "storage/log/sqlite_log.h"
 
 #include <QTemporaryDir>
+#include <atomic>
+#include <thread>
 
 #include "base/turn.h"
 #include "storage/log_support.h"
@@ -12,6 +14,39 @@ namespace indoubt {
 
 using tests::sample_record;
 using tests::WaitedLog;
+
+namespace {
+
+// Blocks the writer thread in the first sync after `bytes` have been written. It must outlive the log.
+class HeldSync : public storage::DiskRecorder {
+  public:
+    explicit HeldSync(std::size_t bytes) : m_bytes(bytes) {}
+    bool reached() const { return m_reached; }
+
+    // The sync returns only after the log has begun to stop, which shows in that it ignores a further record.
+    void abandon(WaitedLog& log) {
+        const std::jthread crash([&] { log.log().abandon(); });
+        for (std::uint64_t lsn = log.log().stats().appended_lsn; log.log().stats().appended_lsn == lsn; std::this_thread::yield()) log.append_samples(++lsn);
+        m_released = true;
+        m_released.notify_all();
+    }
+
+    void wrote(const std::string&, std::int64_t, std::string_view bytes) override { m_written += bytes.size(); }
+    void truncated(const std::string&, std::int64_t) override {}
+    void removed(const std::string&) override {}
+    void synced(const std::string&) override {
+        if (m_written < m_bytes) return;
+        m_reached = true;
+        m_released.wait(false);
+    }
+
+  private:
+    const std::size_t m_bytes;
+    std::size_t m_written = 0;
+    std::atomic<bool> m_reached{false}, m_released{false};
+};
+
+}  // namespace
 
 class SqliteLogTest : public QObject {
     Q_OBJECT
@@ -96,16 +131,17 @@ class SqliteLogTest : public QObject {
         const std::string path = fresh();
         std::uint64_t reported = 0;
         {
+            HeldSync sync(1);
             storage::LogOptions options;
             options.vfs = std::make_shared<storage::VfsShim>();
             WaitedLog log(path, options);
             log.append_samples(3);
             QVERIFY(log.wait_synced(3));
-            options.vfs->set_sync_delay_ms(400);
+            options.vfs->record(&sync);
             log.append_samples(7);     // in flight, in a slow sync
-            QTest::qWait(150);
+            QTRY_VERIFY_WITH_TIMEOUT(sync.reached(), 60'000);
             log.append_samples(1003);  // queued behind it
-            log.log().abandon();
+            sync.abandon(log);
             reported = log.synced_lsn();
             QCOMPARE(reported, 3u);
             QCOMPARE(log.syncs().back().lsn, 3u);  // abandon() has joined the writer thread, so no report can follow.
@@ -257,16 +293,17 @@ class SqliteLogTest : public QObject {
             state.push_back(std::make_shared<const events::Record>(record));
         }
         {
+            HeldSync sync(500'000);  // a few parts of the snapshot's 20 MB
             storage::LogOptions options;
             options.vfs = std::make_shared<storage::VfsShim>();
             WaitedLog log(path, options);
             log.append_samples(103);
             QVERIFY(log.wait_synced(103));
-            options.vfs->set_sync_delay_ms(5);
+            options.vfs->record(&sync);
             log.log().snapshot(103, state);
-            QTest::qWait(40);
+            QTRY_VERIFY_WITH_TIMEOUT(sync.reached(), 60'000);
+            sync.abandon(log);
             QCOMPARE(log.log().stats().snapshot_lsn, 0u);
-            log.log().abandon();
         }
         WaitedLog again(path);
         QVERIFY(again.ok() && again.recovered().snapshot.empty());
