@@ -31,9 +31,11 @@ class RangeSource final : public summary::Source {
     Result<> tallies(summary::Span begun, const summary::VisitTally& visit) override {
         return m_reading.file() ? m_reading.checked(read_model::scan_tallies(*m_reading.file(), begun, visit)) : base::Ok{};
     }
-    Result<> actions(summary::Span span, const std::function<void(view::GivenOrder)>& visit) override {
-        const auto read = read_audit(m_host, m_reading, {.range = {span.from_hlc, {span.until_hlc + 1, {}, 0, 0}}}, visit);
-        return read ? Result<>(base::Ok{}) : read.error();
+    Result<std::uint64_t> actions(summary::Span span, bool submissions, const std::function<void(view::GivenOrder)>& visit) override {
+        if (!m_reading.file()) return std::uint64_t{0};
+        const read_model::ActionRange range{span.from_hlc, {span.until_hlc + 1, {}, 0, 0}, read_model::ActionTopic::any, submissions};
+        if (const auto read = read_audit(m_host, m_reading, {range}, visit); !read) return read.error();
+        return m_reading.checked(read_model::count_actions(*m_reading.file(), span.from_hlc, span.until_hlc));
     }
     Result<> alerts(const summary::VisitEvent& visit) override {
         if (!m_reading.file()) return base::Ok{};

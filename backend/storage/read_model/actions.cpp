@@ -6,11 +6,14 @@
 #include "base/text.h"
 #include "events/notes.h"
 #include "events/order_record.h"
+#include "storage/read_model/schema.h"
 #include "storage/tables/sqlite.h"
 #include "wire/codec.h"
 
 namespace indoubt::read_model {
 namespace {
+
+constexpr std::int64_t submission_topic = -1;  // in neither partial index, because almost all rows can be submissions
 
 ActionTopic action_topic(const events::Record& record) {
     if (record.kind != events::RecordKind::order || !record.order) return ActionTopic::any;
@@ -37,7 +40,8 @@ Result<> write_actions(storage::Connection& connection, std::span<const events::
         insert->bind(1, event.hlc);
         insert->bind(2, node);
         insert->bind(3, static_cast<std::int64_t>(event.lsn));
-        insert->bind(4, static_cast<std::int64_t>(action_topic(*event.record())));
+        const bool submission = event.record()->kind == events::RecordKind::begin;
+        insert->bind(4, submission ? submission_topic : static_cast<std::int64_t>(action_topic(*event.record())));
         if (agreed.empty())
             insert->bind_null(5);
         else
@@ -51,8 +55,11 @@ Result<> write_actions(storage::Connection& connection, std::span<const events::
 Result<> scan_actions(Snapshot& snapshot, const ActionRange& range, const VisitAction& visit) {
     storage::Connection& connection = snapshot.connection();
     const bool all_topics = range.topic == ActionTopic::any;
-    const std::string sql = std::string("SELECT event FROM action WHERE hlc BETWEEN ?1 AND ?2 AND (hlc < ?2 OR node < ?3)") +
-                            (all_topics ? "" : " AND topic != 0 AND topic = ?4") + " ORDER BY hlc DESC, node DESC, lsn DESC";
+    const std::string rows = !all_topics         ? "action_topic WHERE topic > 0 AND topic = ?4 AND"
+                             : range.submissions ? "action_time WHERE"
+                                                 : "action_without_submissions WHERE topic >= 0 AND";
+    const std::string sql = "SELECT event FROM action INDEXED BY " + rows +
+                            " hlc BETWEEN ?1 AND ?2 AND (hlc < ?2 OR node < ?3) ORDER BY hlc DESC, node DESC, lsn DESC";
     auto select = storage::Statement::prepare(connection, sql.c_str());
     if (!select) return select.error();
     const std::string node = range.before.node.name();
@@ -70,6 +77,15 @@ Result<> scan_actions(Snapshot& snapshot, const ActionRange& range, const VisitA
         if (!visit(*event)) break;
     }
     return base::Ok{};
+}
+
+Result<std::uint64_t> count_actions(Snapshot& snapshot, std::int64_t from_hlc, std::int64_t until_hlc) {
+    auto select = prepare_sql(snapshot.connection(), "SELECT count(*) FROM action WHERE hlc BETWEEN ?1 AND ?2");
+    if (!select) return select.error();
+    select->bind(1, from_hlc);
+    select->bind(2, until_hlc);
+    if (select->step() != storage::Statement::Step::row) return file_error(snapshot.connection());
+    return static_cast<std::uint64_t>(select->number(0));
 }
 
 }  // namespace indoubt::read_model

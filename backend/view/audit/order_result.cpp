@@ -88,20 +88,21 @@ bool needs_payment(const GivenOrder& order) {
            std::ranges::any_of(reported_by_payment, [&](OrderKind kind) { return order.action == events::word(kind); });
 }
 
-// How a payment that somebody made has ended is what became of their order.
-Became paid_result(const Transaction& payment) {
-    if (payment.open()) return became::pending;
-    return payment.state == PaymentState::committed ? became::paid : became::not_paid;
-}
-
 }  // namespace
+
+Text submission_result(events::Outcome outcome) {
+    return base::term(outcome == Outcome::none ? became::pending : outcome == Outcome::commit ? became::paid : became::not_paid);
+}
 
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
     if (is_refused(order)) return base::term(became::refused);
     // Of a payment that is long over the view may know one remark: that says nothing of how it ended.
     if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return base::term(became::not_known);
     if (!payment) return order.outcome.empty() ? base::term(became::done) : order.outcome;  // what was set, or until when it is kept
-    if (order.facts.action_kind == events::ActionKind::pay) return base::term(paid_result(*payment));
+    if (order.facts.action_kind == events::ActionKind::pay)
+        return submission_result(payment->open()                             ? Outcome::none
+                                 : payment->state == PaymentState::committed ? Outcome::commit
+                                                                             : Outcome::abort);
     if (order.facts.kind == events::NoteKind::request || order.facts.kind == events::NoteKind::approval)
         return base::term(request_result(order, *payment, events));
     return base::term(machine_result(order, *payment));

@@ -11,13 +11,15 @@
 #include <vector>
 
 #include "view/summary/range_summary.h"
+#include "view/summary/tally.h"
 
 namespace indoubt::summary {
 
 class ActionLines {
   public:
     void add(const view::GivenOrder& order);  // newest first
-    Actions result() const;
+    // `submitters`: a line for each, in place of submissions that were not added. The caller sets `records`.
+    Actions result(const std::vector<Submitter>& submitters = {}) const;
 
   private:
     struct Group {
@@ -35,7 +37,6 @@ class ActionLines {
     std::deque<Group> m_groups;  // the newest ones
     std::map<Key, Group*> m_current;
     bool m_more = false;
-    std::uint64_t m_records = 0;
 };
 
 }  // namespace indoubt::summary

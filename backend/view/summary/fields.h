@@ -179,11 +179,22 @@ constexpr void visit_fields(V& v, In<V, Second>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, Submitter>& x) {
+    v.text(1, "user", x.user);
+    v.fixed(2, "first_hlc", x.first_hlc);
+    v.text(3, "first_reference", x.first_reference);
+    v.number(4, "committed", x.committed);
+    v.number(5, "aborted", x.aborted);
+    v.number(6, "open", x.open);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Tally>& x) {
     v.list(1, "totals", x.totals, entries_most);
     v.list(2, "seconds", x.seconds, entries_most);
     v.fixed(3, "first_begun_hlc", x.first_begun_hlc);
     v.fixed(4, "last_ended_hlc", x.last_ended_hlc);
+    v.list(5, "submitters", x.submitters, entries_most);
 }
 
 }  // namespace indoubt::summary

@@ -25,7 +25,9 @@ class Source {
     // The ordinary payments in consecutive parts of the range, oldest first. `from_hlc` is where the part starts.
     virtual base::Result<> tallies(Span begun, const VisitTally& visit) = 0;
 
-    virtual base::Result<> actions(Span span, const std::function<void(view::GivenOrder)>& visit) = 0;  // newest first
+    // Newest first. Without `submissions`, it skips those that a tally counts (Submitter). The result is the number of records in the
+    // range, including the skipped ones.
+    virtual base::Result<std::uint64_t> actions(Span span, bool submissions, const std::function<void(view::GivenOrder)>& visit) = 0;
     virtual base::Result<> alerts(const VisitEvent& visit) = 0;                 // the records of all alerts, newest first
     virtual base::Result<> rejections(Span span, const VisitEvent& visit) = 0;  // oldest first; see view::turned_away()
     virtual std::vector<events::Event> records_of(const base::Xid& xid) = 0;

@@ -42,18 +42,15 @@ void keep_first(std::vector<view::Transaction>& first, const view::Transaction& 
     if (first.size() > most) first.pop_back();
 }
 
-void add_totals(std::vector<Total>& totals, const Tally& tally) {
-    for (const Total& total : tally.totals) figure_in(totals, total.outcome, total.refusal).add(total.figure);
-}
-
 class PaymentPass {
   public:
-    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, RangeSummary& result)
+    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, RangeSummary& result, std::vector<Submitter>& submitters)
         : m_source(source),
           m_nodes(cluster.nodes),
           m_span(span),
           m_now_hlc(now_hlc),
           m_result(result),
+          m_submitters(submitters),
           m_breaks(cluster.breaks),
           m_by_time(m_breaks),
           m_flow(span) {}
@@ -63,7 +60,7 @@ class PaymentPass {
         const auto each_tally = [this](std::int64_t from_hlc, const Tally& tally) {
             m_flow.close_before(from_hlc);
             m_flow.add(tally);
-            add_totals(m_result.totals, tally);
+            add_totals(tally);
         };
         if (auto read = m_source.notable({0, m_span.until_hlc}, m_span.from_hlc, each); !read) return read;
         if (auto read = m_source.ordinary({m_span.from_hlc - ordinary_ns, m_span.from_hlc - 1}, each); !read) return read;
@@ -103,7 +100,7 @@ class PaymentPass {
         Tally tally;
         tally.add(payment);
         m_flow.add(tally);
-        if (payment.begun_hlc >= m_span.from_hlc) add_totals(m_result.totals, tally);
+        if (payment.begun_hlc >= m_span.from_hlc) add_totals(tally);
         const std::int64_t commit = committed_hlc(payment);
         if (payment.open() && commit != 0 && commit >= m_span.from_hlc && commit <= m_span.until_hlc) ++m_unbooked;
 
@@ -111,6 +108,11 @@ class PaymentPass {
         for (const std::size_t place : outages) m_breaks[place].waited.add(payment);
         if (outages.size() > 1) ++m_result.for_several;
         if (unexplained(payment)) m_kept.add(pointer, m_now_hlc, waited, outages.size() == 1);
+    }
+
+    void add_totals(const Tally& tally) {
+        for (const Total& total : tally.totals) figure_in(m_result.totals, total.outcome, total.refusal).add(total.figure);
+        for (const Submitter& submitter : tally.submitters) add_submitter(m_submitters, submitter);
     }
 
     void add_waited(const view::TransactionPtr& payment) {
@@ -204,6 +206,7 @@ class PaymentPass {
     const Span m_span;
     const std::int64_t m_now_hlc;
     RangeSummary& m_result;
+    std::vector<Submitter>& m_submitters;
     std::vector<PastCause> m_breaks;
     BreaksByTime m_by_time;
     FlowCounter m_flow;
@@ -232,18 +235,31 @@ base::Result<> add_transactions(RangeSummary& result, Source& source, const Clus
     return base::Ok{};
 }
 
+// Reading a submission also reads its payment. If there are many, each user gets one line from the tallies instead.
+base::Result<> add_actions(RangeSummary& result, Source& source, Span span, const std::vector<Submitter>& submitters) {
+    constexpr std::uint64_t submissions_read_most = 1000;
+    std::uint64_t submissions = 0;
+    for (const Submitter& submitter : submitters) submissions += submitter.payments();
+    const bool few = submissions <= submissions_read_most;
+    ActionLines lines;
+    const auto records = source.actions(span, few, [&](const view::GivenOrder& action) { lines.add(action); });
+    if (!records) return records.error();
+    result.actions = few ? lines.result() : lines.result(submitters);
+    result.actions.records = *records;
+    return base::Ok{};
+}
+
 }  // namespace
 
 base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc) {
     RangeSummary result;
     result.databases = cluster.nodes.shape() && view::has_databases(*cluster.nodes.shape());
+    std::vector<Submitter> submitters;
     const auto counted =
-        result.databases ? add_transactions(result, source, cluster, span) : PaymentPass(source, cluster, span, now_hlc, result).run();
+        result.databases ? add_transactions(result, source, cluster, span) : PaymentPass(source, cluster, span, now_hlc, result, submitters).run();
     if (!counted) return counted.error();
     if (auto read = add_steps(result, source, cluster.marks, span); !read) return read.error();
-    ActionLines lines;
-    if (auto read = source.actions(span, [&](const view::GivenOrder& order) { lines.add(order); }); !read) return read.error();
-    result.actions = lines.result();
+    if (auto read = add_actions(result, source, span, submitters); !read) return read.error();
     return result;
 }
 

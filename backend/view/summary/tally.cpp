@@ -5,6 +5,8 @@
 #include <limits>
 #include <utility>
 
+#include "events/order_record.h"
+
 namespace indoubt::summary {
 
 namespace {
@@ -44,6 +46,21 @@ Figure& figure_in(std::vector<Total>& totals, events::Outcome outcome, events::R
     return place->figure;
 }
 
+void add_submitter(std::vector<Submitter>& submitters, const Submitter& added) {
+    const auto place = std::ranges::lower_bound(submitters, added.user, {}, &Submitter::user);
+    if (place == submitters.end() || place->user != added.user) {
+        submitters.insert(place, added);
+        return;
+    }
+    if (added.first_hlc < place->first_hlc) {
+        place->first_hlc = added.first_hlc;
+        place->first_reference = added.first_reference;
+    }
+    place->committed += added.committed;
+    place->aborted += added.aborted;
+    place->open += added.open;
+}
+
 void Tally::add(const view::Transaction& payment) {
     using events::Outcome;
     const Outcome outcome = payment.open()                                   ? Outcome::none
@@ -52,6 +69,11 @@ void Tally::add(const view::Transaction& payment) {
     first_begun_hlc = totals.empty() ? payment.begun_hlc : std::min(first_begun_hlc, payment.begun_hlc);
     last_ended_hlc = std::max(last_ended_hlc, end_of(payment));
     figure_in(totals, outcome, outcome == Outcome::abort ? payment.refusal : events::Refusal::none).add(payment);
+    if (const auto& content = payment.payment; content && events::made_by_hand(*content) && content->execution_date.empty()) {
+        Submitter one{content->by, payment.begun_hlc, events::best_reference(*content)};
+        ++(outcome == Outcome::commit ? one.committed : outcome == Outcome::abort ? one.aborted : one.open);
+        add_submitter(submitters, one);
+    }
 
     const std::int64_t commit = committed_hlc(payment);
     if (commit == 0 && payment.decision != Outcome::abort && payment.open()) return;

@@ -2,6 +2,7 @@
 // The totals of a set of payments, and their decisions and latencies by second. Its size does not depend on the number of payments.
 #pragma once
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "view/summary/range_summary.h"
@@ -23,8 +24,20 @@ struct Second {
     std::vector<Bin> latency = {};
 };
 
+// The payments that one user submitted. Rows of a file and scheduled payments do not count, because their actions are other records.
+struct Submitter {
+    std::string user;
+    std::int64_t first_hlc = 0;
+    std::string first_reference = {};
+    std::uint64_t committed = 0, aborted = 0, open = 0;
+
+    std::uint64_t payments() const { return committed + aborted + open; }
+};
+void add_submitter(std::vector<Submitter>& submitters, const Submitter& added);  // keeps one entry per user, ordered by name
+
 struct Tally {
     std::vector<Total> totals;
+    std::vector<Submitter> submitters;
     std::vector<Second> seconds;                           // ascending
     std::int64_t first_begun_hlc = 0, last_ended_hlc = 0;  // an open payment ends at the largest time
 

@@ -65,10 +65,14 @@ class RecordedCluster : public FakeCluster, private summary::Source {
         }
         return base::Ok{};
     }
-    base::Result<> actions(summary::Span span, const std::function<void(view::GivenOrder)>& visit) override {
-        for (const view::GivenOrder& order : given)
-            if (within(span, order.hlc)) visit(order);
-        return base::Ok{};
+    base::Result<std::uint64_t> actions(summary::Span span, bool submissions, const std::function<void(view::GivenOrder)>& visit) override {
+        std::uint64_t records = 0;
+        for (const view::GivenOrder& order : given) {
+            if (!within(span, order.hlc)) continue;
+            ++records;
+            if (submissions || order.facts.action_kind != events::ActionKind::pay) visit(order);
+        }
+        return records;
     }
     base::Result<> alerts(const summary::VisitEvent& visit) override {
         for (const events::Event& event : m_alerts) visit(event);
