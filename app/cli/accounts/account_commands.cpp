@@ -286,6 +286,7 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
                   {"amount_minor", posting.amount_minor},
                   {"balance_minor", posting.balance_minor}});
         });
+        return true;
     });
 }
 

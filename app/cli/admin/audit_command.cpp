@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // audit: who did what, when and why.
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <utility>
 
@@ -61,6 +62,21 @@ void export_csv(Context& context, client::OperatorClient& client, const client::
     if (found->more) context.message("The export stopped at --limit; more operator actions may match.");
 }
 
+void export_json(Context& context, client::OperatorClient& client, const client::OrderQuestion& question) {
+    Json document{{"orders", Json::array()}};
+    context.print_long(document, "orders", [&](const std::function<void(const Json&)>& take) {
+        auto found = client::each_order(client, question, [&](const view::GivenOrder& order) { take(order_json(order)); });
+        if (!context.take(found)) return false;
+        context.message(missing_coverage(found->coverage));
+        warn_if_incomplete(context, found->complete_until);
+        document["more"] = found->more;
+        document["missing"] = view::cause_text(found->complete_until).english();
+        document["complete_until"] = to_json(found->complete_until);
+        document["coverage"] = to_json(found->coverage);
+        return true;
+    });
+}
+
 std::string reason_text(const view::GivenOrder& order) {
     if (order.look_again_ns <= 0) return order.reason;
     return order.reason + (order.reason.empty() ? "" : "; ") + "look again " + local_time(order.look_again_ns);
@@ -75,19 +91,13 @@ std::string order_subject(const view::GivenOrder& order) {
 void list_audit(Context& context, client::OperatorClient& client, const AuditOptions& options) {
     client::OrderQuestion question;
     question.filter = view::filter_naming(options.filter, context.actor);
-    question.limit = options.limit;
-    if (options.csv && !context.json) return export_csv(context, client, question);
-    if (question.limit == 0) question.limit = options.csv ? std::numeric_limits<std::size_t>::max() : audit_default;
+    question.limit = options.limit == 0 && !options.csv ? audit_default : options.limit;
+    if (context.json) return export_json(context, client, question);
+    if (options.csv) return export_csv(context, client, question);
     auto found = client.orders(question);
     if (!context.take(found)) return;
     context.message(missing_coverage(found->coverage));
     warn_if_incomplete(context, found->complete_until);
-    if (context.json)
-        return context.print({{"orders", list_of(found->orders, order_json)},
-                              {"more", found->more},
-                              {"missing", view::cause_text(found->complete_until)},
-                              {"complete_until", to_json(found->complete_until)},
-                              {"coverage", to_json(found->coverage)}});
     if (found->orders.empty())
         return say("{}\n", !found->complete_until.exact() ? "No operator action was found so far."
                            : options.filter.empty()       ? "Nobody has ordered anything yet."

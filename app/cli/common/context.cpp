@@ -102,17 +102,18 @@ void Context::print(const Json& document) const {
 
 void Context::print_long(const Json& document, const std::string& list, const Each& each) const {
     const auto dumped = [](const Json& one) { return one.dump(2, ' ', false, Json::error_handler_t::replace); };
-    const std::string text = dumped(document), empty = "\"" + list + "\": [";  // quotes within a text are escaped: it stands there once
-    const std::size_t end = text.find(empty) + empty.size();
-    say_json(text.substr(0, end));
+    const std::string head = dumped(document), empty = "\"" + list + "\": [";  // quotes within a text are escaped: it stands there once
+    const std::size_t end = head.find(empty) + empty.size();
     std::string last;
-    each([&](const Json& one) {
-        if (!last.empty()) say_json(last + ",");
+    const bool finished = each([&](const Json& one) {
+        say_json(last.empty() ? head.substr(0, end) : last + ",");
         last = "    ";
         for (const char c : dumped(one)) (last += c) += c == '\n' ? "    " : "";
     });
+    if (!finished) return;
+    if (last.empty()) return print(document);
     say_json(last);
-    say_json("  " + text.substr(end));
+    say_json("  " + dumped(document).substr(end));
     std::fflush(stdout);
 }
 

@@ -70,9 +70,9 @@ class Context {
 
     // With --json the one document; the human form is printed by the command itself.
     void print(const Json& document) const;
-    // The same with a list that is too long for memory: `list` names it, and it is empty in the document. `each` hands over one after another,
-    // at least one.
-    using Each = std::function<void(const std::function<void(const Json&)>&)>;
+    // The same with a list that is too long for memory: `list` names it, and it is empty in the document. `each` hands over one after another.
+    // It may add members after the list to the document. If it returns false, the rest of the document is not printed.
+    using Each = std::function<bool(const std::function<void(const Json&)>&)>;
     void print_long(const Json& document, const std::string& list, const Each& each) const;
 
     // Unless the caller named one: unique per intent.
