@@ -125,7 +125,7 @@ class ReportCommandsTest : public QObject {
         const QStringList happened = column(rows(report, "What happened"), 2);
         QVERIFY2(!happened.filter("went down").isEmpty() && happened.contains("is back"), report.text());
         QCOMPARE(column(rows(report, "One by one"), 0), QStringList{"INV-7"});
-        QCOMPARE(report.json().value("summary").toArray().at(0).toString(), QString("1 payment of 120.00 EUR had to wait."));
+        QCOMPARE(report.json().value("summary").toArray().at(0).toString(), QString("1 payment of 120.00 EUR took more than two seconds or was forced."));
         QCOMPARE(report.json().value("summary").toArray().at(1).toString(), QString("1 payment was turned away: T was down."));
         QCOMPARE(rows(report, "Payments that had to wait"), (QJsonArray{QJsonArray{"committed", "1", "120.00 EUR"}}));
         const QJsonArray plots = report.json().value("plots").toArray();

@@ -185,7 +185,7 @@ void try_rule(Context& context, const RuleOptions& options) {
     if (trial->alerts.empty()) return;
     Table table({{"SINCE"}, {"FOR", Align::right}, {"AT WORST", Align::left, 0}});
     for (const auto& alert : trial->alerts)
-        table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "still" : base::duration_text(alert.until_hlc - alert.from_hlc),
+        table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "ongoing" : base::duration_text(alert.until_hlc - alert.from_hlc),
                    alert.text});
     table.print();
     if (trial->alerts.back().until_hlc == 0)

@@ -10,6 +10,7 @@
 #include "client/report/databases.h"
 #include "client/report/flow_plots.h"
 #include "view/fold/rejections.h"
+#include "view/fold/why.h"
 #include "view/summary/breaks.h"
 
 namespace indoubt::report {
@@ -93,12 +94,11 @@ Table payments_table(const RangeSummary& range, Span span, const Reader& reader)
     return table;
 }
 
-// "312 payments of 41,200.00 EUR had to wait."
 Text waited_text(const RangeSummary& range) {
     const Figure all = all_waited(range);
-    if (all.count == 0) return msg("No payment had to wait.");
-    return all.count == 1 ? msg("1 payment of %1 had to wait.", sum_of(all))
-                          : msg("%1 payments of %2 had to wait.", count_text(all.count), sum_of(all));
+    if (all.count == 0) return msg("No payment took more than two seconds or was forced.");
+    return all.count == 1 ? msg("1 payment of %1 took more than two seconds or was forced.", sum_of(all))
+                          : msg("%1 payments of %2 took more than two seconds or were forced.", count_text(all.count), sum_of(all));
 }
 
 // What people forced, and what came of it: the worst comes first.
@@ -146,7 +146,7 @@ Table totals_table(const RangeSummary& range) {
     Figure committed, open;
     for (const summary::Total& total : range.totals) {
         if (total.outcome == events::Outcome::abort)
-            refusals[total.refusal == events::Refusal::none ? msg("not told") : base::term(events::word(total.refusal))].add(total.figure);
+            refusals[total.refusal == events::Refusal::none ? msg("reason unknown") : view::refusal_text(total.refusal)].add(total.figure);
         else
             (total.outcome == events::Outcome::commit ? committed : open).add(total.figure);
     }

@@ -94,6 +94,10 @@ bool blocked(const Transaction& tx, const Branch& branch) {
     return branch.blocked || (tx.state == PaymentState::blocked && branch.in_doubt() && branch.asked_hlc != 0);
 }
 
+Text refusal_text(events::Refusal refusal) {
+    return refusal == events::Refusal::wrong_incarnation ? msg("a participant had restarted") : base::term(events::word(refusal));
+}
+
 Text why_aborted(const Transaction& tx) {
     const auto late = events::missing_voters(tx.refusal, tx.reason.english());
     const bool voted = std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {

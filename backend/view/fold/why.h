@@ -46,6 +46,8 @@ bool past_due(const Transaction& transaction, std::int64_t now_hlc);
 bool blocked(const Transaction& transaction, const Branch& branch);
 // Why it was aborted, as a reader needs it who sees the votes beside it; empty: it was not.
 Text why_aborted(const Transaction& transaction);
+// The reason of an abort as a phrase. JSON and filters use events::word().
+Text refusal_text(events::Refusal refusal);
 // One cause for the payment; empty: nothing holds it up, or it is over.
 Text why(const Transaction& transaction, const Broken& broken);
 // What this branch waits for, why it refused, or what was done to it; empty: nothing is to be said.

@@ -6,6 +6,7 @@
 #include "events/notes.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"
+#include "view/fold/why.h"
 #include "view/timeline/timeline_parts.h"
 
 namespace indoubt::view {
@@ -59,7 +60,7 @@ Text commit_label(const TimelineModel& model, int decide) {
 Text decision_label(const TimelineModel& model, int decide, const events::Note& note) {
     if (note.outcome == Outcome::commit) return commit_label(model, decide);
     if (note.refusal == Refusal::none) return msg("decides %1", events::word(note.outcome));
-    return msg("decides %1, %2", events::word(note.outcome), base::term(events::word(note.refusal)));
+    return msg("decides %1, %2", events::word(note.outcome), refusal_text(note.refusal));
 }
 
 }  // namespace

@@ -139,7 +139,7 @@ class FirstCauseTest : public QObject {
                                                   QStringLiteral("12:00:21 Coordinator T does not answer; new payments are turned away: 6"),
                                                   QStringLiteral("12:00:35 Banque du Lac does not answer: 6"),
                                                   QStringLiteral("12:00:44 Kestrel Pay does not answer: 0")}));
-        QCOMPARE(report.summary.at(0), std::string("11 payments of 11.00 EUR had to wait."));
+        QCOMPARE(report.summary.at(0), std::string("11 payments of 11.00 EUR took more than two seconds or were forced."));
         QCOMPARE(report.tables.at(0).remarks, std::vector<Text>{"6 payments waited for more than one of these, and count for each."});
     }
 

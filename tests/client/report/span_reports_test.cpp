@@ -273,7 +273,7 @@ class SpanReportsTest : public QObject {
         force(900, events::Heuristic::rollback, view::BranchPhase::aborted);
         const report::Report report = incident(cluster, 0, 60);
         const std::vector<Text> expected{
-            "1,200 payments of 1,200.00 EUR had to wait.",
+            "1,200 payments of 1,200.00 EUR took more than two seconds or were forced.",
             "1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.",
             "1 payment of 1.00 EUR was forced against the decision, and that is compensated.",
             "1 payment of 1.00 EUR was forced, without damage.",

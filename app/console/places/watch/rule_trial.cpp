@@ -138,7 +138,7 @@ void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
     QList<widgets::CellRow> rows;
     for (const auto& alert : m_alerts) {
         widgets::Cell began{feed::momentText(alert.from_hlc, now, zone)},
-            lasted{alert.until_hlc == 0 ? tr("still", "it rings") : feed::ageText(alert.until_hlc - alert.from_hlc)};
+            lasted{alert.until_hlc == 0 ? tr("still firing") : feed::ageText(alert.until_hlc - alert.from_hlc)};
         began.number = alert.from_hlc;
         lasted.number = (alert.until_hlc == 0 ? now : alert.until_hlc) - alert.from_hlc;
         rows << widgets::CellRow{{began, lasted, {feed::localized(alert.text)}}, widgets::RowTint::None, QString::number(alert.from_hlc)};
