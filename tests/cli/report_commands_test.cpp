@@ -121,18 +121,19 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(column(causes, 2), QStringList{"Coordinator T does not answer; new payments are turned away"});
         QCOMPARE(column(causes, 3), QStringList{"1"});
         QCOMPARE(column(causes, 4), QStringList{"120.00 EUR"});
-        QVERIFY2(column(causes, 1) != QStringList{"it lasts"}, report.text());
+        QVERIFY2(column(causes, 1) != QStringList{"ongoing"}, report.text());
         const QStringList happened = column(rows(report, "What happened"), 2);
-        QVERIFY2(!happened.filter("went down").isEmpty() && happened.contains("is back"), report.text());
+        QVERIFY2(!happened.filter("went down").isEmpty() && happened.contains("restarted"), report.text());
         QCOMPARE(column(rows(report, "One by one"), 0), QStringList{"INV-7"});
-        QCOMPARE(report.json().value("summary").toArray().at(0).toString(), QString("1 payment of 120.00 EUR took more than two seconds or was forced."));
+        QCOMPARE(report.json().value("summary").toArray().at(0).toString(),
+                 QString("1 payment of 120.00 EUR took more than two seconds or was forced."));
         QCOMPARE(report.json().value("summary").toArray().at(1).toString(), QString("1 payment was turned away: T was down."));
         QCOMPARE(rows(report, "Payments that had to wait"), (QJsonArray{QJsonArray{"committed", "1", "120.00 EUR"}}));
         const QJsonArray plots = report.json().value("plots").toArray();
         QCOMPARE(plots.size(), 2);
         QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Committed: 1, aborted: 0, from "), report.text());
         const QString page = daemon.ctl({"report", "incident", "--since", begin, "--html"}).out;
-        QVERIFY2(page.count("<svg") == 2 && page.contains("Longest without a decision to commit"), qPrintable(page));
+        QVERIFY2(page.count("<svg") == 2 && page.contains("Longest time without a commit decision"), qPrintable(page));
         const QStringList who = column(rows(report, "Who did what"), 1);
         QVERIFY2(who.contains("ben") && who.contains("ana"), report.text());
         QVERIFY2(!report.out.contains("BEFORE"), report.text());

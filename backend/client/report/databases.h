@@ -7,7 +7,7 @@
 namespace indoubt::report {
 
 Report of_transaction(const KnownPayment& known, const view::Transaction& transaction, const Reader& reader);  // pure; any thread
-// Adds what was prepared before the range ended, and not resolved before it began. `nodes`: what the servers are called.
+// Adds what was prepared before the range ended, and not resolved before it began. `nodes` provides the names of the servers.
 void add_databases(Report& report, const summary::RangeSummary& range, const client::ClusterInfo& info, const view::View& nodes, Span span,
                    const Reader& reader);
 

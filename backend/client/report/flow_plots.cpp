@@ -80,8 +80,9 @@ Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
                         clock(flow.from_s), clock(flow.until_s)),
                     bars_text(flow.from_s, flow.until_s, flow.bucket_s)};
     // The tables count these as open.
-    if (flow.unbooked == 1) plot.caption.push_back(msg("1 of those committed is not booked everywhere yet."));
-    if (flow.unbooked > 1) plot.caption.push_back(msg("%1 of those committed are not booked everywhere yet.", count_text(flow.unbooked)));
+    if (flow.unbooked == 1) plot.caption.push_back(msg("1 committed payment has not been posted at all participants yet."));
+    if (flow.unbooked > 1)
+        plot.caption.push_back(msg("%1 committed payments have not been posted at all participants yet.", count_text(flow.unbooked)));
     return plot;
 }
 
@@ -93,8 +94,8 @@ Plot latencies(Plot plot, const summary::Flow& flow, const Clock& clock) {
         plot.series[0].values.push_back(plotted_ms(bar.p50_us));
         plot.series[1].values.push_back(plotted_ms(bar.p99_us));
     }
-    plot.caption = {msg("Half of the commits took at most %1, 99 of 100 at most %2.", took(flow.all.p50_us), took(flow.all.p99_us)),
-                    msg("Those that ended everywhere at %1 took longest: up to %2.", clock(flow.longest_at_s), took(flow.longest_us)),
+    plot.caption = {msg("Commit latency: median %1, p99 %2.", took(flow.all.p50_us), took(flow.all.p99_us)),
+                    msg("The slowest commit finished at %1 and took %2.", clock(flow.longest_at_s), took(flow.longest_us)),
                     msg("Percentiles come from a histogram and are rounded up to two significant digits.")};
     return plot;
 }

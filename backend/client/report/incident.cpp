@@ -48,7 +48,7 @@ Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
     for (const summary::CauseTotal& one : summary::weightiest(range.causes, causes_shown)) {
         longer = longer || one.since_hlc < span.from_hlc || (one.until_hlc > span.until_hlc);
         table.rows.push_back({verbatim(time_beside(one.since_hlc, span.until_hlc, reader.zone)),
-                              one.until_hlc == 0 ? msg("it lasts") : verbatim(time_beside(one.until_hlc, span.until_hlc, reader.zone)),
+                              one.until_hlc == 0 ? msg("ongoing") : verbatim(time_beside(one.until_hlc, span.until_hlc, reader.zone)),
                               one.text, verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
     }
     if (range.cause_count > table.rows.size())
@@ -57,7 +57,7 @@ Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
     if (range.for_several > 1)
         table.remarks.push_back(msg("%1 payments waited for more than one of these, and count for each.", count_text(range.for_several)));
     if (longer) table.remarks.push_back(msg("Some of it began earlier or went on later; only payments of this time are counted."));
-    if (table.rows.empty()) table.remarks.push_back(msg("Nothing was wrong for more than two seconds, as far as the logs tell."));
+    if (table.rows.empty()) table.remarks.push_back(msg("The logs show no problem that lasted more than two seconds."));
     return table;
 }
 
@@ -90,7 +90,7 @@ Table payments_table(const RangeSummary& range, Span span, const Reader& reader)
     }
     if (const std::uint64_t all = all_waited(range).count; all > table.rows.size())
         table.remarks.push_back(
-            msg("And %1 more; those that were forced stand first, then those that are still open.", count_text(all - table.rows.size())));
+            msg("%1 more are not shown. Forced payments are listed first, followed by open ones.", count_text(all - table.rows.size())));
     return table;
 }
 
@@ -101,7 +101,7 @@ Text waited_text(const RangeSummary& range) {
                           : msg("%1 payments of %2 took more than two seconds or were forced.", count_text(all.count), sum_of(all));
 }
 
-// What people forced, and what came of it: the worst comes first.
+// The forced outcomes and their consequences, most severe first.
 std::vector<Text> forced_sentences(const RangeSummary& range) {
     const auto& [damaged, compensated, unsure, forced, at_stake] = range.forced;
     std::vector<Text> sentences;
@@ -112,15 +112,15 @@ std::vector<Text> forced_sentences(const RangeSummary& range) {
         sentences.push_back(msg("%1 payments of %2 were forced against the decision: damage of %3.", count_text(damaged.count),
                                 sum_of(damaged), summary::sums_text(at_stake)));
     if (compensated.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced against the decision, and that is compensated.", sum_of(compensated)));
+        sentences.push_back(msg("1 payment of %1 was forced against the decision; the damage has been compensated.", sum_of(compensated)));
     if (compensated.count > 1)
-        sentences.push_back(msg("%1 payments of %2 were forced against the decision, and that is compensated.",
+        sentences.push_back(msg("%1 payments of %2 were forced against the decision; the damage has been compensated.",
                                 count_text(compensated.count), sum_of(compensated)));
     if (unsure.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced, and whether that is damage is not known yet.", sum_of(unsure)));
+        sentences.push_back(msg("1 payment of %1 was forced; it is not yet known whether this caused damage.", sum_of(unsure)));
     if (unsure.count > 1)
-        sentences.push_back(
-            msg("%1 payments of %2 were forced, and whether that is damage is not known yet.", count_text(unsure.count), sum_of(unsure)));
+        sentences.push_back(msg("%1 payments of %2 were forced; it is not yet known whether this caused damage.", count_text(unsure.count),
+                                sum_of(unsure)));
     if (forced.count == 1) sentences.push_back(msg("1 payment of %1 was forced, without damage.", sum_of(forced)));
     if (forced.count > 1)
         sentences.push_back(msg("%1 payments of %2 were forced, without damage.", count_text(forced.count), sum_of(forced)));
@@ -132,11 +132,11 @@ Text end_text(std::uint64_t lasting) {
     return lasting == 1 ? msg("1 thing was still wrong") : msg("%1 things were still wrong", lasting);
 }
 
-// Empty if no pause was worth mentioning.
+// Empty if there was no significant pause.
 Text pause_text(const summary::Pause& pause, Span span, view::Zone zone) {
     if (pause.no_commit) return msg("No decision to commit was made in this time.");
     if (pause.length_ns == 0) return {};
-    return msg("Longest without a decision to commit: %1, from %2 on.", base::duration_text(pause.length_ns),
+    return msg("Longest time without a commit decision: %1, starting at %2.", base::duration_text(pause.length_ns),
                time_beside(pause.from_hlc, span.until_hlc, zone));
 }
 

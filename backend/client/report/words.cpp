@@ -113,7 +113,8 @@ Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t 
 Table steps_table(const summary::RangeSummary& range, const view::View& view, std::int64_t known_ns, const Reader& reader) {
     Table table = steps_table(range.steps, view, known_ns, reader);
     if (range.step_count > range.steps.size())
-        table.remarks.push_back(msg("The last %1 of %2 only.", count_text(range.steps.size()), count_text(range.step_count)));
+        table.remarks.push_back(
+            msg("Only the last %1 of %2 events are shown.", count_text(range.steps.size()), count_text(range.step_count)));
     return table;
 }
 
@@ -153,8 +154,8 @@ Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const
                                                             : order.xid.short_text()));
         row.insert(row.end(), {order.reason, verbatim(order.ticket), results_text(one)});
     }
-    if (actions.more) table.remarks.push_back(msg("The last %1 only: the audit has all.", actions.lines.size()));
-    if (table.rows.empty()) table.remarks.push_back(msg("Nobody has ordered or noted anything."));
+    if (actions.more) table.remarks.push_back(msg("Older actions are not shown. The audit log lists all of them."));
+    if (table.rows.empty()) table.remarks.push_back(msg("There are no operator actions or notes."));
     return table;
 }
 

@@ -216,7 +216,7 @@ Result<RuleTrial> try_rule(Host& host, const rules::Rule& rule, const TrialLimit
             progress(static_cast<double>(reported = percent) / 100);
         return true;
     });
-    if (gone) return base::Error{base::ErrorCode::aborted, msg("nobody waits for this any more")};
+    if (gone) return base::Error{base::ErrorCode::aborted, msg("the query was cancelled")};
     if (!read) return read.error();
     view::CompleteUntil bound = reading->complete_until();
     if (measure == rules::Measure::refused && !host.journal().missing(begin).empty())

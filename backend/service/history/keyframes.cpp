@@ -47,7 +47,7 @@ class Keyframes::Builder {
     Known known() const { return {std::max(m_hlc, m_edge), m_minutes}; }
 
   private:
-    void look();  // what is new, of logs and of nodes
+    void look();  // checks for new records and node events
     void resume();
     void open_cursor();
     std::vector<storage::Keyframe::Place> places() const;
@@ -113,7 +113,7 @@ void Keyframes::Builder::look() {
         if (!left_some_out(places(), m_records) && are_of_these_logs(m_host, places()))
             open_cursor();
         else
-            resume();  // a record was made good; or a node has started without the end of its log, and writes other records there
+            resume();  // a record was repaired, or a node has lost the end of its log and is overwriting it
     }
     if (auto marks = m_host.journal().node_events(m_marks_hlc + 1, edge)) {
         for (auto& mark : *marks)
@@ -157,7 +157,7 @@ bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
 
 bool Keyframes::Builder::due() const {
     if (m_since < m_settings.every_records) return false;
-    const std::uint64_t bytes = std::max(m_state_bytes, m_folded.accounts() * bytes_of_account);  // of the first, nobody knows yet
+    const std::uint64_t bytes = std::max(m_state_bytes, m_folded.accounts() * bytes_of_account);  // the size of the first is an estimate
     return m_since >= m_settings.records_max || bytes / compression <= m_since * m_settings.bytes_per_record;
 }
 
@@ -190,7 +190,7 @@ bool Keyframes::follow(std::uint64_t most, bool yields) {
     if (!m_builder) m_builder = std::make_unique<Builder>(m_host, *m_file, m_settings);
     const bool all = m_builder->read(most, yields);
     const std::lock_guard lock(m_mutex);
-    if (m_builder->due()) m_builder->write();  // the lock: its minutes move from here to the file
+    if (m_builder->due()) m_builder->write();  // under the lock, because the minutes move from the builder to the file
     m_known = m_builder->known();
     return all;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes down, every so many records, the state as it was then (storage/history/history_file.h). With that any moment of months is a fold
-// over a few hundred thousand records at most. The follower's thread calls follow(); the rest may be called from any thread.
+// Stores the cluster's state at intervals of records (storage/history/history_file.h), so that any past point in time is a fold over at
+// most a few hundred thousand records. The follower's thread calls follow(); the rest may be called from any thread.
 //
 // A node that is down is not read. The others go on without it; when it is back and tells records of before, the keyframes since then
 // are made anew.
@@ -43,7 +43,7 @@ class Keyframes {
 
   private:
     class Builder;
-    storage::HistoryFile* file() const;  // null: it cannot be opened, so moments are folded from the first record on
+    storage::HistoryFile* file() const;  // null: it cannot be opened, so every fold starts at the first record
 
     Host& m_host;
     const std::string m_path;
@@ -52,7 +52,7 @@ class Keyframes {
     mutable std::unique_ptr<storage::HistoryFile> m_file;
     std::unique_ptr<Builder> m_builder;  // used only by follow()
     mutable std::mutex m_mutex;
-    Known m_known;  // m_mutex: `minutes` of what no keyframe holds yet
+    Known m_known;  // m_mutex: `minutes` covers the time after the last keyframe
 };
 
 }  // namespace indoubt::operators

@@ -62,7 +62,7 @@ Result<> LastFold::fold(const LogPlaces& begin, std::vector<events::Event>&& mar
     for (std::uint64_t count = 0;; ++count) {
         if (count % look_up_every == 0 && gone.load()) {
             forget();
-            return base::Error{base::ErrorCode::aborted, msg("nobody waits for this moment any more")};
+            return base::Error{base::ErrorCode::aborted, msg("the query was cancelled")};
         }
         const events::Event* next = cursor.peek();
         const bool over = !next || next->lsn >= lsn_at(begin, next->node);

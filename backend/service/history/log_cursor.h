@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The nodes' logs read as one: their records in the one order, from any place on, forwards or backwards. Times of a log's records rise, so
-// a moment is found in each by halving. One thread at a time.
+// a point in time is found in each by binary search. One thread at a time.
 #pragma once
 #include <cstdint>
 #include <deque>

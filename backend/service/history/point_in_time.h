@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster at any past time, from the nodes' logs: the state before a stretch of records, and those records. On a worker.
+// The cluster at any past time, from the nodes' logs: the state before a range of records, and those records. On a worker.
 #pragma once
 #include <atomic>
 #include <cstdint>

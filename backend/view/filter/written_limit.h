@@ -18,7 +18,7 @@ base::Result<base::Amount> written_money(std::string_view text);         // "100
 std::string passing_term(const Filter& filter);
 // Whether what matched may match no longer, or the other way round: with time, or because the payment gets on.
 bool answers_change(const Filter& filter);
-// The first term that asks for a state which no log records, such as "is:faulted"; empty if there is none. Only an open payment can be
+// The first term that asks for a state which no log records, such as "is:blocked"; empty if there is none. Only an open payment can be
 // blocked or wait for a lock, so those terms count only with `open_payments`.
 std::string unlogged_term(const Filter& filter, bool open_payments);
 

@@ -21,7 +21,7 @@ bool breaks_or_repairs(EventKind kind) {
            kind == EventKind::fault_on || kind == EventKind::fault_off;
 }
 
-// A view that knows no payment lists no link that is cut: nobody waits for it there.
+// A view reports a cut link as a cause only if a payment waits for it. This view has no payments, so the links are added here.
 std::vector<view::Cause> broken_now(const view::View& view, std::int64_t hlc) {
     std::vector<view::Cause> causes = view.causes(hlc);
     for (const view::CutLink& cut : view.cuts()) {
@@ -98,7 +98,7 @@ std::vector<events::Event> marks_in(std::vector<events::Event> node_events) {
         if (event.kind == EventKind::restart) restarts.emplace(event.node, event.incarnation);
     for (events::Event& event : node_events) {
         if (event.kind == EventKind::elect || (event.kind == EventKind::note && !view::daemon_outage(event))) continue;
-        if (event.topic() == events::NoteTopic::shutdown) continue;  // the outage of the daemon stands for these crashes
+        if (event.topic() == events::NoteTopic::shutdown) continue;  // the outage of the daemon replaces these crashes
         if (event.kind == EventKind::append) {                       // an INCARNATION record stands in for a missing restart event
             if (restarts.contains({event.node, event.incarnation})) continue;
             event.kind = EventKind::restart;
@@ -114,8 +114,8 @@ Cluster::Cluster(const events::ClusterShape& shape, std::vector<events::Event> n
 
 bool waited_for(const view::Transaction& payment, const PastCause& broken, std::int64_t now_hlc) {
     const view::Cause& cause = broken.cause;
-    const auto tells = [&](base::NodeId node) { return node == payment.xid.coordinator || node == payment.decided_at; };
-    if (!cause.peer.empty() && !tells(cause.node) && !tells(cause.peer)) return false;
+    const auto decides = [&](base::NodeId node) { return node == payment.xid.coordinator || node == payment.decided_at; };
+    if (!cause.peer.empty() && !decides(cause.node) && !decides(cause.peer)) return false;
     return view::waited_for(payment, cause, broken.until_hlc, now_hlc, false);
 }
 

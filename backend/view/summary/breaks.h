@@ -17,12 +17,12 @@ struct Cluster {
 
     view::View nodes;                  // only their names and roles
     std::vector<events::Event> marks;  // marks_in()
-    std::vector<PastCause> breaks;     // as they began
+    std::vector<PastCause> breaks;     // ordered by start time
 };
 
 Text outage_text(const view::DaemonOutage& outage);
 
-// Whether the payment had to wait for it. Of two branches neither has anything to tell the other: a link between them keeps nobody waiting.
+// Whether the outage delayed the payment. A cut link between two participants delays nothing, because only the deciding node sends to them.
 bool waited_for(const view::Transaction& payment, const PastCause& broken, std::int64_t now_hlc);
 
 }  // namespace indoubt::summary

@@ -24,7 +24,7 @@ bool BreaksByTime::each(std::int64_t from_hlc, std::int64_t until_hlc, const std
     return last == 0 || each_of(1, 0, last, from_hlc, take);
 }
 
-// `first`: of the node. `last`: behind the last that has begun by then.
+// `first` is the first leaf of the node. `last` is one past the last outage that starts before the end of the range.
 bool BreaksByTime::each_of(std::size_t node, std::size_t first, std::size_t last, std::int64_t from_hlc,
                            const std::function<bool(std::size_t place)>& take) const {
     if (first >= last || m_longest[node] < from_hlc) return true;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Finds the breakdowns of a stretch of time without a look at all others: a report has thousands of late payments, and a bad week as many
-// breakdowns.
+// An interval tree that finds the outages of a time range. A report can have thousands of delayed payments and as many outages.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -14,7 +13,7 @@ class BreaksByTime {
   public:
     BreaksByTime() = default;
     explicit BreaksByTime(const std::vector<PastCause>& breaks);
-    // Places in the list, as they began, of those that PastCause::meets() the stretch. `take` says whether to go on; false: it did not.
+    // Visits the indexes of the outages that overlap the range, by start time. If `take` returns false, it stops and returns false.
     bool each(std::int64_t from_hlc, std::int64_t until_hlc, const std::function<bool(std::size_t place)>& take) const;
 
   private:
@@ -24,8 +23,8 @@ class BreaksByTime {
     };
     bool each_of(std::size_t node, std::size_t first, std::size_t last, std::int64_t from_hlc,
                  const std::function<bool(std::size_t place)>& take) const;
-    std::vector<One> m_all;               // as they began
-    std::vector<std::int64_t> m_longest;  // a tree over them: the latest end of each half, and so on; the whole is its node 1
+    std::vector<One> m_all;               // ordered by start time
+    std::vector<std::int64_t> m_longest;  // a binary tree of the latest end in each subtree; the root has index 1
 };
 
 }  // namespace indoubt::summary

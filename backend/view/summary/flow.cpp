@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::int64_t minute_s = 60, hour_s = 3600, day_s = 86'400;
 
-// As fine as a state tells the seconds before it (view/fold/flow_summary.cpp), and never so many bars that they run together.
+// The bar width has the same resolution as in view/fold/flow_summary.cpp, and limits the number of bars so that they stay readable.
 std::int64_t bucket_of_span(std::int64_t seconds) {
     if (seconds <= 4'800) return seconds <= 120 ? 1 : seconds <= 1'200 ? 6 : 24;
     constexpr std::int64_t most = 300;

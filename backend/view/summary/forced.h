@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Forced outcomes: their consequences, and from when until when they stood, according to the payments' own records.
+// Forced outcomes: their consequences, and how long they remained unresolved, according to the payments' own records.
 #pragma once
 #include <map>
 #include <string>
@@ -10,14 +10,14 @@
 
 namespace indoubt::summary {
 
-bool was_forced(const view::Transaction& payment);  // whatever became of it
+bool was_forced(const view::Transaction& payment);  // regardless of the consequence
 void add_forced(Forced& forced, const view::Transaction& payment);
 
 class ForcedCauses {
   public:
-    // True if a forced outcome of the payment stood during the range.
+    // True if a forced outcome of the payment was unresolved during the range.
     bool add(const view::Transaction& payment, std::vector<events::Event> records, Span span, std::int64_t now_hlc);
-    std::vector<CauseTotal> causes(const view::View& nodes) const;  // `nodes`: what they are called
+    std::vector<CauseTotal> causes(const view::View& nodes) const;  // `nodes` provides the names
 
   private:
     struct Standing {

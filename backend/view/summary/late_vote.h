@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whom a decision waited for when every vote was on a disk: whoever decides was slow, or a vote was long on its way. Records do not tell
-// that, but messages do, of payments that the cluster still has them of.
+// Finds the node that delayed a decision after all votes were logged: either the deciding node was slow, or a vote arrived late. Log
+// records cannot distinguish these cases, so this needs the traced messages of the payment.
 #pragma once
 #include <optional>
 #include <vector>
@@ -10,7 +10,7 @@
 namespace indoubt::summary {
 
 base::NodeId decider_of(const view::Transaction& payment);
-// `events`: the payment's own. Nothing: no message is among them.
+// `events` are those of the payment. The result is empty if they include no message of the deciding node.
 std::optional<base::NodeId> decision_waited_for(const view::Transaction& payment, const std::vector<events::Event>& events);
 
 }  // namespace indoubt::summary

@@ -51,12 +51,12 @@ struct Forced {
     Sums at_stake;  // of the damaged ones
 };
 
-// Something that was wrong. Its times are its own, also where they lie outside the range.
+// An outage, a delay, a forced outcome or an alert. Its times are not clipped to the range.
 struct CauseTotal {
     std::string kind;  // view::word(Cause::Kind), or one of the three below
     base::NodeId node = {}, peer = {};
     Text text = {};
-    std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it lasts
+    std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: ongoing
     Figure waited = {};                         // the payments of the range that waited for it
 
     bool meets(std::int64_t from_hlc, std::int64_t to_hlc) const {
@@ -67,8 +67,8 @@ inline constexpr const char *daemon_stopped = "daemon-stopped", *daemon_failed =
 // At most `most`, in their order: outages of the daemon, then the causes for which most payments waited.
 std::vector<CauseTotal> weightiest(std::vector<CauseTotal> causes, std::size_t most);
 
-// Decisions are counted when they were made, and a commit's latency when it had ended everywhere. Percentiles come from a histogram: they
-// are rounded up to two significant digits.
+// Decisions are counted when they were made, and a commit's latency when it ended at all participants. Percentiles come from a histogram:
+// they are rounded up to two significant digits.
 struct Bar {
     std::uint64_t committed = 0, aborted = 0;
     std::int64_t p50_us = -1, p99_us = -1;  // -1: no commit ended
@@ -84,10 +84,10 @@ struct Flow {
 // The longest time without a decision to commit, between the first payment and the last.
 struct Pause {
     bool no_commit = false;                    // there were payments, and none was committed
-    std::int64_t from_hlc = 0, length_ns = 0;  // length 0: no pause was worth mentioning
+    std::int64_t from_hlc = 0, length_ns = 0;  // length 0: there was no significant pause
 };
 
-// Something that happened, in a few words.
+// One entry of the chronology.
 struct Step {
     std::int64_t hlc = 0;
     base::NodeId node;
@@ -102,7 +102,7 @@ struct Count {
 
 // One operator action, which may have been logged at several nodes and for many payments.
 struct ActionLine {
-    view::GivenOrder order;  // its first record
+    view::GivenOrder order;  // its first record; for all submissions of a user, only the time, user and reference
     std::uint64_t payments = 1;
     std::vector<Count> results = {};  // payments by result
 };
@@ -114,7 +114,7 @@ struct Actions {
 
 // Outages and faults that overlap or nearly touch.
 struct Incident {
-    std::int64_t from_hlc = 0, until_hlc = 0;  // until 0: it lasts
+    std::int64_t from_hlc = 0, until_hlc = 0;  // until 0: ongoing
     std::vector<CauseTotal> causes = {};       // the first few, without payments
     std::uint64_t cause_count = 0;
 };
@@ -129,7 +129,7 @@ struct RangeSummary {
     std::vector<StateTotal> waited;  // the payments that had to wait or were forced, by their current state
     Forced forced;
     std::vector<view::Transaction> first;  // of those: open damage, other forced ones, open ones, then by begin
-    std::vector<CauseTotal> causes;        // the weightiest, as they began
+    std::vector<CauseTotal> causes;        // see weightiest(); ordered by start time
     std::uint64_t cause_count = 0;
     std::uint64_t lasting = 0;      // causes at the end of the range
     std::uint64_t for_several = 0;  // payments that waited for more than one cause

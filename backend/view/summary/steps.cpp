@@ -15,7 +15,7 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
     const auto add = [&](Step step) {
         if (!step.text.empty() && step.hlc >= span.from_hlc && step.hlc <= span.until_hlc) steps.push_back(std::move(step));
     };
-    std::vector<base::NodeId> away;                // a node's first start is no return
+    std::vector<base::NodeId> away;                // a node's first start is not a restart
     std::map<std::uint64_t, base::NodeId> faults;  // the node where each began; any node may report its end
     for (const events::Event& mark : marks) {
         if (const auto outage = view::daemon_outage(mark)) {
@@ -32,13 +32,13 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
                 text = more.empty() ? msg("went down") : msg("went down: %1", more);
                 break;
             case events::EventKind::restart:
-                if (std::erase(away, mark.node) > 0) text = msg("is back");
+                if (std::erase(away, mark.node) > 0) text = msg("restarted");
                 break;
             case events::EventKind::suspend:
                 text = msg("was suspended");
                 break;
             case events::EventKind::resume:
-                text = msg("goes on");
+                text = msg("was resumed");
                 break;
             case events::EventKind::fault_on:
                 if (note) faults[note->count] = mark.node;
@@ -73,7 +73,7 @@ base::Result<> add_steps(RangeSummary& result, Source& source, const std::vector
     std::map<Text, std::uint64_t> reasons;
     auto mark = marks.begin();
     auto read = source.rejections(span, [&](const events::Event& rejection) {
-        // What a node rejects after it is back has another cause.
+        // What a node rejects after a restart has another cause.
         for (; mark != marks.end() && mark->hlc < rejection.hlc; ++mark)
             if (mark->kind == events::EventKind::restart || mark->kind == events::EventKind::resume) end_run(mark->node);
         const std::uint64_t payments = view::turned_away(rejection);

@@ -44,7 +44,8 @@ void keep_first(std::vector<view::Transaction>& first, const view::Transaction& 
 
 class PaymentPass {
   public:
-    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, RangeSummary& result, std::vector<Submitter>& submitters)
+    PaymentPass(Source& source, const Cluster& cluster, Span span, std::int64_t now_hlc, RangeSummary& result,
+                std::vector<Submitter>& submitters)
         : m_source(source),
           m_nodes(cluster.nodes),
           m_span(span),
@@ -255,8 +256,8 @@ base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Spa
     RangeSummary result;
     result.databases = cluster.nodes.shape() && view::has_databases(*cluster.nodes.shape());
     std::vector<Submitter> submitters;
-    const auto counted =
-        result.databases ? add_transactions(result, source, cluster, span) : PaymentPass(source, cluster, span, now_hlc, result, submitters).run();
+    const auto counted = result.databases ? add_transactions(result, source, cluster, span)
+                                          : PaymentPass(source, cluster, span, now_hlc, result, submitters).run();
     if (!counted) return counted.error();
     if (auto read = add_steps(result, source, cluster.marks, span); !read) return read.error();
     if (auto read = add_actions(result, source, span, submitters); !read) return read.error();

@@ -20,7 +20,7 @@ struct Second {
     std::int64_t second = 0;  // since 1970
     std::uint64_t committed = 0, aborted = 0;
     std::int64_t first_commit_hlc = 0, last_commit_hlc = 0;
-    std::int64_t longest_us = 0;  // of the commits that ended everywhere in this second
+    std::int64_t longest_us = 0;  // of the commits that ended at all participants in this second
     std::vector<Bin> latency = {};
 };
 

@@ -21,7 +21,7 @@ constexpr std::int64_t quiet_ns = 15'000'000'000;  // as in the view: delays tha
 constexpr std::int64_t redelivery_ns = (base::limits::backoff_most_ms + 2 * base::limits::stuck_after_ms) * 1'000'000;
 
 // No branch received the decision in time, so the delay is attributed to its sender.
-bool reached_nobody_in_time(const view::Transaction& t) {
+bool late_at_every_branch(const view::Transaction& t) {
     std::size_t late = 0;
     for (const auto& branch : t.branches) {
         if (branch.prepared_hlc == 0) continue;
@@ -84,10 +84,10 @@ Kept kept_waiting(const view::Transaction& t, std::int64_t now_hlc) {
         voted = std::max(voted, branch.prepared_hlc);
     }
     if (t.decided_hlc != 0) took(Kind::no_answer, decider, voted, t.decided_hlc);
-    const bool nobody = reached_nobody_in_time(t);
+    const bool all_late = late_at_every_branch(t);
     for (const auto& branch : t.branches)
         if (branch.decided_hlc != 0 || branch.in_doubt())
-            took(nobody ? Kind::no_answer : Kind::not_delivered, nobody ? decider : branch.node, t.decided_hlc, branch.decided_hlc);
+            took(all_late ? Kind::no_answer : Kind::not_delivered, all_late ? decider : branch.node, t.decided_hlc, branch.decided_hlc);
     return kept;
 }
 
@@ -148,12 +148,12 @@ std::vector<KeptWaiting::Found> KeptWaiting::causes(const view::View& nodes) con
             cause.kind = waits.lost ? Kind::not_delivered : waits.kept.kind;
             cause.node = waits.kept.node;
             cause.since_hlc = since_hlc;
-            const bool gets_on =
-                waits.last_over_hlc != 0 && waits.last_since_hlc - waits.last_over_hlc <= quiet_ns;  // though some wait now
-            cause.late = !waits.lost && gets_on && (cause.kind == Kind::no_answer || cause.kind == Kind::not_delivered);
+            const bool progresses =
+                waits.last_over_hlc != 0 && waits.last_since_hlc - waits.last_over_hlc <= quiet_ns;  // although some are waiting now
+            cause.late = !waits.lost && progresses && (cause.kind == Kind::no_answer || cause.kind == Kind::not_delivered);
             const bool unsure = waits.kept.kind == Kind::no_answer && waits.kept.votes_on_disk;
             Text text = !waits.kept.reason.empty() ? waits.kept.reason
-                        : unsure ? msg("decisions of %1 came late: it was slow, or votes were long on their way", cause.node.name())
+                        : unsure ? msg("decisions of %1 were delayed: the node was slow, or votes arrived late", cause.node.name())
                                  : view::text(nodes, cause);
             found.push_back({total_of(cause, std::move(text), waits.kept.until_hlc), waits.with_one_outage});
             found.back().cause.waited = waits.counted;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For what a payment waited, as far as it tells itself: a log keeps no message, lock or slow disk, but records have their times, and an
-// abort has its reason. What payments tell of one node, one after the other, is one cause.
+// Infers why a payment was delayed from the times of its records and its abort reason, because logs do not record messages, locks or slow
+// disks. Consecutive delays that are attributed to the same node are one cause.
 #pragma once
 #include <functional>
 #include <map>
@@ -16,13 +16,13 @@ namespace indoubt::summary {
 
 struct Kept {
     view::Cause::Kind kind = view::Cause::Kind::not_known;
-    base::NodeId node;                          // empty: nobody knows who
-    Text reason;                                // of an abort, in its own words
-    std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it waits still
-    bool votes_on_disk = false;                 // all of them, and no record tells why the decision did not come
+    base::NodeId node;                          // empty: unknown
+    Text reason;                                // the reason of an abort
+    std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it is still waiting
+    bool votes_on_disk = false;                 // all votes are logged, and no record explains the missing decision
 };
 Kept kept_waiting(const view::Transaction& payment, std::int64_t now_hlc);
-// When a live view called it stuck for that. What broke later was not the first to hold it up.
+// When the live view would have reported the payment as stuck. An outage that began later is not the original cause.
 std::int64_t late_since(const view::Transaction& payment, std::int64_t now_hlc);
 
 class KeptWaiting {
@@ -30,7 +30,7 @@ class KeptWaiting {
     // Each payment once, in any order. `counted`: it had to wait in the range of the report; the others only show how long a cause lasted.
     // `one_outage`: it is also counted for exactly one outage.
     void add(const view::TransactionPtr& payment, std::int64_t now_hlc, bool counted, bool one_outage);
-    // Where records do not tell who was slow, the events of a few payments may, for all that were alike.
+    // If the records do not identify the slow node, the traces of a few sample payments decide for all similar ones.
     using EventsOf = std::function<std::vector<events::Event>(const base::Xid& xid)>;
     void ask_who_was_slow(const EventsOf& events_of);
 
@@ -38,7 +38,7 @@ class KeptWaiting {
         CauseTotal cause;
         std::uint64_t with_one_outage = 0;
     };
-    // `nodes`: what they are called.
+    // `nodes` provides the names of the nodes.
     std::vector<Found> causes(const view::View& nodes) const;
 
   private:
@@ -53,7 +53,7 @@ class KeptWaiting {
     };
     void put(Waits waits);
 
-    std::map<std::tuple<view::Cause::Kind, base::NodeId, Text>, Runs<Waits>> m_all;  // by who, and by what an abort says
+    std::map<std::tuple<view::Cause::Kind, base::NodeId, Text>, Runs<Waits>> m_all;  // by kind, node and abort reason
     std::map<std::vector<base::NodeId>, Runs<Waits>> m_unsure;                       // with all votes on disk, by the routes of the votes
 };
 

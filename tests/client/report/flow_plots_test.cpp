@@ -55,8 +55,7 @@ class FlowPlotsTest : public QObject {
         QCOMPARE(words(outcomes), QString("Committed: 200, aborted: 1, from 08:15:00 until 08:16:00. Each bar stands for 1 s."));
         QCOMPARE(outcomes.troubles, (std::vector<std::pair<double, double>>{{10, 30}}));
         QCOMPARE(plots[1].series[0].values[10], -1.0);
-        QVERIFY2(words(plots[1]).contains("Half of the commits took at most 2 ms") &&
-                     words(plots[1]).contains("at 08:15:30 took longest: up to 20 s"),
+        QVERIFY2(words(plots[1]).contains("Commit latency: median 2 ms") && words(plots[1]).contains("finished at 08:15:30 and took 20 s"),
                  qPrintable(words(plots[1])));
     }
 
@@ -66,8 +65,7 @@ class FlowPlotsTest : public QObject {
         for (int i = 0; i < 500; ++i) add_ended(flow, 59, 2000);
         add_ended(flow, 59, 25'300'000);
         const auto plots = plots_of(flow, {(at_s - 3000) * second, (at_s + 60) * second}, {});
-        QVERIFY2(words(plots[1]).contains("Those that ended everywhere at 08:15:59 took longest: up to 25 s."),
-                 qPrintable(words(plots[1])));
+        QVERIFY2(words(plots[1]).contains("The slowest commit finished at 08:15:59 and took 25 s."), qPrintable(words(plots[1])));
     }
 
     void what_was_wrong_before_and_after_is_not_drawn() {

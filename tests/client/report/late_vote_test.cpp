@@ -120,7 +120,7 @@ class LateVoteTest : public QObject {
         SlowVotes cluster;
         cluster.messages = false;
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
-        QCOMPARE(wrong_in(cluster), Texts{"decisions of T came late: it was slow, or votes were long on their way: 50"});
+        QCOMPARE(wrong_in(cluster), Texts{"decisions of T were delayed: the node was slow, or votes arrived late: 50"});
     }
 };
 

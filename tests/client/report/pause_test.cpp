@@ -38,14 +38,14 @@ class PauseTest : public QObject {
   private slots:
     void it_goes_from_one_commit_to_the_next() {
         QCOMPARE(said({committed(100, 0), committed(101, 49), committed(152, 0)}),
-                 QString("Longest without a decision to commit: 50 s, from 13:01:40.000 on."));
+                 QString("Longest time without a commit decision: 50 s, starting at 13:01:40.000."));
         QCOMPARE(said({committed(100, 0), committed(102, 0)}), QString());
     }
 
     void while_nobody_pays_nothing_is_missing() {
         QCOMPARE(said({}), QString());
         QCOMPARE(said({committed(300, 0)}), QString());
-        QCOMPARE(said({committed(300, 0)}, true), QString("Longest without a decision to commit: 5 min, from 13:05:00.000 on."));
+        QCOMPARE(said({committed(300, 0)}, true), QString("Longest time without a commit decision: 5 min, starting at 13:05:00.000."));
     }
 
     void a_time_without_any_commit_is_said_so() {

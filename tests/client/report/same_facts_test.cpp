@@ -159,7 +159,7 @@ class SameFactsTest : public QObject {
         const QString text = QString::fromStdString(report::plain_text(report));
         QCOMPARE(text.count(QStringLiteral("ithout a decision to commit")), 1);
         // From the last commit before C stood still to the first one after.
-        QVERIFY2(text.contains(QStringLiteral("Longest without a decision to commit: 3 min 22 s, from 12:01:38.005 on.")),
+        QVERIFY2(text.contains(QStringLiteral("Longest time without a commit decision: 3 min 22 s, starting at 12:01:38.005.")),
                  qPrintable(text));
     }
 };

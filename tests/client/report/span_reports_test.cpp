@@ -120,7 +120,8 @@ class SpanReportsTest : public QObject {
         open->state = view::PaymentState::in_doubt;
         open->ended_hlc = 0;
         cluster.payments.back() = std::move(open);
-        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.at(2), std::string("1 of those committed is not booked everywhere yet."));
+        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.at(2),
+                 std::string("1 committed payment has not been posted at all participants yet."));
     }
 
     void payments_that_nobody_took_are_counted() {
@@ -275,7 +276,7 @@ class SpanReportsTest : public QObject {
         const std::vector<Text> expected{
             "1,200 payments of 1,200.00 EUR took more than two seconds or were forced.",
             "1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.",
-            "1 payment of 1.00 EUR was forced against the decision, and that is compensated.",
+            "1 payment of 1.00 EUR was forced against the decision; the damage has been compensated.",
             "1 payment of 1.00 EUR was forced, without damage.",
         };
         QVERIFY(report.summary.size() >= expected.size());
@@ -296,7 +297,7 @@ class SpanReportsTest : public QObject {
         QTest::addColumn<int>("decision");
         QTest::addColumn<bool>("durable");
         QTest::addColumn<std::string>("text");
-        const std::string open = "1 payment of 1.00 EUR was forced, and whether that is damage is not known yet.";
+        const std::string open = "1 payment of 1.00 EUR was forced; it is not yet known whether this caused damage.";
         QTest::newRow("undecided") << int(events::Outcome::none) << false << open;
         QTest::newRow("not on disk yet") << int(events::Outcome::abort) << false << open;
         // The branch has not heard it, and so no node has written the damage down.
@@ -407,7 +408,7 @@ class SpanReportsTest : public QObject {
         const auto* orders = table(report, "Who did what");
         QCOMPARE(orders->rows.size(), std::size_t{100});
         QCOMPARE(orders->rows.back()[2], std::string("deliver, for 59925 payments"));
-        QCOMPARE(orders->remarks, std::vector<Text>{"The last 100 only: the audit has all."});
+        QCOMPARE(orders->remarks, std::vector<Text>{"Older actions are not shown. The audit log lists all of them."});
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{120'000});
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which stretch of time one incident took, so that its report has no older ones.
+// Finds the time range of one incident, so that its report does not include older ones.
 #pragma once
 #include <cstdint>
 #include <optional>

@@ -13,10 +13,10 @@ namespace {
 
 constexpr std::int64_t one_second = 1'000'000'000, around_it = 10 * one_second, a_while = 900 * one_second, a_shift = 8 * 3600 * one_second;
 
-// Somebody forced an outcome: what matters is when, not for how long that has stood there since.
+// A forced outcome is a point in time, however long it then remains listed.
 bool wasDoneOnce(const view::Cause& cause) { return cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage; }
 
-// What nobody has to remedy for payments to go on. It may stand there for days.
+// A cause that does not block payments. It may remain listed for days.
 bool waitsForAPerson(const view::Cause& cause) { return wasDoneOnce(cause) || cause.kind == view::Cause::Kind::rule; }
 
 }  // namespace
@@ -41,7 +41,7 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
         ofSpan(ReportOf::Shift, {std::max(now - a_shift, m_context.feed->firstHlc()), now});
     };
     add("report.payment", tr("Report of the selected payment"), tr("to read, print, save or send"), payment, selected);
-    add("report.incident", tr("Report of an incident"), tr("a stretch of time, proposed by the alert"), incident, live);
+    add("report.incident", tr("Report of an incident"), tr("for the time range of the current alert or the last incident"), incident, live);
     add("report.shift", tr("Report of the shift"), tr("what was paid, what was wrong, who did what"), shift, live);
     const auto list = [this, incident] {
         incident();
@@ -63,13 +63,13 @@ report::Span ReportCommands::proposedSpan() const {
     for (const Trouble& wait : longWaitsOf(feed.newest(), now)) troubles.push_back(wait);
     const auto causes = feed.view().causes(shown);
     auto cause = std::find_if(causes.begin(), causes.end(), [key = m_alerted()](const auto& one) { return feed::keyOf(one) == key; });
-    if (cause == causes.end() && feed.isPast()) cause = causes.begin();  // the bar tells of now
+    if (cause == causes.end() && feed.isPast()) cause = causes.begin();  // the alert bar shows the present
     const auto rangeOf = [&](const view::Cause& one) {
         return report::Span{one.since_hlc, wasDoneOnce(one) ? one.since_hlc : one.over() ? one.repaired_hlc : shown};
     };
     const bool firing = cause != causes.end() && cause->kind == view::Cause::Kind::rule;
     for (auto one = causes.begin(); one != causes.end(); ++one) {
-        if (one != cause && m_acknowledged(*one))  // it lasts, and is another matter
+        if (one != cause && m_acknowledged(*one))  // it is ongoing, but a separate incident
             std::erase_if(troubles, [&](const Trouble& trouble) { return trouble.from_hlc == one->since_hlc; });
         else if (one == cause ? !firing : !waitsForAPerson(*one))
             troubles.push_back({rangeOf(*one).from_hlc, rangeOf(*one).until_hlc});
@@ -87,7 +87,7 @@ report::Span ReportCommands::proposedSpan() const {
 }
 
 ReportWindow* ReportCommands::show() {
-    if (!m_report || !m_report->isVisible()) {  // one that was closed goes with the next turn of the event loop
+    if (!m_report || !m_report->isVisible()) {  // a closed window is deleted only in the next turn of the event loop
         m_report = new ReportWindow(m_context, m_window);
         connect(m_report, &ReportWindow::spanTyped, m_bar, &TimeBarLink::showSpan);
         connect(m_report, &ReportWindow::incidentChosen, this, &ReportCommands::ofPastIncident);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where reports begin: "report.payment", "report.incident", "report.list" and "report.shift" in the palette, the buttons called Report, and
-// the stretch on the time bar. There is one window for all.
+// Opens reports from the palette ("report.payment", "report.incident", "report.list" and "report.shift"), from the Report buttons, and from
+// a time range on the time bar. All reports share one window.
 #pragma once
 #include <QObject>
 #include <QPointer>
@@ -15,11 +15,12 @@ class TimeBarLink;
 class ReportCommands : public QObject {
     Q_OBJECT
   public:
-    // `alerted`: the key of the cause that the alert bar names; empty: none. `acknowledged`: somebody has seen to this one.
+    // `alerted` returns the key of the cause in the alert bar, if there is one. `acknowledged` says whether an operator has acknowledged a
+    // cause.
     ReportCommands(const feed::Context& context, TimeBarLink* bar, std::function<QString()> alerted,
                    std::function<bool(const view::Cause&)> acknowledged, QWidget* window);
-    // The incident of the alert that is shown, in the past of what was wrong then; else the last one, and none before it; without any the
-    // last quarter of an hour.
+    // The incident of the alert that is shown or, at a past point in time, of the first cause then. Otherwise it is the most recent
+    // incident, or the last 15 minutes if there is none.
     report::Span proposedSpan() const;
 
   private:

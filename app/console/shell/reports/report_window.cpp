@@ -47,7 +47,7 @@ ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDia
     m_page = new widgets::Paper(this);
     m_page->setObjectName(QStringLiteral("reportPage"));
     m_page->setAccessibleName(tr("The report"));
-    m_notice = new widgets::Notice(m_page);  // the window behind has one too, where nobody would see it
+    m_notice = new widgets::Notice(m_page);  // this window covers the main window's notice
     m_notice->setObjectName(QStringLiteral("reportNotice"));
     m_reading = makeReading();
     outer->addWidget(m_reading);
@@ -116,7 +116,7 @@ QWidget* ReportWindow::makeReading() {
     connect(m_stopButton, &QPushButton::clicked, this, &ReportWindow::stopOrGoOn);
     m_slow.setInterval(100);
     m_slow.setSingleShot(true);
-    connect(&m_slow, &QTimer::timeout, this, [this] { showReading(tr("What was wrong is being read."), tr("Stop")); });
+    connect(&m_slow, &QTimer::timeout, this, [this] { showReading(tr("Preparing the report ..."), tr("Stop")); });
     row->hide();
     return row;
 }
@@ -222,7 +222,7 @@ void ReportWindow::wait(const QString& words) {
     m_report.reset();
     m_making = false;
     ++m_asked;
-    m_stop.request_stop();  // whoever drags an end asks again and again: the cluster answers the last question only
+    m_stop.request_stop();  // dragging the range sends many queries, and only the last one is needed
     m_slow.stop();
     showReading({});
     for (auto* button : std::as_const(m_uses)) button->setEnabled(false);

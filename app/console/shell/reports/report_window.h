@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A report as people will read it, on white paper in every colouring: to save as PDF or HTML, to print, or to copy for a ticket. Of a
-// payment, or of a stretch of time, an incident or a shift, whose ends can be typed here and dragged on the time bar. The cluster is asked
-// anew for each. A list offers the past incidents.
+// Shows the report of a payment, an incident or a shift on a white page in every theme. It can be saved as PDF or HTML, printed, or copied.
+// The time range can be typed here, dragged on the time bar, or chosen from the past incidents. Each change queries the service again.
 #pragma once
 #include <QDialog>
 #include <QTimer>
@@ -39,7 +38,7 @@ class ReportWindow : public QDialog {
 
   signals:
     void spanTyped(std::int64_t fromHlc, std::int64_t untilHlc);
-    void incidentChosen(std::int64_t fromHlc, std::int64_t untilHlc);  // until 0: it lasts
+    void incidentChosen(std::int64_t fromHlc, std::int64_t untilHlc);  // until 0: ongoing
 
   protected:
     void keyPressEvent(QKeyEvent* event) override;
