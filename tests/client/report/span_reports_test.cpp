@@ -412,6 +412,36 @@ class SpanReportsTest : public QObject {
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{120'000});
     }
 
+    void many_submissions_are_one_line_per_user() {
+        Remembering cluster;
+        const auto submit = [&](const char* user, std::int64_t hlc, std::int64_t took_ns, events::Outcome outcome) {
+            cluster.pay(hlc, took_ns, outcome);
+            auto row = std::make_shared<view::Transaction>(*cluster.payments.back());
+            auto content = std::make_shared<events::Payment>(*row->payment);
+            content->by = user;
+            row->payment = std::move(content);
+            view::GivenOrder action{{}, 0, hlc, "pay", user, {}, {}, row->xid, {}, {}, {}};
+            action.facts.action_kind = events::ActionKind::pay;
+            cluster.given.insert(cluster.given.begin(), std::move(action));
+            cluster.payments.back() = std::move(row);
+        };
+        submit("shop", noon - 1, at_second, events::Outcome::commit);  // before the range
+        for (int i = 0; i < 1200; ++i)
+            submit("shop", noon + i * at_second, i % 100 == 0 ? 5 * at_second : 1000,
+                   i % 4 == 0 ? events::Outcome::abort : events::Outcome::commit);
+        submit("ana", noon + 1300 * at_second, 1000, events::Outcome::commit);
+        cluster.given.insert(cluster.given.begin(), {{}, 0, noon + 1400 * at_second, "restart node T", "ben", {}, {}, {}, {}, {}, "done"});
+
+        const report::Report report = incident(cluster, 0, 1500);
+        std::vector<std::string> rows;
+        for (const auto& row : table(report, "Who did what")->rows)
+            rows.push_back(row[1].english() + "|" + row[2].english() + "|" + row[3].english() + "|" + row[6].english());
+        const std::vector<std::string> expected{"shop|pay, for 1200 payments||paid: 900, not paid: 300", "ana|pay|INV-1201|paid",
+                                                "ben|restart node T||done"};
+        QCOMPARE(rows, expected);
+        QCOMPARE(report.figures->range.actions.records, std::uint64_t{1202});
+    }
+
     void who_tries_an_alert_finds_nothing_wrong() {
         Remembering cluster;
         for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")})
