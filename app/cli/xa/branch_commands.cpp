@@ -370,11 +370,14 @@ void resolve_branch(Context& context, const BranchOptions& options) {
     const std::vector<std::string> left(unresolved.begin(), unresolved.end());
     if (context.json)
         return context.print(with_coverage({{"xid", transaction.xid.text()}, {"text", reply->text}, {"left", left}}, reply->coverage));
-    // Nothing is forced there: who settles it stands in for a manager that does not, or carries out what that one has decided.
-    std::string text = reply->text;
-    constexpr std::string_view forced = "forced ";
-    if (const auto at = text.find(forced); at != std::string::npos) text.erase(at, forced.size());
-    say("{}  {}\n", found->id, text);
+    // The reply calls the outcome forced, although the operator acts for the transaction manager. It is shown only for its errors.
+    std::vector<std::string> resolved;
+    for (const auto& place : found->places)
+        if (!unresolved.contains(place.server) && (resolved.empty() || resolved.back() != place.server)) resolved.push_back(place.server);
+    if (!reply->missed.empty() || resolved.empty())
+        say("{}  {}\n", found->id, reply->text);
+    else
+        say("{}  done: {} at {}\n", found->id, options.commit ? "COMMIT" : "ROLLBACK", join(resolved, ", "));
     if (!left.empty()) context.message("Not resolved at " + join(left, ", ") + ". Repeat the command for what is left.");
 }
 
