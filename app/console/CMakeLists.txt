@@ -10,6 +10,12 @@ indoubt_console_library(ui/plots   ARROWS theme widgets PRIVATE_LIBRARIES QCusto
 indoubt_console_library(feed LAYERS session text stream queries filter invariants actions
                         ARROWS widgets theme BACKEND client batch report view commit advice checks)
 
+# Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
+indoubt_console_library(shell LAYERS startup frame dialogs notifications reports tour xa
+                        ARROWS imports watch desk timeline log money lab feed widgets theme
+                        BACKEND types databases drill client report import load cluster commit)
+indoubt_translations(console_shell)
+
 indoubt_console_library(places/log      ARROWS feed widgets theme BACKEND view wire)
 indoubt_console_library(places/timeline ARROWS log feed widgets theme BACKEND types client view commit)
 indoubt_console_library(places/imports  ARROWS feed widgets theme BACKEND import view)
@@ -17,11 +23,6 @@ indoubt_console_library(places/watch    ARROWS imports feed widgets plots theme 
 indoubt_console_library(places/desk     ARROWS timeline feed widgets theme BACKEND advice view commit)
 indoubt_console_library(places/money    ARROWS imports feed widgets theme BACKEND clearing client view)
 indoubt_console_library(places/lab      ARROWS timeline feed widgets theme BACKEND commit simulation)
-
-indoubt_console_library(shell LAYERS startup frame dialogs notifications reports tour xa
-                        ARROWS imports watch desk timeline log money lab feed widgets theme
-                        BACKEND types databases drill client report import load cluster commit)
-indoubt_translations(console_shell)
 
 add_executable(indoubt shell/main.cpp)
 target_link_libraries(indoubt PRIVATE console_shell indoubt_settings indoubt_allocator)

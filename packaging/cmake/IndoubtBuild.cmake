@@ -116,6 +116,9 @@ foreach(target backend_std backend_std_soon)
 endforeach()
 target_link_libraries(backend_std_soon PRIVATE indoubt_compile_soon)
 
+# moc reads only the sources. By default it would wait until every library of its target is built, and leave processors idle.
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
+
 # AUTOMOC for a target of these sources. What it makes is compiled together with the folder's other files, which have read the same
 # headers. CMake 3.25 runs moc again when a file that it has read changes, and so not for a new one: then what says that it is up to date is
 # removed.

@@ -24,8 +24,10 @@ function(indoubt_translations target)
   add_custom_command(OUTPUT ${made}/indoubt_i18n.cpp
     COMMAND Qt6::rcc --name indoubt_i18n ${made}/indoubt_i18n.qrc -o ${made}/indoubt_i18n.cpp
     DEPENDS ${files} ${made}/indoubt_i18n.qrc VERBATIM)
-  set_source_files_properties(${made}/indoubt_i18n.cpp PROPERTIES SKIP_AUTOGEN ON SKIP_PRECOMPILE_HEADERS ON)
-  target_sources(${target} PRIVATE ${made}/indoubt_i18n.cpp)
+  # As commands of TARGET itself, these would wait for all its libraries, and its sources would wait for them.
+  add_library(${target}_translations OBJECT ${made}/indoubt_i18n.cpp)
+  set_target_properties(${target}_translations PROPERTIES AUTOMOC OFF AUTOUIC OFF UNITY_BUILD OFF)
+  target_link_libraries(${target} PRIVATE ${target}_translations)
 
   if(NOT PROJECT_IS_TOP_LEVEL)
     return()
