@@ -120,6 +120,27 @@ class PaymentListTest : public QObject {
         QCOMPARE(operators::list_transactions(host, request, reply).error_code(), grpc::StatusCode::INVALID_ARGUMENT);
     }
 
+    void open_payments_that_grow_older_between_pages_are_listed_once() {
+        tests::FakeHost host;
+        for (std::uint64_t i = 1; i <= 6; ++i) host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
+        v1::ListTransactionsRequest request;
+        request.set_order_by("age");
+        request.set_limit(4);
+        request.set_filter("is:open");
+        std::uint64_t finished = 10;
+        for (const bool ascending : {false, true}) {
+            request.set_ascending(ascending);
+            request.clear_page_token();
+            const auto first = first_page(host, request);
+            request.set_page_token(first.next_page_token());
+            host.pass(60'000'000'000);
+            host.feed(tests::committed(++finished, "LATER"));
+            const auto second = first_page(host, request);
+            QVERIFY(second.now_hlc() - first.now_hlc() >= 59'000'000'000);
+            QCOMPARE(all_pages(host, request), ascending ? (PaymentCounters{2, 1}) : (PaymentCounters{5, 6}));
+        }
+    }
+
     void a_released_client_continues_below_a_payment() {
         tests::RecordedHost host;
         for (std::uint64_t i = 1; i <= 12; ++i) write_payment(host, tests::committed(i, "INV"));

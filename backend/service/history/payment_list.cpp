@@ -8,6 +8,17 @@
 #include "view/fold/written_time.h"
 
 namespace indoubt::operators {
+namespace {
+
+// Open payments grow older between two pages, so a token that names one must advance with them. The age of a finished payment changes only
+// by a disk sync when it moves to the file, and its token must stay, because many other payments lie within that difference.
+std::int64_t current_age(const view::Transaction& payment, std::int64_t listed_age_ns, std::int64_t now_hlc) {
+    constexpr std::int64_t disk_sync_max_ns = 1'000'000'000;
+    const std::int64_t age_ns = payment.age_ns(now_hlc);
+    return payment.open() || age_ns - disk_sync_max_ns > listed_age_ns ? age_ns : listed_age_ns;
+}
+
+}  // namespace
 
 PaymentList::PaymentList(HistoryReading reading, ListQuery query) : m_reading(std::move(reading)), m_query(std::move(query)) {}
 
@@ -16,6 +27,11 @@ Result<PaymentList> PaymentList::open(Host& host, ListQuery query, const read_mo
     if (!reading) return reading.error();
     PaymentList list(std::move(reading).value(), std::move(query));
     ListQuery& own = list.m_query;
+    if (own.after && own.order.field == view::SortField::age) {
+        const auto last = list.m_reading.find(own.after->xid);
+        if (!last) return last.error();
+        if (*last) own.after->number = current_age(**last, own.after->number, list.now_hlc());
+    }
     if (own.below.empty()) return list;
     const auto edge = list.m_reading.find(own.below);
     if (!edge) return edge.error();
