@@ -84,6 +84,24 @@ class ShortXidTest : public QObject {
         host.feed(tests::committed(m_alike[0], "NEW"));
         QCOMPARE(resolve(host, xid(m_alike[0]).short_text()).value(), xid(m_alike[0]));
     }
+
+    // Commands that act on a payment ask for exact matches.
+    void an_incomplete_history_does_not_make_a_shared_reference_unique() {
+        operators::HubLimits limits;
+        limits.payments = 1;
+        FakeHost host(limits);
+        for (std::uint64_t counter = 1; counter <= 3; ++counter) host.feed(tests::committed(counter, counter == 2 ? "OTHER" : "RENT"));
+        QVERIFY(!host.hub().find(xid(1)) && host.hub().find(xid(3)));
+        const auto exact_code = [&host](const std::string& text) {
+            v1::ResolveReferenceRequest request;
+            v1::ResolveReferenceReply reply;
+            request.set_text(text);
+            request.set_exact(true);
+            return operators::resolve_reference(host, request, reply).error_code();
+        };
+        QCOMPARE(exact_code("rent"), grpc::StatusCode::UNAVAILABLE);  // Only a reference matches in any letter case.
+        QCOMPARE(exact_code("RENT"), grpc::StatusCode::OK);           // This is also the idempotency key.
+    }
 };
 
 INDOUBT_TEST(ShortXidTest);

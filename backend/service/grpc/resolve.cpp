@@ -156,6 +156,9 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
         return to_status(
             base::unavailable(msg("the search for other payments called '%1' took too long; try again, or use the XID", text)));
     if (!found.searched && !found.in_memory) return to_status(found.searched.error());
+    const auto has_key = [&](const auto& one) { return one->payment->idempotency_key == text; };
+    if (!found.searched && !has_open && std::ranges::none_of(found.payments, has_key))
+        return to_status(base::unavailable(msg("the history is incomplete, so other payments may also be called '%1'; use the XID", text)));
     for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
     *reply.mutable_xid() = reply.matches(0);
     return Status::OK;
