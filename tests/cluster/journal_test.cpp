@@ -135,6 +135,9 @@ class JournalTest : public QObject {
         QVERIFY(backup::back_up(source, live.path() + "/../backup", {}).ok());
         const auto manifest = backup::check_backup(live.path() + "/../backup");
         QVERIFY(manifest.ok() && !manifest->journal && manifest->journal_damage.find("is damaged") != std::string::npos);
+        tests::LiveCluster copy;
+        QVERIFY(backup::restore(live.path() + "/../backup", copy.path()).ok());
+        QCOMPARE(on_disk(copy, "SELECT lost_until_hlc FROM state"), manifest->hlc);
 
         auto options = live.options();
         const auto warned = std::make_shared<std::atomic<bool>>(false);
