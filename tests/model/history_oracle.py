@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 NAMES = ["Mara Lindholm", "Jürgen Müller", "王小明", "Velo Atelier", "O'Neil & Sons", "José Ortega", "李华", "100% Cotton_Ltd"]
 NEEDLES = ["lind", "muller", "MÜLLER", "王", "小明", "atelier", "o'neil", "jose", "华", "0% c", "n_l", "li", "absent"]
 OPERATORS = ["ana", "ben"]
+RESOLVES_AFTER_S = 60
 
 
 @dataclass(frozen=True)
@@ -24,6 +25,7 @@ class Payment:
     payee: Account
     minor: int
     submitted_ns: int  # before the payment began, and after the one before it did
+    seen_finished_ns: int = 0  # after the payment finished
     xid: str = ""
     state: str = "open"  # or committed, or aborted
     claimed_by: str = ""
@@ -44,6 +46,24 @@ def plain(text):
 
 def has_party(payment, needle):
     return any(plain(needle) in plain(account.holder) for account in (payment.payer, payment.payee))
+
+
+def alerts_of(ends, limit, within_s, last_second):
+    """Evaluates a rule at the end of each second. `ends` has the second in which each payment ended, and what it adds to the measure.
+
+    Returns the second in which each alert fires, the one in which it resolves or None, and its highest value.
+    """
+    alerts, last_exceeded = [], None
+    for second in range(min(end for end, _ in ends), last_second + 1):
+        value = sum(weight for end, weight in ends if second - within_s < end <= second)
+        firing = alerts and alerts[-1][1] is None
+        if value > limit:
+            if not firing:
+                alerts.append([second + 1, None, 0])
+            alerts[-1][2], last_exceeded = max(alerts[-1][2], value), second
+        elif firing and second - last_exceeded > RESOLVES_AFTER_S:
+            alerts[-1][1] = second + 1
+    return alerts
 
 
 def random_term(random, payments):

@@ -2,14 +2,16 @@
 """Compares lists, totals, exports, the audit log, reports and rule trials of a real daemon with a plain list of what this test did.
 
 The daemon keeps ten finished payments in memory, so nearly every answer depends on the read model. Between the comparisons the test crashes
-nodes, restarts and kills the daemon, stalls the follower, and deletes or damages its file.
+nodes, restarts and kills the daemon, stalls the follower, denies it disk space, and deletes or damages its file.
 """
 import argparse
 import collections
 import contextlib
 import csv
+import datetime
 import random
 import re
+import resource
 import shlex
 import sqlite3
 import subprocess
@@ -19,10 +21,12 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).parents[1] / "compatibility"))
 from cluster import TIMEOUT_S, Cluster, Failure, decode, wait_for
-from history_oracle import NAMES, OPERATORS, Account, Payment, decimal, random_filter, utc
+from history_oracle import NAMES, OPERATORS, Account, Payment, alerts_of, decimal, random_filter, utc
 
 OPENING_MINOR = 10**9
 ORDER_BY, ASCENDING = 6, 7  # fields of ListTransactionsRequest
+ORDERS = {"begun": lambda p: p.submitted_ns, "reference": lambda p: p.reference,
+          "amount": lambda p: (p.payer.currency, p.minor, p.submitted_ns)}
 
 
 def expect(what, actual, expected):
@@ -73,13 +77,17 @@ class Run:
     def submit(self, funded=True):
         payment, command = self.new_payment(funded)
         payment.xid = self.do(command, "--wait", "applied", exit_code=0 if funded else 1)["xid"]
-        payment.state = "committed" if funded else "aborted"
+        payment.state, payment.seen_finished_ns = "committed" if funded else "aborted", time.time_ns()
         self.payments.append(payment)
 
-    def submit_without_waiting(self):
+    def submit_without_waiting(self, hold_votes=False):
         payment, command = self.new_payment()
+        for account in (payment.payer, payment.payee) if hold_votes else ():
+            self.do(f"fault add hold YES from {account.node} to T")
         payment.xid = wait_for("an XID", lambda: self.cluster.run(f"{command} --wait none").json.get("xid"))
         self.payments.append(payment)
+        if hold_votes:
+            self.cluster.wait_for_branches(payment.xid, "prepared", "prepared")
         return payment
 
     def act(self, payment):
@@ -92,6 +100,11 @@ class Run:
             action, payment.claimed_by = "claim", operator
         self.do(f"--as {operator} tx {action} {payment.xid}", *([f"call {len(payment.actions)}"] if action == "note" else []))
         payment.actions.append((operator, "release claim" if action == "release" else action))
+
+    def release_votes(self, *payments):
+        self.do("fault clear")
+        for payment in payments:
+            payment.state = "committed"
 
     def work(self):
         for _ in range(self.random.randint(11, 16)):
@@ -114,10 +127,7 @@ class Run:
         payment.state = "committed"
 
     def late_vote(self):
-        for node in "ABC":
-            self.do(f"fault add hold YES from {node} to T")
-        payment = self.submit_without_waiting()
-        self.cluster.wait_for_branches(payment.xid, "prepared", "prepared")
+        payment = self.submit_without_waiting(hold_votes=True)
         self.do(f"--as ben tx abort {payment.xid} --reason cancelled")
         payment.actions.append(("ben", "abort"))
         payment.state = "aborted"
@@ -168,8 +178,74 @@ class Run:
             file.execute("BEGIN IMMEDIATE")
             for _ in range(40):
                 self.submit()
-            expect("complete, while payments are in neither place", self.compare_bounded_list(), False)
+            expect("complete, while payments are in neither place", self.compare_bounded_list()["complete"], False)
             file.execute("ROLLBACK")
+
+    @contextlib.contextmanager
+    def no_room_for_the_history(self):
+        """A file size limit applies to all files of a process, so the history's write-ahead log is first made larger than the others."""
+        path, pid = self.cluster.data / "payments.sqlite", self.cluster.daemon.pid
+        limit = max(file.stat().st_size for file in self.cluster.data.iterdir() if not file.name.startswith(path.name)) + 8 * 2**20
+        usual = resource.prlimit(pid, resource.RLIMIT_FSIZE)
+        reader, writer = (sqlite3.connect(path, timeout=TIMEOUT_S, isolation_level=None) for _ in range(2))
+        with contextlib.closing(reader), contextlib.closing(writer):
+            reader.executescript("BEGIN; SELECT count(*) FROM sqlite_schema")  # SQLite cannot restart the log while this is open.
+            writer.executescript(f"PRAGMA wal_autocheckpoint=0; CREATE TABLE filler AS SELECT zeroblob({limit}); DROP TABLE filler")
+            resource.prlimit(pid, resource.RLIMIT_FSIZE, (limit, usual[1]))
+            yield
+            resource.prlimit(pid, resource.RLIMIT_FSIZE, usual)
+
+    def full_disk(self):
+        with self.no_room_for_the_history():
+            held = self.submit_without_waiting(hold_votes=True)
+            for _ in range(25):
+                self.submit()
+            wait_for("a write to fail", lambda: self.do("tx list --limit 1")["complete_until"]["reason"] == "unwritable")
+            bound = self.compare_bounded_list()["complete_until"]
+            expect(f"the time of {bound} precedes the failed writes", bound["time"] < utc(self.payments[-25].submitted_ns), True)
+            expect("the open payments", [row["xid"] for row in self.do("tx list --filter is:open")["transactions"]], [held.xid])
+            for command in "report shift", "audit", "alert-rule try --when count>1":
+                expect(f"the bound of {command}", self.do(command)["complete_until"]["reason"], "unwritable")
+            expect("a bulk selection is complete", self.do("tx note --filter amount>0 unsent", exit_code=2)["summary"]["complete"], False)
+            expect("the warning of an export", "the history cannot be written" in self.export("*").stderr, True)
+            self.release_votes(held)
+
+    def changes_between_pages(self):
+        """Every page token is used after an open payment has finished, and after all payments of the list have left memory."""
+        first = self.submit_without_waiting(hold_votes=True)
+        for _ in range(3):
+            self.submit()
+        held = self.submit_without_waiting(hold_votes=True)
+        self.submit()
+        listed, text = self.payments[-9:], f"at:{utc(self.payments[-9].submitted_ns)}..{utc(time.time_ns())}"
+        continuations = []
+        for order, key in ORDERS.items():
+            for ascending in 0, 1:
+                expected, token = [p.reference for p in sorted(listed, key=key, reverse=not ascending)], b""
+                while len(expected) > 1:
+                    page, token = self.page(text, order, ascending, 1, token)
+                    expect(f"a page by {order}", page, [expected.pop(0)])
+                    continuations.append((order, ascending, token, list(expected)))
+        for change in lambda: self.release_votes(first, held), self.work:
+            change()
+            self.wait_until_idle()
+            for order, ascending, token, expected in continuations:
+                expect(f"the rest of the list by {order}", self.page(text, order, ascending, 100, token), (expected, b""))
+
+    def bulk_actions(self):
+        """Most of these payments are no longer in memory."""
+        def run(operator, command, text, action, payments):
+            answer = self.cluster.run(f"--as {operator} tx {command} --filter {shlex.quote(text)} --yes").json
+            done = sorted(result["xid"] for result in answer.get("results", []) if result["result"] == "done")
+            expect(f"the bulk {action} for {text}", (answer["summary"]["complete"], done), (True, sorted(p.xid for p in payments)))
+            for payment in payments:
+                payment.actions.append((operator, action))
+
+        run("ben", "note checked", "currency:USD", "note", [p for p in self.payments if p.payer.currency == "USD"])
+        for operator in OPERATORS:
+            run(operator, "release", f"claimed:{operator}", "release claim", [p for p in self.payments if p.claimed_by == operator])
+        for payment in self.payments:
+            payment.claimed_by = ""
 
     # Comparisons
 
@@ -183,17 +259,20 @@ class Run:
 
     def wait_until_idle(self):
         wait_for("all payments to finish", lambda: self.exact_list("is:open", 1)["matched"] == 0)
+        for payment in self.payments:
+            payment.seen_finished_ns = payment.seen_finished_ns or time.time_ns()
 
     def compare_bounded_list(self):
         """An answer may be incomplete, but it must include every payment that finished before the time that it states."""
-        answer = self.cluster.run("tx list --limit 100000").json
-        bound = answer["complete_until"]
+        reply = self.cluster.run("tx list --limit 100000")
+        answer, bound = reply.json, reply.json["complete_until"]
+        expect("the warning", reply.messages.strip().removeprefix("indoubtctl: "), bound["detail"] or "")
         expect("complete", answer["complete"], bound["reason"] is None)
         listed = [row["xid"] for row in answer["transactions"]]
         expect("the order", listed, [p.xid for p in reversed(self.payments) if p.xid in listed])
         due = [p for p, later in zip(self.payments, self.payments[1:]) if utc(later.submitted_ns) <= (bound["time"] or "")]
         expect(f"payments missing before {bound}", [p.reference for p in (self.payments if answer["complete"] else due) if p.xid not in listed], [])
-        return answer["complete"]
+        return answer
 
     def compare_lists(self):
         for text, holds in [("*", lambda p: True)] + [random_filter(self.random, self.payments) for _ in range(12)]:
@@ -206,22 +285,28 @@ class Run:
             expect(f"the rows of {text}", rows, [(p.xid, p.reference, p.minor, p.claimed_by, p.state) for p in expected[:limit]])
             self.random.choice([self.compare_export, self.compare_pages])(text, expected)
 
+    def export(self, text):
+        return subprocess.run([self.cluster.ctl_program, "tx", "list", "--csv", "--filter", text], env=self.cluster.environment,
+                              capture_output=True, encoding="utf-8-sig", timeout=TIMEOUT_S, check=True)
+
+    def page(self, text, order, ascending, limit, token):
+        """Returns the references on one page, and the token of the next."""
+        status, message, page = self.cluster.call("ListTransactions", {1: text, 2: limit, 3: token, ORDER_BY: order, ASCENDING: ascending})
+        expect(f"the status of {text}: {message}", status, "OK")
+        return [re.search(rb"INV-Z\d+Q", decode(row)[2][0])[0].decode() for row in page.get(1, [])], page.get(5, [b""])[0]
+
     def compare_export(self, text, expected):
-        output = subprocess.run([self.cluster.ctl_program, "tx", "list", "--csv", "--filter", text], env=self.cluster.environment,
-                                capture_output=True, encoding="utf-8-sig", timeout=TIMEOUT_S, check=True).stdout
-        rows = [(row["xid"], row["amount"], row["creditor_account"]) for row in csv.DictReader(output.splitlines())]
+        rows = [(row["xid"], row["amount"], row["creditor_account"]) for row in csv.DictReader(self.export(text).stdout.splitlines())]
         expect(f"the export of {text}", rows, [(p.xid, decimal(p.minor), p.payee.number) for p in expected])
 
     def compare_pages(self, text, expected):
-        order, key = self.random.choice([("begun", lambda p: p.submitted_ns), ("reference", lambda p: p.reference),
-                                         ("amount", lambda p: (p.payer.currency, p.minor, p.submitted_ns))])
+        order, key = self.random.choice(list(ORDERS.items()))
         ascending = self.random.randrange(2)
         references, token = [], b""
         while True:
-            status, message, page = self.cluster.call("ListTransactions", {1: text, 2: 9, 3: token, ORDER_BY: order, ASCENDING: ascending})
-            expect(f"the status of {text}: {message}", status, "OK")
-            references += [re.search(rb"INV-Z\d+Q", decode(row)[2][0])[0].decode() for row in page.get(1, [])]
-            if not (token := page.get(5, [b""])[0]):
+            page, token = self.page(text, order, ascending, 9, token)
+            references += page
+            if not token:
                 break
         expect(f"the pages of {text} by {order}", references, [p.reference for p in sorted(expected, key=key, reverse=not ascending)])
 
@@ -258,13 +343,34 @@ class Run:
             times = [utc(started), cause["since"], utc(killed), utc(restarted), cause["until"], utc(ready)]
             expect(f"an outage in {where}", times, sorted(times))
 
-    def compare_rule_trial(self):
+    def compare_rule_trials(self):
+        """The test knows only the interval in which a payment ended. It checks the exported time against that interval, and then uses it."""
+        rows = {row["xid"]: row for row in csv.DictReader(self.export("*").stdout.splitlines())}
+        committed, ended = [p for p in self.payments if p.state == "committed"], {}
+        for p in committed:
+            ended[p.xid] = int(datetime.datetime.fromisoformat(rows[p.xid]["ended"]).timestamp())
+            seconds = [p.submitted_ns // 10**9, ended[p.xid], p.seen_finished_ns // 10**9]
+            expect(f"the end of {p.reference}", seconds, sorted(seconds))
+        euros = [p for p in committed if p.payer.currency == "EUR"]
+        outer = committed[:4] + committed[-4:]  # In a long run, the first alert resolves before the second fires.
+        half = sum(p.minor for p in euros[:10]) // 2
+        for when, limit, payments, text, weight in (
+                ("count>5", 5, committed, "state:committed", lambda p: 1),
+                ("count>1", 1, outer, "ref:" + ",".join(p.reference for p in outer), lambda p: 1),
+                (f"amount>{decimal(half)}EUR", half, euros, "state:committed currency:EUR", lambda p: p.minor)):
+            trial = self.do("alert-rule try --within 30s --when", when, "--filter", text)
+            # The evaluation stays one full second behind the clock.
+            expected = alerts_of([(ended[p.xid], weight(p)) for p in payments], limit, 30, trial["until"] // 10**9 - 2)
+            actual = [[alert["since"] // 10**9, alert["until"] and alert["until"] // 10**9,
+                       int(re.sub("[,.]", "", alert["text"].split()[0]))] for alert in trial["alerts"]]
+            expect(f"the trial of {when} for {text}", (trial["count"], trial["payments"], actual), (len(expected), len(payments), expected))
+            expect(f"{when} fires", bool(expected), True)
         trial = self.do("alert-rule try --when count>1000000 --filter currency:EUR")
         expect("the payments of a rule trial", trial["payments"], sum(p.payer.currency == "EUR" for p in self.payments))
 
     def run(self, rounds):
         disturbances = [self.coordinator_crash, self.late_vote, self.participant_down, self.restart, self.deleted_file, self.damaged_file,
-                        self.kill, self.kill, self.stalled_follower]
+                        self.kill, self.kill, self.stalled_follower, self.full_disk, self.changes_between_pages, self.bulk_actions]
         for disturb in (one for _ in range(rounds) for one in self.random.sample(disturbances, len(disturbances))):
             print(f"{len(self.payments)} payments, then {disturb.__name__}", flush=True)
             self.work()
@@ -275,8 +381,10 @@ class Run:
             self.compare_lists()
             self.compare_audit()
             self.compare_report()
+        self.restart()  # All times are now those of the records.
+        self.wait_until_idle()
         wait_for("the rule trial to reach the last payment", lambda: time.time_ns() > self.payments[-1].submitted_ns + 3 * 10**9)
-        self.compare_rule_trial()
+        self.compare_rule_trials()
 
 
 def main():
