@@ -8,9 +8,11 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdlib>
+#include <iterator>
 #include <map>
 #include <mutex>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/commit/machine.h"
@@ -127,13 +129,14 @@ class Ledger : public tests::FakeHost {
         event.payload = events::RecordPtr(record);
         write({event});
     }
-    void stall(bool stalled) {
+    void stall(bool stalled, std::uint64_t from_lsn = 0) {
+        m_stalled_from = from_lsn;
         m_stalled = stalled;
         m_stalled.notify_all();
     }
 
     base::Result<Records> records(NodeId node, std::uint64_t from_lsn, std::size_t most) override {
-        m_stalled.wait(true);
+        if (from_lsn >= m_stalled_from) m_stalled.wait(true);
         const std::lock_guard lock(m_mutex);
         const auto& log = m_logs[node];
         Records read{{}, log.size()};
@@ -145,6 +148,7 @@ class Ledger : public tests::FakeHost {
     std::mutex m_mutex;
     std::map<NodeId, std::vector<Event>> m_logs;
     std::atomic<bool> m_stalled{false};
+    std::atomic<std::uint64_t> m_stalled_from{0};
 };
 
 // The numbers of all payments, newest first, each with its claim.
@@ -274,6 +278,39 @@ class PaymentHistoryTest : public QObject {
         QVERIFY(QDir(directory.path()).mkdir("later"));
         QVERIFY(follow(follower) && follower.status().unwritable.empty());
         QCOMPARE(lines_of(rows_of(path)), lines_of(rebuilt(host)));
+    }
+
+    // The logs stall partway, so the rebuild has committed some payments and cannot finish.
+    void a_rebuild_states_its_progress_and_how_far_the_answer_is_complete() {
+        using namespace payment_history_test;
+        constexpr std::uint64_t payments = 4000;
+        Ledger host;
+        std::vector<Event> records;
+        for (std::uint64_t number = 1; number <= payments; ++number) {
+            std::ranges::move(tests::committed(number, "INV"), std::back_inserter(records));
+            if (number % 100 == 0) host.write(std::exchange(records, {}));
+        }
+        host.stall(true, payments);
+        host.history().start();
+        const auto read = [&] { return host.history().read(PaymentHistory::Needs::payments, {}, std::chrono::milliseconds(1)).value(); };
+        QTRY_VERIFY_WITH_TIMEOUT(read().complete_until().percent > 0, 120'000);
+
+        auto reading = read();
+        const view::CompleteUntil bound = reading.complete_until();
+        const view::FilterContext context{&reading.view(), reading.now_hlc(), nullptr, {}};
+        const std::uint64_t stored = reading.file()->count({}, context).value();
+        QCOMPARE(bound.reason, Reason::rebuilding);
+        // The file may be one transaction ahead of the reported progress, but never behind it.
+        QVERIFY(bound.percent <= (stored + 1) * 100 / payments && stored < payments);
+        const QString text = QString::fromStdString(view::incomplete_text(bound, view::local_zone).english());
+        QVERIFY2(text.startsWith("This result is complete only up to ") && text.endsWith(QString("(%1% done).").arg(bound.percent)),
+                 qPrintable(text));
+
+        host.stall(false);
+        QTRY_VERIFY_WITH_TIMEOUT((reading = read()).complete_until().exact(), 120'000);
+        QCOMPARE(reading.count({}, {&reading.view(), reading.now_hlc(), nullptr, {}}).value(), payments);
+        const auto begun = [&](std::uint64_t number) { return reading.find({NodeId::of("T"), 1, number}).value()->begun_hlc; };
+        QVERIFY(begun(1) < bound.hlc && bound.hlc < begun(stored + 1));
     }
 
     void a_stalled_follower_matters_only_for_evicted_payments() {
