@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is said of transactions at databases stays true when those answer late, wrongly or not at all.
 #include <QFile>
+#include <QStringList>
+#include <map>
+#include <optional>
 
 #include "cluster/fake_databases.h"
 #include "events/at_server.h"
@@ -63,8 +66,9 @@ class ForeignBranchesTest : public QObject {
         attached->add_decisions(logs.path().toStdString());
         QVERIFY(attached && attached->write());
     }
-    bool start() {
+    bool start(std::optional<std::size_t> retold_events_max = {}) {
         auto options = m_live->options();
+        options.retold_events_max = retold_events_max.value_or(options.retold_events_max);
         options.databases = {{"orders", "postgresql://orders", "drill"}, {"stock", "postgresql://stock", "drill"}};
         options.open_database = [this](const databases::Opening& opening) -> base::Result<std::unique_ptr<databases::Server>> {
             std::unique_ptr<databases::Server> server;
@@ -84,6 +88,49 @@ class ForeignBranchesTest : public QObject {
         QVERIFY(start());
     }
     void cleanup() { m_live.reset(); }
+
+    // After a restart that replays no record into memory, the finished transactions can only come from the history's file.
+    void the_followed_and_the_rebuilt_history_list_every_transaction() {
+        m_orders->prepare("t1", "o");
+        m_stock->prepare("t1", "s");
+        const base::Xid both = found("t1");
+        QTRY_COMPARE_WITH_TIMEOUT(m_live->show(both)->branches.size(), std::size_t{2}, 60'000);
+        QVERIFY(order(both, Action::force_commit) && ends(both, PaymentState::committed));
+        m_stock->prepare("t2", "s");
+        const base::Xid rolled_back = found("t2");
+        QVERIFY(order(rolled_back, Action::force_rollback) && ends(rolled_back, PaymentState::aborted));
+        m_orders->prepare("t3", "o");
+        const base::Xid elsewhere = found("t3");
+        m_orders->change([](FakeDatabase& it) {
+            it.prepared.clear();
+            it.ended = {Settled::End::before, Resolution::commit, "committed"};
+        });
+        QVERIFY(ends(elsewhere, PaymentState::committed));
+        m_stock->prepare("t4", "s");
+        const base::Xid prepared = found("t4");
+
+        const std::map<base::Xid, QString> names{{both, "t1"}, {rolled_back, "t2"}, {elsewhere, "t3"}, {prepared, "t4"}};
+        const auto listed = [&] {
+            QStringList answers;
+            for (const char* filter : {"", "state:committed", "state:aborted", "is:open", "node:orders", "ref:t2"}) {
+                const auto list = m_live->client().list(filter, 10);
+                if (!list || !list->complete_until.exact()) return QStringLiteral("no exact answer");
+                QStringList rows;
+                for (const auto& row : list->transactions)
+                    rows << (names.contains(row->xid) ? names.at(row->xid) : "?") + QString(std::ssize(row->branches), u'+');
+                answers << rows.join(u' ') + " = " + QString::number(list->matched.value_or(0));
+            }
+            return answers.join("; ");
+        };
+        const QString expected = "t4+ t3+ t2+ t1++ = 4; t3+ t1++ = 2; t2+ = 1; t4+ = 1; t3+ t1++ = 2; t2+ = 1";  // "+" is a branch
+        QTRY_COMPARE_WITH_TIMEOUT(listed(), expected, 60'000);
+        for (const bool rebuilt : {false, true}) {
+            m_live->stop();
+            if (rebuilt) QVERIFY(QFile::remove(QString::fromStdString(m_live->path() + "/payments.sqlite")));
+            QVERIFY(start(0));
+            QTRY_COMPARE_WITH_TIMEOUT(listed(), expected, 60'000);
+        }
+    }
 
     void an_ok_without_effect_is_no_end() {
         m_orders->prepare("t1", "o");
