@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A payment of yesterday, after the daemon was started anew: a console that never saw it finds it by whatever the customer can quote, in
 // every list, and opens it.
+#include <QScopeGuard>
+#include <algorithm>
+#include <chrono>
+
+#include "cli/process.h"
 #include "feed/filter/filter_language.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
@@ -55,6 +60,36 @@ class ShellYesterdayTest : public QObject {
         const console::shell::TimeBarLink link(m_parts->context, &bar, nullptr);
         const auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
         QTRY_COMPARE_WITH_TIMEOUT(strip->accessibleDescription().count(QStringLiteral("Daemon stopped: down from ")), 1, 15000);
+    }
+
+    void the_time_bar_shows_a_killed_daemon_as_an_outage() {
+        const auto now = [] { return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count(); };
+        tests::Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const std::int64_t working = now();
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--wait", "applied"}).code, 0);
+        daemon.kill();
+        const std::int64_t killed = now();
+        daemon.start();
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const std::int64_t ready = now();
+
+        auto connected = client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}});
+        QVERIFY(connected.ok());
+        const std::shared_ptr<client::OperatorClient> service = std::move(connected).value();
+        console::shell::Parts parts;
+        parts.executor.setClient(service);
+        parts.feed.attach(service);
+        const auto detach = qScopeGuard([&] { parts.feed.detach(); });
+        console::widgets::TimeBar bar;
+        const console::shell::TimeBarLink link(parts.context, &bar, nullptr);
+        const auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
+        QTRY_COMPARE_WITH_TIMEOUT(strip->accessibleDescription().count(QStringLiteral("Daemon failed: down from ")), 1, 60'000);
+        using Mark = console::feed::TimeBarMark;
+        const auto outage = std::ranges::find(parts.feed.oldMarks(), Mark::Kind::Outage, &Mark::kind);
+        QVERIFY(outage != parts.feed.oldMarks().end());
+        QVERIFY(working < outage->hlc && outage->hlc <= killed);
+        QVERIFY(killed < outage->until_hlc && outage->until_hlc <= ready);
     }
 
     void the_payments_list_finds_it_data() { quoted(); }
