@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Any time can be gone to, as people write it, and the bar spans what somebody chose.
+#include <QImage>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSignalSpy>
@@ -14,7 +15,9 @@
 #include "shell/startup/parts.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "ui/theme/theme.h"
 #include "ui/widgets/time_bar.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/written_time.h"
 #include "view/script.h"
 
@@ -174,6 +177,38 @@ class ShellTimeTest : public QObject {
         QVERIFY(parts.feed.isFar());
         emit bar.liveRequested();
         QVERIFY(parts.feed.isLive());
+    }
+
+    // The cluster is created in second 20 of a minute, and its daemon is down from second 30 to second 45.
+    void no_traffic_is_drawn_before_the_first_record_or_in_an_outage() {
+        const std::int64_t minute = tests::Script::epoch - 20 * a_second;
+        tests::Script s;
+        s.commit(s.xid(1), s.payment("INV-1", 1000));
+        s.wait_ns(70 * a_second);
+        const std::size_t from = s.log.size();
+        s.commit(s.xid(2), s.payment("INV-2", 1000));
+        auto cluster = std::make_shared<tests::PastCluster>(s.log, from);
+        cluster->marks = {view::outage_event(s.T, {minute + 30 * a_second, minute + 45 * a_second, false})};
+        shell::Parts parts;
+        parts.feed.setWallClock([now = s.now] { return now; });
+        widgets::TimeBar bar;
+        bar.resize(1440, 40);
+        bar.show();
+        shell::TimeBarLink link(parts.context, &bar, nullptr);
+        parts.feed.attach(cluster);
+        QTRY_VERIFY(parts.feed.newest().last_hlc() == s.log.back().hlc && parts.feed.span().first_hlc != 0);
+        link.setRange(15);  // a young cluster shows two minutes, here from second -30 to second 90
+        auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
+        const QImage image = strip->grab().toImage().scaled(strip->size());
+        const auto traffic = [&](int first, int last) {
+            const auto xOf = [&](int second) { return 16 + (image.width() - 32) * (second + 30) / 120; };
+            for (int x = xOf(first); x < xOf(last); ++x)
+                if (image.pixelColor(x, image.height() - 14) == theme::tokensOf(strip).faint) return true;
+            return false;
+        };
+        QVERIFY(traffic(22, 28) && traffic(47, 58));
+        QVERIFY(!traffic(0, 18));
+        QVERIFY(!traffic(32, 43));
     }
 
     // C was down for longer than T, and both were said to be as old as C.

@@ -19,6 +19,7 @@ class PastCluster : public FakeCluster {
     std::size_t stretch = 60;          // events of a moment, whatever is asked for
     std::atomic<bool> broken = false;  // its disks cannot be read
     std::atomic<int> asked = 0;
+    std::vector<events::Event> marks;                                             // of its history_span()
     std::function<void(client::EventSink&, std::vector<events::Event>)> halting;  // tells the second half of what follows, when it likes
 
     std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t) override {
@@ -50,6 +51,7 @@ class PastCluster : public FakeCluster {
         span.last_hlc = m_log.back().hlc;
         span.delivered_from_hlc = m_log[m_from].hlc;
         span.activity = {{span.first_hlc / 60'000'000'000 * 60, m_log.size()}};
+        span.marks = marks;
         return span;
     }
     base::Result<> keep_trace(const base::Xid&) override { return base::Ok{}; }

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 #include <utility>
+#include <vector>
 
 #include "feed/text/wording.h"
 #include "ui/widgets/time_bar.h"
@@ -29,6 +30,25 @@ theme::Glyph glyphOf(feed::TimeBarMark::Kind kind) {
         case feed::TimeBarMark::Kind::Suspend: return theme::Glyph::Suspended;
     }
     return theme::Glyph::None;
+}
+
+struct HlcRange {
+    std::int64_t from, until;
+};
+
+// The parts of a minute in which its records can have been written: between the first and the last record, and outside outages.
+std::vector<HlcRange> recordedParts(const client::HistorySpan& span, const std::vector<HlcRange>& outages, std::int64_t begin) {
+    std::int64_t from = std::max(begin, span.first_hlc);
+    const std::int64_t until = std::min(begin + minute_ns, span.last_hlc + 1);
+    std::vector<HlcRange> parts;
+    auto outage = std::ranges::upper_bound(outages, from, {}, &HlcRange::until);
+    for (; outage != outages.end() && outage->from < until; ++outage) {
+        if (outage->from > from) parts.push_back({from, outage->from});
+        from = std::max(from, outage->until);
+    }
+    if (from < until) parts.push_back({from, until});
+    if (parts.empty()) parts.push_back({begin, begin + minute_ns});  // another daemon of the cluster wrote them
+    return parts;
 }
 
 }  // namespace
@@ -176,8 +196,8 @@ void TimeBarLink::drawActivity() {
     const auto& feed = *m_context.feed;
     const int bars = std::max(m_bar->activityBars(), 1);
     std::vector<double> counts(static_cast<std::size_t>(bars), 0);
-    const auto add = [&](std::int64_t from_s, std::int64_t seconds, double count) {  // it may cover several bars: spread it
-        const double from = fraction(from_s * s_ns) * bars, to = fraction((from_s + seconds) * s_ns) * bars;
+    const auto add = [&](std::int64_t fromHlc, std::int64_t untilHlc, double count) {  // it may cover several bars: spread it
+        const double from = fraction(fromHlc) * bars, to = fraction(untilHlc) * bars;
         if (to <= 0 || from >= bars) return;
         const int first = std::max(0, static_cast<int>(from)), last = std::min(bars - 1, static_cast<int>(std::ceil(to)) - 1);
         for (int b = first; b <= last; ++b) counts[static_cast<std::size_t>(b)] += count / std::max(1.0, to - from);
@@ -192,10 +212,18 @@ void TimeBarLink::drawActivity() {
         if (begin >= known && begin < minutes.back().first) there += static_cast<double>(records);
     const double scale = here > 0 && there > 0 ? here / there : 1;
     for (const auto& one : seconds)
-        if (minutes.empty() || one.second >= known) add(one.second, 1, one.events);
+        if (minutes.empty() || one.second >= known) add(one.second * s_ns, (one.second + 1) * s_ns, one.events);
+    std::vector<HlcRange> outages;
+    for (const auto& mark : feed.oldMarks())
+        if (mark.kind == feed::TimeBarMark::Kind::Outage) outages.push_back({mark.hlc, mark.until_hlc});
     for (const auto& [begin, records] : minutes) {
-        const std::int64_t length = std::min<std::int64_t>(60, known - begin);
-        if (length > 0) add(begin, length, static_cast<double>(records) * scale);
+        if (begin >= known || begin * s_ns + minute_ns <= m_from) continue;
+        const auto parts = recordedParts(feed.span(), outages, begin * s_ns);
+        double length = 0;
+        for (const auto& part : parts) length += static_cast<double>(part.until - part.from);
+        for (const auto& part : parts)
+            if (const std::int64_t until = std::min(part.until, known * s_ns); until > part.from)
+                add(part.from, until, static_cast<double>(records) * scale * static_cast<double>(until - part.from) / length);
     }
     const double most = *std::max_element(counts.begin(), counts.end());
     QList<float> heights(bars, 0.0F);

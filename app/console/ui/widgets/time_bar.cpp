@@ -76,7 +76,11 @@ class TimeStrip : public QWidget {
         }
         for (const TimeMark& mark : marks) {
             const double at = std::round(xOf(mark.at));
-            if (mark.until > mark.at) p.fillRect(QRectF(at, 9, xOf(mark.until) - at, base - 9), QBrush(t.muted, Qt::BDiagPattern));
+            if (mark.until > mark.at) {
+                const QRectF outage(at, 9, xOf(mark.until) - at, base - 9);
+                p.fillRect(outage, t.border);
+                p.fillRect(outage, QBrush(t.text, Qt::BDiagPattern));
+            }
             const bool past = mark.glyph == theme::Glyph::Crash;
             p.fillRect(QRectF(at, 9, 1, base - 9), past ? t.muted : t.text);
             theme::paintGlyph(p, mark.glyph, QRectF(at - 4.5, 2, 10, 10), t);
