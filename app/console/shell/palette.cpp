@@ -4,6 +4,8 @@
 #include <QCoreApplication>
 #include <QSignalBlocker>
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -34,6 +36,16 @@ std::string paletteFilter(const view::View& view, const std::string& text, const
             return holders < holders_most && !stop.stop_requested();
         });
     return filter;
+}
+
+// A typed amount is that of one of the payment's legs, such as its fee, and not that of the payment.
+bool matchesOnlyLeg(const view::Transaction& t, const std::vector<view::SearchWord>& words) {
+    const auto typed = [&words](const events::Amount& amount) {
+        return std::ranges::any_of(words, [&amount](const view::SearchWord& word) {
+            return word.minor_amounts().at(static_cast<std::size_t>(amount.currency.minor_digits())) == amount.minor;
+        });
+    };
+    return t.payment && !typed(t.payment->amount) && std::ranges::any_of(t.payment->legs, typed, &events::Leg::amount);
 }
 
 }  // namespace
@@ -81,8 +93,14 @@ QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
         item.enabled = false;
         items << item;
     };
-    for (int row = 0; m_found.answered() && row < std::min(m_found.size(), shown_most); ++row)
-        if (const auto t = m_found.at(row)) items << itemOf(*t);
+    std::vector<view::SearchWord> typedWords{view::SearchWord(m_wanted.toStdString())};
+    for (const QString& word : m_wanted.split(u' ')) typedWords.emplace_back(word.toStdString());
+    std::vector<view::TransactionPtr> found;
+    for (int row = 0; m_found.answered() && row < m_found.size(); ++row)
+        if (auto t = m_found.at(row)) found.push_back(std::move(t));
+    std::stable_partition(found.begin(), found.end(), [&](const auto& t) { return !matchesOnlyLeg(*t, typedWords); });
+    for (const auto& t : found)
+        if (items.size() < shown_most) items << itemOf(*t);
     if (!m_found.notice().isEmpty()) say(m_found.notice());
     else if (!m_found.answered()) say(Palette::tr("Searching..."));
     else if (m_found.size() > shown_most) say(Palette::tr("More than %1; type on to narrow them").arg(shown_most));

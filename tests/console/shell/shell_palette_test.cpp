@@ -5,11 +5,13 @@
 
 #include "console/feed/feed_support.h"
 #include "console/support/delivered_history.h"
+#include "feed/text/wording.h"
 #include "service/alike.h"
 #include "service/fake_service.h"
 #include "shell/palette.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
+#include "ui/theme/theme.h"
 
 using namespace indoubt;
 using console::shell::PaymentProvider;
@@ -64,6 +66,25 @@ class ShellPaletteTest : public QObject {
                      QStringList{QStringLiteral("(This result is incomplete: the history is being rebuilt from the logs (40% done).)")});
     }
 
+    void an_error_is_capitalised_unless_it_begins_with_an_address() {
+        const auto text = [](const char* message) { return console::feed::errorText(base::unavailable(base::verbatim(message))); };
+        QCOMPARE(text("no cluster answers"), QStringLiteral("No cluster answers."));
+        QCOMPARE(text("unix:/run/operator.sock does not answer"), QStringLiteral("unix:/run/operator.sock does not answer."));
+    }
+
+    void a_payment_of_the_typed_amount_precedes_a_newer_one_with_that_fee() {
+        tests::Script s;
+        s.commit(s.xid(1), s.payment("EXACT", 3169));
+        s.commit(s.xid(2), s.payment("FEE", 633'975, 3169));
+        const auto service = std::make_shared<tests::DeliveredHistory>(0);
+        service->fold(s.log);
+        console::shell::Parts parts;
+        parts.executor.setClient(service);
+        PaymentProvider payments(parts.context);
+        for (const char* typed : {"31.69", "mara 31,69"}) QTRY_COMPARE(found(payments, typed), (QStringList{"EXACT", "FEE"}));
+        QTRY_COMPARE(found(payments, "mara"), (QStringList{"FEE", "EXACT"}));
+    }
+
     void enter_before_the_answer_opens_the_payment() {
         const auto service = std::make_shared<tests::DeliveredHistory>(3);
         console::shell::Parts parts;
@@ -104,4 +125,3 @@ class ShellPaletteTest : public QObject {
 
 INDOUBT_TEST(ShellPaletteTest);
 #include "shell_palette_test.moc"
-#include "ui/theme/theme.h"

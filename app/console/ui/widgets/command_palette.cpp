@@ -127,7 +127,8 @@ class PaletteDelegate : public QStyledItemDelegate {
             words.setRight(words.right() - static_cast<int>(size.width()) - 8);
         }
         p->setFont(theme::font(TextRole::Reference));
-        p->setPen(row.item.enabled ? t.text : t.onDisabled);
+        const bool notice = row.item.id.isEmpty();
+        p->setPen(row.item.enabled ? t.text : notice ? t.muted : t.onDisabled);
         const QString text = QFontMetricsF(p->font()).elidedText(row.item.text, Qt::ElideRight, words.width());
         theme::drawTabular(*p, words, Qt::AlignVCenter | Qt::AlignLeft, text);
         words.setLeft(words.left() + static_cast<int>(theme::tabularWidth(p->font(), text)) + 12);

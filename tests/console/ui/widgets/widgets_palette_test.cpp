@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Enter takes what stands on top, also when it was found after the commands.
+#include <QImage>
 #include <QLineEdit>
 #include <QListView>
 #include <QtTest>
+#include <algorithm>
 
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
@@ -78,6 +80,24 @@ class WidgetsPaletteTest : public QObject {
         QTest::keyClicks(query, QStringLiteral("o"));
         arrive();
         QCOMPARE(marked(), QStringLiteral("INV-1"));
+    }
+
+    void a_notice_is_not_dimmed_like_a_disabled_command() {
+        QWidget window;
+        window.resize(900, 420);
+        LateItems payments;
+        payments.items = {LateItems::item(QString(), false)};
+        payments.items.front().text = QStringLiteral("This result is incomplete.");
+        widgets::CommandPalette palette(&window);
+        palette.addProvider(&payments);
+        window.show();
+        palette.open(QStringLiteral("mara"));
+        const auto* list = palette.findChild<QListView*>(QStringLiteral("palette.list"));
+        const QImage row = list->viewport()->grab(list->visualRect(list->model()->index(1, 0))).toImage();
+        int darkest = 255;
+        for (int y = 0; y < row.height(); ++y)
+            for (int x = 0; x < row.width(); ++x) darkest = std::min(darkest, qGray(row.pixel(x, y)));
+        QVERIFY(darkest < qGray(theme::tokensOf(list).onDisabled.rgb()) - 20);
     }
 
     void a_name_finds_customers_and_runs_no_action_data() {
