@@ -30,8 +30,8 @@ QString dueText(const Cell& cell) {
     if (due == 0) return {};
     // How long is left matters where one works through the list, and only for what is still open.
     if (cell.byCause) return feed::dueText(due, cell.now, zone);
-    const std::int64_t now = cell.payment.open() ? cell.now : due;
-    return due < now ? feed::dueText(due, now, zone).section(QStringLiteral(", "), 0, 0) : feed::dueShort(due, now, zone);
+    const bool overdue = cell.payment.open() && due < cell.now;
+    return overdue ? feed::dueText(due, cell.now, zone).section(QStringLiteral(", "), 0, 0) : feed::dueShort(due, cell.now, zone);
 }
 
 // Of what was ordered; empty for a payment of which only events are known.

@@ -72,6 +72,16 @@ class WatchHistoryTest : public QObject {
         QVERIFY(countsDownFrom(oldPayments));
     }
 
+    void a_finished_payment_that_is_due_on_another_day_shows_the_day() {
+        auto payment = std::make_shared<events::Payment>(*m_script.payment("LATER"));
+        payment->due_at_ns = 4'103'697'600'000'000'000;  // 15 January 2100, 12:00 UTC
+        m_script.commit(m_script.xid(++m_count), payment);
+        publish();
+        QTRY_COMPARE_WITH_TIMEOUT(reference(0), QStringLiteral("LATER"), 30'000);
+        const QString due = m_model->index(0, PaymentsModel::Due).data().toString();
+        QVERIFY2(due.endsWith(QStringLiteral(" Jan")), qPrintable(due));
+    }
+
     void new_payments_enter_at_the_top_and_the_list_does_not_grow_without_bound() {
         payMany(1);  // the first events name the participants, which resets the model for the votes column
         QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count) && m_model->participants().contains(QStringLiteral("C")), 30'000);
