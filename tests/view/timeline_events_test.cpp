@@ -32,6 +32,23 @@ class TimelineEventsTest : public QObject {
         QCOMPARE(model_of(s.log, xid).events.size(), before);
     }
 
+    void a_later_note_adds_no_restarts_to_a_finished_payment() {
+        Script s;
+        const auto xid = s.xid(1);
+        s.commit(xid, s.payment("INV-1"));
+        const std::size_t before = model_of(s.log, xid).events.size();
+        s.crash(s.A);
+        s.restart(s.A);
+        auto remark = std::make_shared<events::OperatorNote>();
+        remark->facts.kind = events::NoteKind::remark;
+        events::Note note;
+        note.order = remark;
+        s.note(EventKind::order, s.T, xid, note);
+        const auto model = model_of(s.log, xid);
+        QCOMPARE(model.events.size(), before + 1);
+        QVERIFY(model.events.back().kind == EventKind::order);
+    }
+
     // What is kept of an earlier start of the cluster: records, and that somebody has read them since.
     void a_lock_is_held_since_its_record_and_not_since_a_restart_read_it() {
         Script s;

@@ -92,6 +92,31 @@ void adopt_replication(std::vector<Event>& events, const Xid& xid, bool open) {
     events.resize(kept);
 }
 
+// A note on a finished payment does not prolong it, so the crashes and restarts between its end and the note are left out. Only the
+// return of a node that was unavailable at the end stays, because it closes that node's band.
+void drop_node_events_after_end(std::vector<Event>& events, const Xid& xid) {
+    std::int64_t end = 0, last = 0;
+    for (const Event& event : events) {
+        if (event.xid != xid) continue;
+        last = event.hlc;
+        const bool by_operator = event.kind == EventKind::order || event.kind == EventKind::approval ||
+                                 (event.record() && event.record()->kind == events::RecordKind::order);
+        if (!by_operator) end = last;
+    }
+    if (end == last) return;
+    std::vector<NodeId> unavailable;
+    std::vector<Event> kept;
+    for (Event& event : events) {
+        const bool leaves = event.kind == EventKind::crash || event.kind == EventKind::suspend;
+        const bool returns = event.kind == EventKind::restart || event.kind == EventKind::resume;
+        const bool closes_band = returns && std::erase(unavailable, event.node) > 0;
+        if ((leaves || returns) && event.hlc > end && !closes_band) continue;
+        if (leaves) unavailable.push_back(event.node);
+        kept.push_back(std::move(event));
+    }
+    events = std::move(kept);
+}
+
 void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOptions& options) {
     const auto add = [&](NodeId node, LaneRole role) -> TimelineLane& {
         TimelineLane lane;
@@ -356,6 +381,7 @@ TimelineModel make_timeline(const Xid& xid, std::vector<Event> events, const Tim
         found = bare;
     }
     const Transaction& tx = *found;
+    if (!tx.open() && (tx.ended || tx.state == PaymentState::aborted)) drop_node_events_after_end(events, xid);
     adopt_replication(events, xid, tx.open());
     model.events = std::move(events);
     if (model.events.empty()) return model;
