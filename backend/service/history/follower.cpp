@@ -4,6 +4,7 @@
 #include <pthread.h>
 
 #include <algorithm>
+#include <cmath>
 #include <ctime>
 #include <utility>
 
@@ -19,7 +20,8 @@ constexpr std::chrono::milliseconds hurry_after_query{1000};  // a query that fo
 constexpr std::uint64_t batch_records = 6000, busy_batch_records = 2000;
 // While payments are being made, the thread rests this many times as long as it has worked. A moderate load leaves it enough to keep up.
 // It could not keep up with a peak, so it leaves the processor to the nodes and catches up afterwards.
-constexpr int rest_at_moderate_load = 3, rest_at_peak_load = 12;
+constexpr int rest_at_moderate_load = 3, rest_at_peak_load = 24;
+constexpr std::chrono::seconds longest_rest{2};  // the load may have ended meanwhile
 constexpr double idle_records_per_second = 1000, peak_records_per_second = 9000;
 
 std::chrono::nanoseconds thread_cpu_time() {
@@ -28,24 +30,27 @@ std::chrono::nanoseconds thread_cpu_time() {
     return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
 
-// Estimates the cluster's load from the growth of its logs.
+// Estimates the cluster's load from the growth of its logs. A peak is judged by a moving average over about one second, so that a burst
+// does not start one and a slow disk sync does not end one.
 class LogGrowth {
   public:
     int rest_factor(std::uint64_t written) {
         const auto now = std::chrono::steady_clock::now();
         if (now - m_since < commit_interval) return m_factor;
-        const double rate = static_cast<double>(written - std::min(written, m_written.value_or(written))) /
-                            std::chrono::duration<double>(now - m_since).count();
+        const double seconds = std::chrono::duration<double>(now - m_since).count();
+        const double rate = static_cast<double>(written - std::min(written, m_written.value_or(written))) / seconds;
         m_since = now;
         m_written = written;
+        m_average = std::lerp(rate, m_average, std::exp(-seconds));
         m_factor = rate < idle_records_per_second ? 0 : rest_at_moderate_load;
-        if (rate >= peak_records_per_second) m_factor = rest_at_peak_load;
+        if (m_average >= peak_records_per_second) m_factor = rest_at_peak_load;
         return m_factor;
     }
 
   private:
     std::chrono::steady_clock::time_point m_since;
     std::optional<std::uint64_t> m_written;
+    double m_average = 0;
     int m_factor = 0;
 };
 
@@ -143,7 +148,7 @@ void Follower::run() {
         rest_factor = growth.rest_factor(m_status.records_written);
         const bool hurried = m_waiters > 0 || std::chrono::steady_clock::now() < m_hurried_until;
         if (hurried && rows_left) rest_factor = 0;
-        std::chrono::nanoseconds rest = (thread_cpu_time() - cpu_before) * rest_factor;
+        auto rest = std::min<std::chrono::nanoseconds>((thread_cpu_time() - cpu_before) * rest_factor, longest_rest);
         if (!rows_left && !keyframes_left) rest = std::max<std::chrono::nanoseconds>(rest, commit_interval);
         if (m_waiters > 0) rest = std::min<std::chrono::nanoseconds>(rest, awaited_interval);
         if (step == Step::failed && !keyframes_left) rest = unwritable_interval;
