@@ -31,6 +31,11 @@ base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<e
     return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
 }
 
+bool Cluster::Impl::key_is_unused(const std::string& key) {
+    if (m_databases) return false;
+    return m_admission ? m_admission->is_unused(key) : key_is_unused_at(m_members.coordinator(), key);
+}
+
 base::Result<> Cluster::Impl::begin_or_count(Submission submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;

@@ -46,6 +46,7 @@ class Cluster::Impl : public operators::Host {
     // ---- payments and orders go to their nodes: host.cpp ----
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
+    bool key_is_unused(const std::string& key) override;
     base::Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
                                    operators::AnswerCallback answer) override;
     base::Result<> order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) override;

@@ -72,6 +72,13 @@ base::Error key_undecided(const std::string& key) {
 
 }  // namespace
 
+bool key_is_unused_at(const Node& coordinator, const std::string& key) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(1);
+    const auto too_late = [&] { return std::chrono::steady_clock::now() > deadline; };
+    const auto use = NodeQuestion<runtime::KeyUse>(coordinator, runtime::KeyQuery{key, {}}).wait(too_late);
+    return use && !use->paid && !use->undecided && !use->scheduled;
+}
+
 KeyAdmission::KeyAdmission(const Members& members, const HostClock& clock, Begin begin)
     : m_members(members), m_clock(clock), m_begin(std::move(begin)) {
     const std::lock_guard lock(m_mutex);
@@ -85,6 +92,16 @@ void KeyAdmission::stop() {
     m_stopping = true;
     m_checker.stop();
     m_loader.stop();
+}
+
+bool KeyAdmission::filters_exclude(const base::Digest128& key) const {
+    return m_unloaded.empty() && !m_coordinated.may_hold(key) && !m_unconfirmed.may_hold(key);
+}
+
+bool KeyAdmission::is_unused(const std::string& key) const {
+    const base::Digest128 digest = runtime::key_digest(key);
+    const std::lock_guard lock(m_mutex);
+    return !m_claims.contains(digest) && filters_exclude(digest);
 }
 
 bool KeyAdmission::bypasses_group(const std::optional<events::ProtocolChoice>& protocol) const {
@@ -111,7 +128,7 @@ base::Result<> KeyAdmission::submit(Submission submission) {
     request.interruptions = claim.interruptions;
 
     // Scheduled payments all take the queue, so that they keep their order of entry.
-    const bool is_new = is_first && m_unloaded.empty() && !m_coordinated.may_hold(key) && !m_unconfirmed.may_hold(key);
+    const bool is_new = is_first && filters_exclude(key);
     if (is_new && !request.scheduled && !bypasses_group(protocol)) {
         lock.unlock();
         return pass_on(request);

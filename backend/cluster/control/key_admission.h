@@ -19,6 +19,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "base/hash.h"
@@ -39,6 +40,9 @@ struct Submission {
     std::optional<ports::Paid> paid = {};  // what admission found to be paid under its key
 };
 
+// Asks the only coordinator of a cluster. False also if it does not answer within a second.
+bool key_is_unused_at(const Node& coordinator, const std::string& key);
+
 class KeyAdmission {
   public:
     // Hands a submission to its coordinator. After an error no progress is reported.
@@ -52,6 +56,7 @@ class KeyAdmission {
 
     // Does not block. After an error no progress is reported.
     base::Result<> submit(Submission submission);
+    bool is_unused(const std::string& key) const;  // false: it may have been used
     void stop();
 
   private:
@@ -69,6 +74,7 @@ class KeyAdmission {
     };
     using Answers = std::map<base::NodeId, runtime::KeyUse>;  // of the nodes that answered
 
+    bool filters_exclude(const base::Digest128& key) const;  // m_mutex
     bool bypasses_group(const std::optional<events::ProtocolChoice>& protocol) const;
     base::Result<> pass_on(const Request& request);
     void release(const base::Digest128& key);  // m_mutex

@@ -76,6 +76,9 @@ class Host {
     virtual Result<> open_accounts(NodeId node, std::vector<events::AccountLine> lines, const events::OperatorNote& note, AnswerCallback answer) = 0;
     virtual Result<> set_account(NodeId node, const std::string& account, const events::AccountSettings& settings, const events::OperatorNote& note, AnswerCallback answer) = 0;
 
+    // True: no payment is committed, undecided or scheduled under this idempotency key. False: one may be. It does not use the read model.
+    virtual bool key_is_unused(const std::string& /*key*/) { return false; }
+
     // Asked before an order for all branches of a transaction is sent to `nodes`. After an error it is sent to none of them.
     virtual Result<> check_order(const Xid& /*xid*/, events::OrderKind /*kind*/, const std::vector<NodeId>& /*nodes*/) { return base::Ok{}; }
 

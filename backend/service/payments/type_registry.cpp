@@ -235,8 +235,9 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
     if (!types) return types.error();
     const types::Type* type = types->find(payment.type);
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
-    const auto known =
-        payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
+    // If the history is incomplete, the coordinator still rejects a used key.
+    const auto known = m_host.key_is_unused(payment.idempotency_key) ? Result<view::TransactionPtr>(view::TransactionPtr())
+                                                                     : payment_with_key(m_host, payment.idempotency_key);
     if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort) {
         const events::Payment& made = *(*known)->payment;
         const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
@@ -333,7 +334,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
         return base::invalid_argument(
             msg("payment.idempotency_key: the next payment that continues this one has the key \"%1\"", link.left.next_key()));
-    if (!number) {
+    if (!number && !m_host.key_is_unused(payment.idempotency_key)) {
         const auto other = payment_with_key(m_host, payment.idempotency_key);
         if (!other) return other.error();
         if (*other && outcome_of(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
