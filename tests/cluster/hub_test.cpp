@@ -50,10 +50,10 @@ Event sync_at(const char* node, std::uint64_t lsn, std::int64_t hlc) {
     return event;
 }
 
-std::vector<Event> read_all(const operators::Hub& hub, std::uint64_t cursor = 0) {
+std::vector<Event> read_all(const operators::Hub& hub, std::uint64_t cursor = 0, bool recent = false) {
     std::vector<Event> all;
     for (;;) {
-        auto slice = hub.read(cursor);
+        auto slice = hub.read(cursor, recent);
         if (slice.events == 0 && slice.restated.empty()) return all;
         for (const auto& batch : slice.restated) {
             auto told = wire::decode_events(batch);
@@ -247,6 +247,35 @@ class HubTest : public QObject {
         QCOMPARE(a[0].held_minor, 100);
         QVERIFY(late.find({NodeId::of("T"), 1, 1}));
         QVERIFY(late.find({NodeId::of("T"), 1, 1})->open());
+    }
+
+    void a_recent_state_replaces_a_long_backlog_only_for_readers_that_ask() {
+        constexpr std::uint64_t last = 5000, events = 2 + 5 + (last - 1) * 12;
+        Clock clock;
+        operators::Hub hub(clock.reader());
+        auto& source = hub.add_source();
+        hub.start();
+        source.busy();
+        source.push({accounts_of("A", "A-1", 1'000'000), accounts_of("B", "B-1", 0)});
+        for (std::uint64_t i = 1; i <= last; ++i) source.push(payment(i, static_cast<std::int64_t>(i + 1) * 1'000, i != 1));
+        clock.ns = 10'000'000;
+        source.idle();
+        QTRY_COMPARE_WITH_TIMEOUT(hub.next_index(), events, 60'000);
+        QCOMPARE(hub.recent_from(), std::int64_t{0});  // the events arrived within 10 ms, so the cluster counts as busy
+
+        clock.ns = 10'000'000'000;
+        QTRY_VERIFY_WITH_TIMEOUT(events - hub.read(0, true).lost < operators::recent_events_min + base::limits::batch_events_max, 60'000);
+        view::View late;
+        for (const auto& event : read_all(hub, 0, true)) late.fold(event);
+        QCOMPARE(late.account(NodeId::of("A"), "A-1")->posted_minor, 1'000'000 - 4999 * 100);
+        QCOMPARE(late.account(NodeId::of("A"), "A-1")->held_minor, 100);
+        QCOMPARE(late.account(NodeId::of("B"), "B-1")->posted_minor, 4999 * 100);
+        QCOMPARE(late.open_transactions(), (std::vector<base::Xid>{{NodeId::of("T"), 1, 1}}));
+        QVERIFY(!late.find({NodeId::of("T"), 1, 2}));
+        QCOMPARE(hub.recent_from(), hub.read(0, true).lost_until_hlc);
+
+        QCOMPARE(read_all(hub).size(), events);
+        QCOMPARE(hub.read(1, true).lost, std::uint64_t{0});  // a reader that resumes misses nothing
     }
 
     void large_events_make_small_batches() {

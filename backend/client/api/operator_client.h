@@ -184,7 +184,11 @@ struct HistorySpan {
     std::int64_t delivered_from_hlc = 0;       // a new watch() delivers every event from here on; 0: all that there is
     std::vector<events::Event> marks = {};     // crashes, restarts and faults, in the one order
     Coverages coverage = {};
+    std::int64_t recent_from_hlc = 0;          // as delivered_from_hlc, for a watch() of `recent_state`; 0: the same
 };
+
+// A `tail` for watch(): a recent state and the events after it, which is quicker to read than all kept events.
+inline constexpr std::uint64_t recent_state = UINT64_MAX;
 
 // How late the events of watch() are (view/fold/watermark_clock.h).
 struct ClusterClock {

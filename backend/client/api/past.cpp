@@ -54,6 +54,7 @@ Result<HistorySpan> read_history_span(Target& target) {
     span.last_hlc = reply->last_hlc();
     span.indexed_hlc = reply->indexed_hlc();
     span.delivered_from_hlc = reply->told_hlc();
+    span.recent_from_hlc = reply->recent_hlc();
     std::int64_t minute = 0;
     for (int i = 0; i < std::min(reply->minutes_size(), reply->records_size()); ++i) {
         minute += static_cast<std::int64_t>(reply->minutes(i));
@@ -109,6 +110,7 @@ HistorySpan merged(std::vector<HistorySpan>&& parts) {
         }
         all.last_hlc = std::max(all.last_hlc, part.last_hlc);
         all.delivered_from_hlc = std::max(all.delivered_from_hlc, part.delivered_from_hlc);
+        all.recent_from_hlc = std::max(all.recent_from_hlc, part.recent_from_hlc);
         for (const auto& [minute, records] : part.activity) activity[minute] += records;
         append(all.marks, std::move(part.marks));
         all.coverage.insert(all.coverage.end(), part.coverage.begin(), part.coverage.end());

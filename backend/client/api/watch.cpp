@@ -79,7 +79,8 @@ void WatchThread::read() {
         m_context = &context;
     }
     v1::WatchRequest request;
-    request.set_tail(m_tail);
+    request.set_tail(m_tail == recent_state ? 0 : m_tail);
+    request.set_recent(m_tail == recent_state);
     request.set_resume_epoch(m_epoch);
     request.set_resume_index(m_index);
     request.set_packed(true);

@@ -68,6 +68,7 @@ grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::
     reply.set_last_hlc(span.last_hlc);
     reply.set_indexed_hlc(span.indexed_hlc);
     reply.set_told_hlc(host.hub().delivered_from());
+    reply.set_recent_hlc(host.hub().recent_from());
     std::int64_t before = 0;
     for (const auto& [minute, records] : span.activity) {
         reply.add_minutes(static_cast<std::uint64_t>(minute - before));

@@ -14,7 +14,7 @@ namespace {
 
 class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
   public:
-    Watcher(Hub& hub, const v1::WatchRequest& request) : m_hub(hub), m_packed(request.packed()) {
+    Watcher(Hub& hub, const v1::WatchRequest& request) : m_hub(hub), m_packed(request.packed()), m_recent(request.recent()) {
         const bool resumes = request.resume_epoch() == hub.epoch() && request.resume_index() <= hub.next_index();
         m_cursor = resumes ? request.resume_index() : hub.cursor_of_tail(request.tail());
         m_fresh = !resumes;
@@ -49,7 +49,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
             m_first_told.pop_front();  // before it is sent: with the last one the cursor moves on
             return send(std::move(next));
         }
-        Hub::Slice slice = m_hub.read(m_cursor);
+        Hub::Slice slice = m_hub.read(m_cursor, m_recent);
         if (slice.ended) return finish(transport::to_status(base::unavailable(msg("the cluster has stopped"))));
         if (!m_whole_at && slice.end_hlc >= m_asked_hlc) m_whole_at = slice.end;
         const bool news = !m_whole && m_whole_at && slice.next >= *m_whole_at;  // that there are none is worth saying once
@@ -101,7 +101,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
     }
 
     Hub& m_hub;
-    const bool m_packed;
+    const bool m_packed, m_recent;
     std::mutex m_mutex;
     std::uint64_t m_cursor = 0, m_next = 0, m_listener = 0;
     std::int64_t m_live_hlc = 0, m_asked_hlc = 0;

@@ -82,14 +82,44 @@ std::vector<events::Event> History::of(const base::Xid& xid) const {
     return result;
 }
 
+std::int64_t History::hlc_at(std::uint64_t index) const {
+    const BatchPtr batch = at(index);
+    return batch ? batch->begin_hlc : 0;
+}
+
+static void fold_batch(const Batch& batch, Folded& state) {
+    auto events = wire::decode_events(batch.encoded, wire::Origin::own);
+    if (events)
+        for (auto& event : *events) state.fold(std::move(event));
+}
+
+bool History::recent_lags() const {
+    const BatchPtr batch = at(recent_first());
+    return batch && m_next - batch->last() >= recent_events_min;
+}
+
+void History::advance_recent(std::int64_t now_hlc) {
+    constexpr std::int64_t busy_ns = 2'000'000'000;  // the recent events took less than this: about 900 payments a second or more
+    constexpr std::uint64_t events_at_once = 1024;   // a few milliseconds
+    if (!recent_lags() || now_hlc - hlc_at(m_next - recent_events_min) < busy_ns) return;
+    if (!m_recent) {
+        m_recent = m_folded;
+        m_recent_first = m_first;
+    }
+    for (const std::uint64_t until = m_recent_first + events_at_once; m_recent_first < until && recent_lags();) {
+        const BatchPtr batch = at(m_recent_first);
+        fold_batch(*batch, *m_recent);
+        m_recent_first = batch->last();
+    }
+}
+
 void History::fold_oldest() {
     if (m_batches.empty()) return;
-    auto events = wire::decode_events(m_batches.front()->encoded, wire::Origin::own);
-    if (events)
-        for (auto& event : *events) m_folded.fold(std::move(event));
+    fold_batch(*m_batches.front(), m_folded);
     m_first = m_batches.front()->last();
     m_bytes -= bytes_of(*m_batches.front());
     m_batches.pop_front();
+    if (m_first >= m_recent_first) m_recent.reset();
 }
 
 // By their bytes: batches of a quiet hour are far smaller than those that come when the load rises.

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -36,6 +37,9 @@ std::vector<std::string> encoded_batches(const std::vector<events::Event>& event
 // So much of what was told is kept: a hundred bytes for a usual event. Without it many large ones would be too much.
 inline constexpr std::size_t history_bytes_max = 128u << 20;
 
+// The recent state stays this many events behind the newest one.
+inline constexpr std::uint64_t recent_events_min = 32'768;
+
 class History {
   public:
     explicit History(std::size_t events_max = base::limits::hub_events_max, std::size_t bytes_max = history_bytes_max) : m_events_max(events_max), m_bytes_max(bytes_max) {}
@@ -60,10 +64,18 @@ class History {
     void fold_oldest();
     // After each time that something was appended, or nothing: folds away what is too much, and takes about as long as what came.
     void make_room(bool quiet);
-    std::int64_t first_hlc() const { return m_batches.empty() ? 0 : m_batches.front()->begin_hlc; }
+    std::int64_t hlc_at(std::uint64_t index) const;  // of the batch that holds `index`; 0 at the end
     // The state before first().
     const Folded& folded() const { return m_folded; }
     std::size_t bytes() const { return m_bytes; }    // of what is not folded
+
+    // A second, later state, from which a console starts: a full backlog would take it seconds to fold. It is the state before
+    // recent_first(), and equals folded() until advance_recent() has moved it.
+    const Folded& recent() const { return m_recent ? *m_recent : m_folded; }
+    std::uint64_t recent_first() const { return m_recent ? m_recent_first : m_first; }
+    bool recent_lags() const;
+    // Folds a few batches into the recent state if it lags. It does nothing under a load that needs the processor for payments.
+    void advance_recent(std::int64_t now_hlc);
 
   private:
     std::size_t m_events_max, m_bytes_max;
@@ -71,6 +83,8 @@ class History {
     std::size_t m_bytes = 0, m_came = 0;  // m_came: since there was room made
     std::uint64_t m_first = 0, m_next = 0;
     Folded m_folded;
+    std::optional<Folded> m_recent;  // only while it is ahead of m_folded
+    std::uint64_t m_recent_first = 0;
 };
 
 }  // namespace indoubt::operators

@@ -161,7 +161,7 @@ void Hub::run() {
             if (m_inbox.empty() && !m_stopping && m_hurried == 0) {
                 m_sleeping = true;
                 const auto asked = [this] { return m_end_asked > m_edge_done; };
-                if (m_pending.empty() && !asked()) m_wakeup.wait(lock, [&] { return !m_inbox.empty() || m_stopping || m_hurried > 0 || asked(); });
+                if (m_pending.empty() && !asked() && !m_recent_lags) m_wakeup.wait(lock, [&] { return !m_inbox.empty() || m_stopping || m_hurried > 0 || asked(); });
                 else m_wakeup.wait_for(lock, edge_retry);
                 m_sleeping = false;
             }
@@ -238,6 +238,8 @@ bool Hub::cycle() {
     if (answered) wake_listeners();
     std::lock_guard lock(m_history_mutex);
     m_history.make_room(quiet);
+    if (m_hurried == 0) m_history.advance_recent(now);
+    m_recent_lags = m_history.recent_lags();
     return any;
 }
 
@@ -358,7 +360,7 @@ History Hub::history() const {
     return m_history;
 }
 
-Hub::Slice Hub::read(std::uint64_t cursor) const {
+Hub::Slice Hub::read(std::uint64_t cursor, bool recent) const {
     Slice slice;
     std::optional<Folded> before;
     slice.end_hlc = m_edge_done;  // before the end is read: it may only be behind it
@@ -367,11 +369,12 @@ Hub::Slice Hub::read(std::uint64_t cursor) const {
         slice.end = m_history.next();
         slice.live_hlc = m_live_hlc;
         slice.next = cursor;
-        if (cursor < m_history.first()) {
-            slice.lost = m_history.first() - cursor;
-            slice.next = m_history.first();
-            slice.lost_until_hlc = m_history.first_hlc() != 0 ? m_history.first_hlc() : m_live_hlc;
-            before = m_history.folded();  // a copy: thousands of open payments take a while to tell
+        const bool skips = recent && (cursor == 0 || cursor < m_history.first());
+        if (const std::uint64_t first = skips ? m_history.recent_first() : m_history.first(); cursor < first) {
+            slice.lost = first - cursor;
+            slice.next = first;
+            slice.lost_until_hlc = m_history.hlc_at(first) != 0 ? m_history.hlc_at(first) : m_live_hlc;
+            before = skips ? m_history.recent() : m_history.folded();  // a copy: thousands of open payments take a while to tell
         } else {
             while (slice.events < base::limits::batch_events_max && slice.encoded.size() < slice_bytes_max) {
                 BatchPtr batch = m_history.at(slice.next);
@@ -395,7 +398,12 @@ std::uint64_t Hub::next_index() const {
 
 std::int64_t Hub::delivered_from() const {
     std::lock_guard lock(m_history_mutex);
-    return m_history.first() == 0 ? m_delivered_from : std::max(m_delivered_from, m_history.first_hlc());
+    return m_history.first() == 0 ? m_delivered_from : std::max(m_delivered_from, m_history.hlc_at(m_history.first()));
+}
+
+std::int64_t Hub::recent_from() const {
+    std::lock_guard lock(m_history_mutex);
+    return m_history.recent_first() == m_history.first() ? 0 : m_history.hlc_at(m_history.recent_first());
 }
 
 std::uint64_t Hub::cursor_of_tail(std::uint64_t tail) const {

@@ -104,13 +104,15 @@ class Hub {
         std::int64_t end_hlc = 0;       // ...this
     };
     // What follows `cursor`. Empty with ended = false: wait to be woken.
-    Slice read(std::uint64_t cursor) const;
+    // `recent`: a reader that has nothing yet, or has fallen behind, continues from History::recent().
+    Slice read(std::uint64_t cursor, bool recent = false) const;
     // Now. Listeners are woken, with or without new events, once a slice's end_hlc has reached it.
     std::int64_t ask_for_end();
     std::uint64_t epoch() const { return m_epoch; }
     std::uint64_t next_index() const;
     // Every event from then on is told to whoever comes; 0: all that ever happened. Before start(): what the first events are not all of.
     std::int64_t delivered_from() const;
+    std::int64_t recent_from() const;                   // the same for a `recent` reader, if that is later; otherwise 0
     void tells_from(std::int64_t hlc) { m_delivered_from = hlc; }
     // A cursor at most `tail` events behind the end; 0 = all.
     std::uint64_t cursor_of_tail(std::uint64_t tail) const;
@@ -145,6 +147,7 @@ class Hub {
 
     std::vector<events::Event> m_pending;               // hub thread; events from the last edge on: they wait for a later one
     std::int64_t m_pending_from = 0;                    // hub thread; that last edge
+    bool m_recent_lags = false;                         // hub thread; cycles continue without new events
 
     mutable std::mutex m_view_mutex;
     view::View m_view;

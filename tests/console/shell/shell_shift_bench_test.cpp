@@ -32,20 +32,9 @@ class ShellShiftBenchTest : public QObject {
   private slots:
     void initTestCase() {
         QVERIFY2(m_daemon.up(), qPrintable(m_daemon.problem()));
-        QTest::qWait(5000);  // with many accounts, the daemon is still busy for some seconds after it reports that it is ready
-        QElapsedTimer clock;
-        clock.start();
         QSettings().clear();
         QSettings().setValue(QStringLiteral("story/done"), true);
-        console::shell::Options options;
-        options.connectTarget = m_daemon.address();
-        options.tokenFile = m_daemon.token_file();
-        m_window = std::make_unique<console::shell::MainWindow>(options);
-        m_window->resize(1440, 900);
-        m_window->show();
-        QVERIFY(QTest::qWaitFor([this] { return m_window->live() && feed().view().nodes().size() == 4; }, 15'000));
-        qInfo("5 s after the daemon's start, the window is live after %lld ms (wanted 1500)", clock.elapsed());
-        m_window->context().navigator->open(QStringLiteral("desk"));
+        openWindow("directly after the daemon's start");
         const console::feed::PaymentsBegun begun(m_window->context());
         (void)QTest::qWaitFor([&] { return begun.count().has_value(); }, 60'000);
         qInfo("%ld processors, %.0f GB of memory; %llu payments before it began; then %d a second for %d s", sysconf(_SC_NPROCESSORS_ONLN),
@@ -112,6 +101,7 @@ class ShellShiftBenchTest : public QObject {
         }
         QVERIFY(traffic->state() == QProcess::NotRunning || traffic->waitForFinished(180'000));  // it waits for the indexes at its end
         qInfo("%s", traffic->readAllStandardOutput().trimmed().constData());
+        openWindow("after this traffic");
         QVERIFY2(console.back() < limitMb && daemon.back() < limitMb, "above the limit");
     }
 
@@ -179,6 +169,21 @@ class ShellShiftBenchTest : public QObject {
     static int setting(const char* name, int usual) { return qEnvironmentVariableIsSet(name) ? qEnvironmentVariableIntValue(name) : usual; }
 
     console::feed::Feed& feed() { return *m_window->context().feed; }
+
+    void openWindow(const char* when) {
+        m_window.reset();
+        QElapsedTimer clock;
+        clock.start();
+        console::shell::Options options;
+        options.connectTarget = m_daemon.address();
+        options.tokenFile = m_daemon.token_file();
+        m_window = std::make_unique<console::shell::MainWindow>(options);
+        m_window->resize(1440, 900);
+        m_window->show();
+        QVERIFY(QTest::qWaitFor([this] { return m_window->live() && !feed().reading() && feed().view().nodes().size() == 4; }, 60'000));
+        qInfo("%s, a new window is live after %lld ms (wanted 1500)", when, clock.elapsed());
+        m_window->context().navigator->open(QStringLiteral("desk"));
+    }
 
     static double residentMb(qint64 process) {
         QFile file(QStringLiteral("/proc/%1/statm").arg(process));

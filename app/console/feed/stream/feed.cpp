@@ -49,7 +49,7 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     inside->pool.start([inside, client] {
         inside->subscription.reset();
         inside->engine.restart();
-        inside->subscription = client->watch(inside->engine, 0);
+        inside->subscription = client->watch(inside->engine, client::recent_state);
     });
     askSpan();
 }

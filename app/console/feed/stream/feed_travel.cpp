@@ -309,7 +309,7 @@ void Feed::askSpan() {
             [this, client, known] {
                 if (client != m_inside->client) return;
                 m_span = std::move(*known);
-                m_wholeHlc = std::min(m_wholeHlc, m_span.delivered_from_hlc);
+                m_wholeHlc = std::min(m_wholeHlc, std::max(m_span.delivered_from_hlc, m_span.recent_from_hlc));
                 m_oldMarks.clear();
                 std::vector<base::NodeId> down;
                 for (const auto& event : m_span.marks)
