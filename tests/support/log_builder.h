@@ -18,10 +18,10 @@ namespace indoubt::tests {
 
 class LogBuilder {
   public:
-    // Writes the first records from `began_ns` on. An error ends the program.
+    // Writes the first records from `began_ns` on. An error ends the program. `snapshot_records`: between two snapshots.
     LogBuilder(const std::filesystem::path& directory, const events::ClusterShape& shape, base::NodeId self, std::int64_t began_ns,
-               const std::vector<events::AccountLine>& accounts)
-        : m_hlc(began_ns) {
+               const std::vector<events::AccountLine>& accounts, std::size_t snapshot_records = base::limits::snapshot_records)
+        : m_snapshot_records(snapshot_records), m_hlc(began_ns) {
         m_config.self = self;
         m_config.shape = std::make_shared<const events::ClusterShape>(shape);
         storage::LogOptions options;
@@ -122,7 +122,7 @@ class LogBuilder {
         event->payload = std::make_shared<const events::Record>(std::move(record));
         m_log->append(event, event->durable);
         m_since.tail.push_back(std::move(event));
-        if (m_since.tail.size() >= base::limits::snapshot_records) take_snapshot();
+        if (m_since.tail.size() >= m_snapshot_records) take_snapshot();
         constexpr std::uint64_t queued_max = 20'000;
         if (m_lsn > queued_max && m_lsn % 2000 == 0) wait_until_synced(m_lsn - queued_max);
     }
@@ -148,6 +148,7 @@ class LogBuilder {
     }
 
     runtime::CoreConfig m_config;
+    const std::size_t m_snapshot_records;
     std::int64_t m_hlc;  // of the last record
     std::mutex m_mutex;
     std::condition_variable m_changed;

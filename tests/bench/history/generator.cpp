@@ -14,6 +14,7 @@
 
 #include "base/account_number.h"
 #include "base/prng.h"
+#include "cluster/config/memory.h"
 #include "cluster/config/options.h"
 #include "support/log_builder.h"
 
@@ -49,7 +50,7 @@ std::vector<Holder> make_holders(const events::ClusterShape& shape) {
         const bool customer = i < parties;
         const std::uint64_t group = customer ? i % 100 : 99;
         const char* foreign = group < 4 ? "JPY" : "KWD";
-        holders.push_back({{customer ? name_of(i) : "Fees " + bank.title, base::made_up_iban(bank.bic, 500'000 + 37 * i), bank.bic},
+        holders.push_back({{customer ? name_of(i) : "Fees " + bank.title, base::made_up_iban(bank.bic, 9'500'000 + 37 * i), bank.bic},
                            bank.node,
                            base::Currency::of(group < 7 ? foreign : "EUR"),
                            group != 7 && group != 8});
@@ -126,6 +127,7 @@ int main(int argc, char** argv) {
     const std::int64_t first_ns = now * second_ns - static_cast<std::int64_t>(payments) * interval_ns;
     const auto begun_ns = [first_ns](std::uint64_t number) { return first_ns + static_cast<std::int64_t>(number - 1) * interval_ns; };
 
+    const std::size_t snapshot_records = cluster::share_out(cluster::ClusterOptions().memory_mb, shape.members.size()).snapshot_records;
     std::vector<std::thread> nodes;
     for (const auto& member : shape.members)
         nodes.emplace_back([&, self = member.node] {
@@ -133,7 +135,7 @@ int main(int argc, char** argv) {
             for (const Holder& one : holders)
                 if (one.node == self)
                     accounts.push_back({one.party.account, one.party.name, one.currency, one.funded ? 1'000'000'000 : 0, -1});
-            tests::LogBuilder log(directory, shape, self, first_ns - second_ns, accounts);
+            tests::LogBuilder log(directory, shape, self, first_ns - second_ns, accounts, snapshot_records);
             for (std::uint64_t number = 1; number <= payments; ++number) {
                 const Generated made = make_payment(holders, number, begun_ns(number));
                 log.pay(number, made.payment, begun_ns(number), made.refusal);
