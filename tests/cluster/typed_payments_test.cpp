@@ -180,6 +180,24 @@ class TypedPaymentsTest : public QObject {
         QCOMPARE(orders->orders.front().reason, std::string("no fee any more"));
     }
 
+    // With several managers, Bloom filters decide whether the history is searched for the key.
+    void several_managers_recognise_a_retry_after_the_type_has_changed() {
+        Cards cards;
+        auto options = cards.options();
+        options.faults = 1;
+        QVERIFY(cards.start(options).ok());
+        auto& types = cards.client().rules().types();
+        QVERIFY(types.load("wages debit payer amount; fee payer.bank/fees 0.25EUR; credit payee rest", {"Ana", "a fee", "k-1"}).ok());
+        const std::int64_t shop = cards.posted(Cards::shop);
+        const auto first = cards.begin("wages", "WAGES-1", 10'000);
+        QVERIFY(paid(first));
+        QVERIFY(types.load("wages debit payer amount; credit payee amount", {"Ana", "no fee", "k-2"}).ok());
+        const auto again = cards.begin("wages", "WAGES-1", 10'000);
+        QVERIFY(paid(again));
+        QCOMPARE(again->xid, first->xid);
+        QTRY_COMPARE(cards.posted(Cards::shop), shop + 9'975);
+    }
+
     void only_an_absent_amount_means_all_that_is_left() {
         Cards cards;
         QVERIFY(cards.start().ok());
