@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scheduled commands: payments with a future execution date.
+#include <limits>
+
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "events/references.h"
@@ -54,7 +56,7 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
 
 // One that waits goes before others of that name.
 base::Result<client::ParkedPayment> find_scheduled(client::OperatorClient& client, const std::string& name) {
-    auto found = client.scheduled("", scheduled_most);
+    auto found = client.scheduled("", std::numeric_limits<std::size_t>::max());
     if (!found) return found.error();
     const client::ParkedPayment* best = nullptr;
     int waiting = 0;

@@ -2,6 +2,7 @@
 #include "client/import/import_plan.h"
 
 #include <algorithm>
+#include <limits>
 #include <tuple>
 
 #include "base/written_amount.h"
@@ -141,9 +142,8 @@ std::string purpose_of(const Payment& payment) {
 
 // Whoever marks a row as cancelled may think that this is enough. Of one that an earlier import has brought it is not.
 void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
-    constexpr std::size_t waiting_most = 10'000;
     if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); })) return;
-    const auto waiting = client.scheduled("state:waiting", waiting_most);
+    const auto waiting = client.scheduled("state:waiting", std::numeric_limits<std::size_t>::max());
     if (!waiting) return;  // an older cluster keeps none
     std::map<std::string, std::string> days;
     for (const client::ParkedPayment& one : waiting->payments)
