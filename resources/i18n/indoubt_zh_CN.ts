@@ -10898,10 +10898,6 @@ It is kept in the memory of this window alone.</source>
         <translation>事故报告</translation>
     </message>
     <message>
-        <source>a stretch of time, proposed by the alert</source>
-        <translation>一段时间，由告警建议</translation>
-    </message>
-    <message>
         <source>Report of the shift</source>
         <translation>班次报告</translation>
     </message>
@@ -10916,6 +10912,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>choose one to open its report</source>
         <translation>选择一项以打开其报告</translation>
+    </message>
+    <message>
+        <source>for the time range of the current alert or the last incident</source>
+        <translation>针对当前告警或最近一次事故的时间范围</translation>
     </message>
 </context>
 <context>
@@ -11007,10 +11007,6 @@ It is kept in the memory of this window alone.</source>
         <translation>停止</translation>
     </message>
     <message>
-        <source>What was wrong is being read.</source>
-        <translation>正在读取出了什么问题。</translation>
-    </message>
-    <message>
         <source>The reading was stopped.</source>
         <translation>读取已停止。</translation>
     </message>
@@ -11041,6 +11037,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Choose one to open its report</source>
         <translation>选择一项以打开其报告</translation>
+    </message>
+    <message>
+        <source>Preparing the report ...</source>
+        <translation>正在生成报告……</translation>
     </message>
 </context>
 <context>
@@ -12952,11 +12952,11 @@ It is kept in the memory of this window alone.</source>
     </message>
     <message>
         <source>last %1, %2 buckets, worst value kept</source>
-        <translation>最近 %1，%2 个区段，保留最差值</translation>
+        <translation>最近 %1，每个区段 %2，保留最差值</translation>
     </message>
     <message>
         <source>%1 up to %2, %3 buckets, worst value kept</source>
-        <translation>截至 %2 的 %1，%3 个区段，保留最差值</translation>
+        <translation>截至 %2 的 %1，每个区段 %3，保留最差值</translation>
     </message>
     <message>
         <source>then</source>
@@ -13647,8 +13647,7 @@ It is kept in the memory of this window alone.</source>
         <translation>列出最后 %1 次。</translation>
     </message>
     <message>
-        <source>still</source>
-        <comment>it rings</comment>
+        <source>still firing</source>
         <translation>仍在告警</translation>
     </message>
 </context>

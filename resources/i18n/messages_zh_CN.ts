@@ -1136,12 +1136,12 @@
         <translation>已提交 %1 笔，已中止 %2 笔，时段 %3 至 %4。</translation>
     </message>
     <message>
-        <source>1 of those committed is not booked everywhere yet.</source>
-        <translation>已提交的支付中有 1 笔尚未在各处全部入账。</translation>
+        <source>1 committed payment has not been posted at all participants yet.</source>
+        <translation>1 笔已提交的支付尚未在所有参与者处入账。</translation>
     </message>
     <message>
-        <source>%1 of those committed are not booked everywhere yet.</source>
-        <translation>已提交的支付中有 %1 笔尚未在各处全部入账。</translation>
+        <source>%1 committed payments have not been posted at all participants yet.</source>
+        <translation>%1 笔已提交的支付尚未在所有参与者处入账。</translation>
     </message>
     <message>
         <source>How long commits took</source>
@@ -1156,12 +1156,12 @@
         <translation>99% 不超过</translation>
     </message>
     <message>
-        <source>Half of the commits took at most %1, 99 of 100 at most %2.</source>
-        <translation>半数提交用时不超过 %1，99% 不超过 %2。</translation>
+        <source>Commit latency: median %1, p99 %2.</source>
+        <translation>提交延迟：中位数 %1，p99 %2。</translation>
     </message>
     <message>
-        <source>Those that ended everywhere at %1 took longest: up to %2.</source>
-        <translation>在 %1 全部完成的支付用时最长：达 %2。</translation>
+        <source>The slowest commit finished at %1 and took %2.</source>
+        <translation>最慢的提交于 %1 完成，耗时 %2。</translation>
     </message>
     <message>
         <source>Percentiles come from a histogram and are rounded up to two significant digits.</source>
@@ -1192,8 +1192,8 @@
         <translation>结束</translation>
     </message>
     <message>
-        <source>it lasts</source>
-        <translation>仍在持续</translation>
+        <source>ongoing</source>
+        <translation>持续中</translation>
     </message>
     <message>
         <source>And %1 more, for which fewer payments waited.</source>
@@ -1212,8 +1212,8 @@
         <translation>其中有些开始得更早或持续得更久；这里只统计这段时间内的支付。</translation>
     </message>
     <message>
-        <source>Nothing was wrong for more than two seconds, as far as the logs tell.</source>
-        <translation>就日志所见，没有持续超过两秒的故障。</translation>
+        <source>The logs show no problem that lasted more than two seconds.</source>
+        <translation>日志中没有持续超过两秒的问题。</translation>
     </message>
     <message>
         <source>Payments that had to wait</source>
@@ -1248,20 +1248,20 @@
         <translation>开始时间</translation>
     </message>
     <message>
-        <source>And %1 more; those that were forced stand first, then those that are still open.</source>
-        <translation>另有 %1 笔；被强制了结的排在最前，其次是未了结的。</translation>
+        <source>%1 more are not shown. Forced payments are listed first, followed by open ones.</source>
+        <translation>另有 %1 笔未显示。被强制了结的支付排在最前，其次是未了结的支付。</translation>
     </message>
     <message>
-        <source>No payment had to wait.</source>
-        <translation>没有支付因此等待。</translation>
+        <source>No payment took more than two seconds or was forced.</source>
+        <translation>没有支付耗时超过两秒或被强制了结。</translation>
     </message>
     <message>
-        <source>1 payment of %1 had to wait.</source>
-        <translation>1 笔支付因此等待，金额 %1。</translation>
+        <source>1 payment of %1 took more than two seconds or was forced.</source>
+        <translation>1 笔金额为 %1 的支付耗时超过两秒或被强制了结。</translation>
     </message>
     <message>
-        <source>%1 payments of %2 had to wait.</source>
-        <translation>%1 笔支付因此等待，金额 %2。</translation>
+        <source>%1 payments of %2 took more than two seconds or were forced.</source>
+        <translation>%1 笔共 %2 的支付耗时超过两秒或被强制了结。</translation>
     </message>
     <message>
         <source>1 payment of %1 was forced against the decision: damage of %2.</source>
@@ -1272,20 +1272,20 @@
         <translation>%1 笔支付（金额 %2）被强制了结，与决定相反：差错 %3。</translation>
     </message>
     <message>
-        <source>1 payment of %1 was forced against the decision, and that is compensated.</source>
-        <translation>1 笔支付（金额 %1）被强制了结，与决定相反，现已补偿。</translation>
+        <source>1 payment of %1 was forced against the decision; the damage has been compensated.</source>
+        <translation>1 笔金额为 %1 的支付被强制了结且与决定相反；差错已补偿。</translation>
     </message>
     <message>
-        <source>%1 payments of %2 were forced against the decision, and that is compensated.</source>
-        <translation>%1 笔支付（金额 %2）被强制了结，与决定相反，现已补偿。</translation>
+        <source>%1 payments of %2 were forced against the decision; the damage has been compensated.</source>
+        <translation>%1 笔共 %2 的支付被强制了结且与决定相反；差错已补偿。</translation>
     </message>
     <message>
-        <source>1 payment of %1 was forced, and whether that is damage is not known yet.</source>
-        <translation>1 笔支付（%1）被强制处理，是否构成差错尚不清楚。</translation>
+        <source>1 payment of %1 was forced; it is not yet known whether this caused damage.</source>
+        <translation>1 笔金额为 %1 的支付被强制了结；尚不清楚是否造成差错。</translation>
     </message>
     <message>
-        <source>%1 payments of %2 were forced, and whether that is damage is not known yet.</source>
-        <translation>%1 笔支付（%2）被强制处理，是否构成差错尚不清楚。</translation>
+        <source>%1 payments of %2 were forced; it is not yet known whether this caused damage.</source>
+        <translation>%1 笔共 %2 的支付被强制了结；尚不清楚是否造成差错。</translation>
     </message>
     <message>
         <source>1 payment of %1 was forced, without damage.</source>
@@ -1312,12 +1312,12 @@
         <translation>这段时间内没有作出任何提交决定。</translation>
     </message>
     <message>
-        <source>Longest without a decision to commit: %1, from %2 on.</source>
-        <translation>最长无提交决定时段：%1，自 %2 起。</translation>
+        <source>Longest time without a commit decision: %1, starting at %2.</source>
+        <translation>没有提交决定的最长时段：%1，始于 %2。</translation>
     </message>
     <message>
-        <source>not told</source>
-        <translation>未说明原因</translation>
+        <source>reason unknown</source>
+        <translation>原因未知</translation>
     </message>
     <message>
         <source>Payments that began in this time</source>
@@ -1608,8 +1608,8 @@
         <translation>位置</translation>
     </message>
     <message>
-        <source>The last %1 of %2 only.</source>
-        <translation>仅显示 %2 条中的最后 %1 条。</translation>
+        <source>Only the last %1 of %2 events are shown.</source>
+        <translation>仅显示 %2 个事件中的最后 %1 个。</translation>
     </message>
     <message>
         <source>Who did what</source>
@@ -1640,12 +1640,12 @@
         <translation>%1，共 %2 笔支付</translation>
     </message>
     <message>
-        <source>The last %1 only: the audit has all.</source>
-        <translation>仅最后 %1 条：完整记录见审计。</translation>
+        <source>Older actions are not shown. The audit log lists all of them.</source>
+        <translation>较早的操作未显示。审计日志列出了全部操作。</translation>
     </message>
     <message>
-        <source>Nobody has ordered or noted anything.</source>
-        <translation>没有人下达指令或留下备注。</translation>
+        <source>There are no operator actions or notes.</source>
+        <translation>没有操作员操作或备注。</translation>
     </message>
     <message>
         <source>start node %1 although records are lost</source>
@@ -6188,8 +6188,8 @@
         <translation>filter：“%1”是历史记录不保存的临时状态。可以添加此规则，但无法用历史数据试运行</translation>
     </message>
     <message>
-        <source>nobody waits for this any more</source>
-        <translation>已没有人在等它</translation>
+        <source>the query was cancelled</source>
+        <translation>查询已取消</translation>
     </message>
     <message>
         <source>%1, scheduled for %2, was not paid (%3)</source>
@@ -6288,6 +6288,10 @@
         <translation>查找名为“%1”的其他支付耗时过长；请重试，或使用 XID</translation>
     </message>
     <message>
+        <source>the history is incomplete, so other payments may also be called '%1'; use the XID</source>
+        <translation>历史记录不完整，可能还有其他支付也名为“%1”；请使用 XID</translation>
+    </message>
+    <message>
         <source>text: name a payment by its XID, whole or short (7f3a..91c2), or by a reference that fits one payment</source>
         <translation>text：请用 XID（完整或简短，7f3a..91c2）指明支付，或用只与一笔支付相符的参考号</translation>
     </message>
@@ -6344,10 +6348,6 @@
         <translation>部分运行日志已丢失，可能缺少停机、故障和拒绝记录</translation>
     </message>
     <message>
-        <source>nobody waits for this moment any more</source>
-        <translation>已没有人等待这一时刻</translation>
-    </message>
-    <message>
         <source>record %1 of node %2 is damaged and is missing here</source>
         <translation>节点 %2 的记录 %1 已损坏，在此缺失</translation>
     </message>
@@ -6398,10 +6398,6 @@
     <message>
         <source>the history does not match the logs</source>
         <translation>历史记录与日志不一致</translation>
-    </message>
-    <message>
-        <source>the query was cancelled</source>
-        <translation>查询已取消</translation>
     </message>
     <message>
         <source>the service has not received the latest events yet</source>
@@ -7948,6 +7944,10 @@
         <translation>仍然连接</translation>
     </message>
     <message>
+        <source>not told</source>
+        <translation>未说明原因</translation>
+    </message>
+    <message>
         <source>to commit</source>
         <translation>提交</translation>
     </message>
@@ -9300,6 +9300,10 @@
         <translation>无法联系 %1</translation>
     </message>
     <message>
+        <source>a participant had restarted</source>
+        <translation>某参与者已重启</translation>
+    </message>
+    <message>
         <source>%1 heard %2</source>
         <translation>在 %1 看来，%2</translation>
     </message>
@@ -9424,16 +9428,16 @@
         <translation>宕机：%1</translation>
     </message>
     <message>
-        <source>is back</source>
-        <translation>已恢复</translation>
+        <source>restarted</source>
+        <translation>已重启</translation>
     </message>
     <message>
         <source>was suspended</source>
         <translation>被挂起</translation>
     </message>
     <message>
-        <source>goes on</source>
-        <translation>继续运行</translation>
+        <source>was resumed</source>
+        <translation>已恢复运行</translation>
     </message>
     <message>
         <source>fault begins</source>
@@ -9468,8 +9472,8 @@
         <translation>差错 %1</translation>
     </message>
     <message>
-        <source>decisions of %1 came late: it was slow, or votes were long on their way</source>
-        <translation>%1 的决定来得晚：它自身缓慢，或表决在途中耽搁</translation>
+        <source>decisions of %1 were delayed: the node was slow, or votes arrived late</source>
+        <translation>%1 的决定被延迟：该节点响应缓慢，或投票到达较晚</translation>
     </message>
     <message>
         <source>%1 again</source>
