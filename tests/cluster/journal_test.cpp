@@ -90,6 +90,7 @@ class JournalTest : public QObject {
         const Outages found = outages(live);
         QCOMPARE(found.size(), std::size_t{1});
         QVERIFY(found[0].clean);
+        QCOMPARE(on_disk(live, "SELECT lost_until_hlc FROM state"), 0);
         QVERIFY(before <= found[0].from_hlc && found[0].from_hlc <= between);
         QVERIFY(between <= found[0].until_hlc && found[0].until_hlc <= now());
         QCOMPARE(count(live, Kind::fault_off), 1);
@@ -137,7 +138,8 @@ class JournalTest : public QObject {
         QVERIFY(manifest.ok() && !manifest->journal && manifest->journal_damage.find("is damaged") != std::string::npos);
         tests::LiveCluster copy;
         QVERIFY(backup::restore(live.path() + "/../backup", copy.path()).ok());
-        QCOMPARE(on_disk(copy, "SELECT lost_until_hlc FROM state"), manifest->hlc);
+        QVERIFY(copy.start().ok());
+        QVERIFY(on_disk(copy, "SELECT lost_until_hlc FROM state") > manifest->hlc);
 
         auto options = live.options();
         const auto warned = std::make_shared<std::atomic<bool>>(false);

@@ -103,6 +103,10 @@ void Journal::open(const Start& start) {
     }
     m_file = std::move(file).value();
     warn(m_file->set_aside());
+    // The logs prove an earlier run, but the journal is new: it was deleted, or the restored backup had none.
+    if (start.last_record_hlc != 0 && m_file->state_at_open().beat == JournalFile::Beat::none)
+        if (const auto imported = node_events(); imported && imported->empty())
+            m_unwritten.lost_until_hlc = m_lost_until_hlc = m_host.now_ns();
     m_unwritten.node_events = end_of_last_run(*m_file, start, m_host.now_ns());
     write(When::always);
 }

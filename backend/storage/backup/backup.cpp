@@ -77,15 +77,10 @@ base::Result<> save_journal(const Source& source, const std::filesystem::path& d
     return base::Ok{};
 }
 
-// Backups of released versions have no journal. A damaged one is replaced by an empty one that records the loss, so that reports say so.
+// A backup has no journal if that was damaged, or if a released version made it. The next start then records the loss.
 base::Result<> put_journal(const Manifest& manifest, const std::filesystem::path& from, const std::filesystem::path& data) {
-    using storage::JournalFile;
-    const std::string path = (data / storage::journal_file).string();
-    if (manifest.journal) return JournalFile::copy((from / storage::journal_file).string(), path, manifest.hlc);
-    if (manifest.journal_damage.empty()) return base::Ok{};
-    const auto empty = JournalFile::open(path, manifest.identity, manifest.hlc);
-    if (!empty) return empty.error();
-    return (*empty)->append({.lost_until_hlc = manifest.hlc}, JournalFile::Beat::none, 0);
+    if (!manifest.journal) return base::Ok{};
+    return storage::JournalFile::copy((from / storage::journal_file).string(), (data / storage::journal_file).string(), manifest.hlc);
 }
 
 base::Result<Manifest> copy_all(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
