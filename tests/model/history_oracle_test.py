@@ -331,17 +331,22 @@ class Run:
         expect("the report's chart", charted, {state: totals[state][0] for state in ("committed", "aborted")})
         expect("the report's count of actions", report["action_records"], len(self.cluster.audit()))
         expect("the report's rejected submissions", report["rejected"], self.rejected)
-        self.compare_outages("the report", report["causes"])
-        incidents = self.do("report list")["incidents"]
-        self.compare_outages("the list of incidents", [cause for incident in reversed(incidents) for cause in incident["causes"]])
+        self.compare_outages([cause for cause in report["causes"] if cause["kind"] == "daemon-failed"])
 
-    def compare_outages(self, where, causes):
-        """Each outage begins between the start before it and the kill, and ends during the next start."""
-        reported = [cause for cause in causes if cause["kind"] == "daemon-failed"]
-        expect(f"the number of outages in {where}", len(reported), len(self.outages))
+    def compare_outages(self, reported):
+        """Each outage begins between the start before it and the kill, ends during the next start, and is part of one incident."""
+        expect("the number of outages in the report", len(reported), len(self.outages))
+        incidents = self.do("report list")["incidents"]
         for cause, (started, killed, restarted, ready) in zip(reported, self.outages):
             times = [utc(started), cause["since"], utc(killed), utc(restarted), cause["until"], utc(ready)]
-            expect(f"an outage in {where}", times, sorted(times))
+            expect("an outage in the report", times, sorted(times))
+            around = [one for one in incidents if one["from"] <= cause["since"] and cause["until"] <= (one["until"] or cause["until"])]
+            expect("the incidents that contain an outage", len(around), 1)
+        # An incident counts all its causes, but lists only the earliest ones.
+        for incident in incidents:
+            last = incident["causes"][-1]["since"] if incident["cause_count"] > len(incident["causes"]) else incident["until"]
+            expect("the outages of an incident", [(one["since"], one["until"]) for one in incident["causes"] if one["kind"] == "daemon-failed"],
+                   [(one["since"], one["until"]) for one in reported if incident["from"] <= one["since"] <= (last or one["since"])])
 
     def compare_rule_trials(self):
         """The test knows only the interval in which a payment ended. It checks the exported time against that interval, and then uses it."""
