@@ -209,6 +209,8 @@ class Run:
             expect("a bulk selection is complete", self.do("tx note --filter amount>0 unsent", exit_code=2)["summary"]["complete"], False)
             expect("the warning of an export", "the history cannot be written" in self.export("*").stderr, True)
             self.release_votes(held)
+        self.wait_until_idle()
+        self.compare_bounded_list()
 
     def changes_between_pages(self):
         """Every page token is used after an open payment has finished, and after all payments of the list have left memory."""
@@ -375,10 +377,15 @@ class Run:
 
     def run(self, rounds):
         disturbances = [self.coordinator_crash, self.late_vote, self.participant_down, self.restart, self.deleted_file, self.damaged_file,
-                        self.kill, self.kill, self.stalled_follower, self.full_disk, self.changes_between_pages, self.bulk_actions]
-        for disturb in (one for _ in range(rounds) for one in self.random.sample(disturbances, len(disturbances))):
-            print(f"{len(self.payments)} payments, then {disturb.__name__}", flush=True)
-            self.work()
+                        self.kill, self.kill, self.stalled_follower]
+        workloads = [self.full_disk, self.changes_between_pages, self.bulk_actions] + [self.work] * (len(disturbances) - 3)
+        self.work()
+        self.wait_until_idle()
+        steps = len(disturbances)
+        for work, disturb in (step for _ in range(rounds)
+                              for step in zip(self.random.sample(workloads, steps), self.random.sample(disturbances, steps))):
+            print(f"{len(self.payments)} payments, then {work.__name__} and {disturb.__name__}", flush=True)
+            work()
             self.wait_until_idle()
             self.compare_audit()
             disturb()
