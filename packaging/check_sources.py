@@ -114,7 +114,7 @@ class Commands:
                 skip = 1
             elif word not in ("-MD", "-MMD", "-Winvalid-pch"):
                 kept.append(word)
-        return kept, entry["directory"]
+        return [*kept, f"-I{ROOT}/backend"], entry["directory"]  # A test helper may use more than the file beside it.
 
 
 def in_parallel(check: Callable[[Job], str], jobs: list[Job]) -> int:
@@ -185,8 +185,7 @@ def check_tidy(build: str, record: bool = False) -> int:
         unit = folder / (re.sub(r"\W", "_", paths[0]) + ".cpp")
         unit.write_text("".join(f'#include "{ROOT}/{path}"  // NOLINT\n' for path in paths), encoding="utf-8")
         code, output = run([CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy",
-                            f"--header-filter=/({'|'.join(map(re.escape, paths))})$", str(unit), "--", *flags, f"-I{ROOT}/backend", "-w"],
-                           directory)
+                            f"--header-filter=/({'|'.join(map(re.escape, paths))})$", str(unit), "--", *flags, "-w"], directory)
         rejected = {path for path in paths if re.search(rf"/{re.escape(path)}:\d+:\d+: error", output)}
         if not code or (rejected and "clang-diagnostic-error" not in output):
             accepted.update(lines[path] for path in paths if path not in rejected)
