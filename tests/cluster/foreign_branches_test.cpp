@@ -118,11 +118,12 @@ class ForeignBranchesTest : public QObject {
                 QStringList rows;
                 for (const auto& row : list->transactions)
                     rows << (names.contains(row->xid) ? names.at(row->xid) : "?") + QString(std::ssize(row->branches), u'+');
+                rows.sort();  // The servers report the same prepare time for all of them.
                 answers << rows.join(u' ') + " = " + QString::number(list->matched.value_or(0));
             }
             return answers.join("; ");
         };
-        const QString expected = "t4+ t3+ t2+ t1++ = 4; t3+ t1++ = 2; t2+ = 1; t4+ = 1; t3+ t1++ = 2; t2+ = 1";  // "+" is a branch
+        const QString expected = "t1++ t2+ t3+ t4+ = 4; t1++ t3+ = 2; t2+ = 1; t4+ = 1; t1++ t3+ = 2; t2+ = 1";  // "+" is a branch
         QTRY_COMPARE_WITH_TIMEOUT(listed(), expected, 60'000);
         for (const bool rebuilt : {false, true}) {
             m_live->stop();
