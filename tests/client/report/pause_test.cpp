@@ -27,7 +27,7 @@ QString said(const std::vector<view::TransactionPtr>& payments, bool lasts = fal
     if (lasts) cluster.log_alert(one_o_clock, {"stuck", one_o_clock, true, "it fires", {}});
     const auto made = report::of_incident(cluster, span, report::Reader{span.until_hlc});
     for (const Text& sentence : made->summary)
-        if (sentence.find("decision to commit") != std::string::npos) return QString::fromStdString(sentence);
+        if (sentence.find("commit") != std::string::npos) return QString::fromStdString(sentence);
     return {};
 }
 

@@ -157,7 +157,7 @@ class SameFactsTest : public QObject {
     void for_how_long_nothing_was_committed_stands_in_one_place() {
         const auto report = hour_of(50, 400);
         const QString text = QString::fromStdString(report::plain_text(report));
-        QCOMPARE(text.count(QStringLiteral("ithout a decision to commit")), 1);
+        QCOMPARE(text.count(QStringLiteral("ithout a commit decision")), 1);
         // From the last commit before C stood still to the first one after.
         QVERIFY2(text.contains(QStringLiteral("Longest time without a commit decision: 3 min 22 s, starting at 12:01:38.005.")),
                  qPrintable(text));
