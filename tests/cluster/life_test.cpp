@@ -148,7 +148,7 @@ class LifeTest : public QObject {
         prepare->to_incarnation = life.incarnation();
         prepare->enrolled = {{branch, true, life.incarnation()}, {NodeId::of("B"), true, 1}};
         prepare->payment = std::make_shared<const events::Payment>(events::branch_of(*tests::transfer("INV-1", "A", "A-1", "B", "B-1", 100), branch));
-        QVERIFY(life.post(events::Envelope{prepare, {}, 1, false}));
+        QVERIFY(life.post(events::Envelope{prepare, {coordinator, 1, 1}, 1, false}));
         QTRY_COMPARE_WITH_TIMEOUT(sent(events::MessageKind::vote_yes), 1, 60'000);
         runtime::OperatorOrder retry{};  // It causes the first inquiry, after which the branch backs off.
         retry.xid = xid;
