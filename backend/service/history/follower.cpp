@@ -20,7 +20,7 @@ constexpr std::chrono::milliseconds hurry_after_query{1000};  // a query that fo
 constexpr std::uint64_t batch_records = 6000, busy_batch_records = 2000;
 // While payments are being made, the thread rests this many times as long as it has worked. A moderate load leaves it enough to keep up.
 // It could not keep up with a peak, so it leaves the processor to the nodes and catches up afterwards.
-constexpr int rest_at_moderate_load = 3, rest_at_peak_load = 24;
+constexpr int rest_at_moderate_load = 2, rest_at_peak_load = 24;
 constexpr std::chrono::seconds longest_rest{2};  // the load may have ended meanwhile
 constexpr double idle_records_per_second = 1000, peak_records_per_second = 9000;
 
@@ -129,6 +129,7 @@ void Follower::run() {
     int rest_factor = 0;
     bool yields = false;
     for (std::chrono::steady_clock::time_point keyframes_due;;) {
+        const auto began = std::chrono::steady_clock::now();
         const auto cpu_before = thread_cpu_time();
         const std::uint64_t most = rest_factor > 0 ? busy_batch_records : batch_records;
         const Step step = follow_rows(most, yields);
@@ -148,7 +149,10 @@ void Follower::run() {
         rest_factor = growth.rest_factor(m_status.records_written);
         const bool hurried = m_waiters > 0 || std::chrono::steady_clock::now() < m_hurried_until;
         if (hurried && rows_left) rest_factor = 0;
-        auto rest = std::min<std::chrono::nanoseconds>((thread_cpu_time() - cpu_before) * rest_factor, longest_rest);
+        // Time that it has spent waiting for the disk or for a processor counts as rest.
+        const auto worked = thread_cpu_time() - cpu_before;
+        const auto waited = std::chrono::steady_clock::now() - began - worked;
+        auto rest = std::clamp<std::chrono::nanoseconds>(worked * rest_factor - waited, std::chrono::nanoseconds::zero(), longest_rest);
         if (!rows_left && !keyframes_left) rest = std::max<std::chrono::nanoseconds>(rest, commit_interval);
         if (m_waiters > 0) rest = std::min<std::chrono::nanoseconds>(rest, awaited_interval);
         if (step == Step::failed && !keyframes_left) rest = unwritable_interval;
