@@ -17,6 +17,10 @@ constexpr std::chrono::milliseconds commit_interval{250};
 constexpr std::chrono::milliseconds awaited_interval{5};  // a query waits for records that are not synced yet
 constexpr std::chrono::milliseconds unwritable_interval{1000};
 constexpr std::chrono::milliseconds hurry_after_query{1000};  // a query that found the file behind is likely to be repeated
+// Resuming the keyframes of long logs takes a core for seconds, and no answer depends on it. A console that starts with the cluster goes
+// first.
+constexpr std::chrono::seconds keyframes_delay_at_start{3};
+constexpr std::uint64_t long_logs_records = 200'000;
 constexpr std::uint64_t batch_records = 6000, busy_batch_records = 2000;
 // While payments are being made, the thread rests this many times as long as it has worked. A moderate load leaves it enough to keep up.
 // It could not keep up with a peak, so it leaves the processor to the nodes and catches up afterwards.
@@ -128,6 +132,7 @@ void Follower::run() {
     LogGrowth growth;
     int rest_factor = 0;
     bool yields = false;
+    const auto started = std::chrono::steady_clock::now();
     for (std::chrono::steady_clock::time_point keyframes_due;;) {
         const auto began = std::chrono::steady_clock::now();
         const auto cpu_before = thread_cpu_time();
@@ -138,6 +143,7 @@ void Follower::run() {
         // Queries depend on the rows, so the keyframes wait for a rebuild and for a query.
         std::unique_lock lock(m_mutex);
         const bool urgent = rows_left && (m_status.rebuilding || std::chrono::steady_clock::now() < m_hurried_until);
+        if (m_status.records_written > long_logs_records) keyframes_due = std::max(keyframes_due, started + keyframes_delay_at_start);
         lock.unlock();
         bool keyframes_left = false;
         if (!urgent && std::chrono::steady_clock::now() >= keyframes_due) {

@@ -309,6 +309,7 @@ void Feed::askSpan() {
             [this, client, known] {
                 if (client != m_inside->client) return;
                 m_span = std::move(*known);
+                if (m_span.first_hlc != 0 && m_span.indexed_hlc == 0) m_inside->untilSpan = indexing_every_s;  // not resumed yet
                 m_wholeHlc = std::min(m_wholeHlc, std::max(m_span.delivered_from_hlc, m_span.recent_from_hlc));
                 m_oldMarks.clear();
                 std::vector<base::NodeId> down;
