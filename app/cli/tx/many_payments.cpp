@@ -154,7 +154,7 @@ struct Results {
 // The service says "done: delivered to B" itself.
 std::string outcome_text(const batch::Outcome& outcome) {
     if (outcome.by_itself != events::Outcome::none) return outcome.text;
-    const std::string end(batch::word(outcome.end));
+    std::string end(batch::word(outcome.end));
     if (outcome.text.empty()) return end;
     return outcome.end == End::done ? outcome.text.english() : end + ": " + outcome.text.english();
 }
