@@ -23,10 +23,10 @@ MemoryShares share_out(int memory_mb, std::size_t nodes) {
     const auto all = static_cast<std::size_t>(memory_mb), taken = process_mb + node_mb * nodes;
     const std::size_t rest = std::max(all > taken ? all - taken : 0, all / 4) * 1'000'000;
     MemoryShares shares;  // the rest is for what is under way, and for the allocator
-    shares.hub.bytes = rest / 8;
+    shares.hub.bytes = rest / 5;
     shares.hub.events = std::min(base::limits::hub_events_max, shares.hub.bytes / of_an_event);
     shares.hub.payments = rest / 5 / of_a_payment;
-    shares.trace_events = std::clamp<std::size_t>(rest * 3 / 10 / of_a_traced_event / nodes, 1024, base::limits::trace_ring_events_max);
+    shares.trace_events = std::clamp<std::size_t>(rest / 5 / of_a_traced_event / nodes, 1024, base::limits::trace_ring_events_max);
     shares.snapshot_records =
         std::clamp<std::size_t>(rest / 2 / of_a_log_record / nodes, snapshot_records_min, base::limits::snapshot_records);
     return shares;
