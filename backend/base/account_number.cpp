@@ -108,11 +108,11 @@ bool means_iban(std::string_view number, std::string_view bank) {
 }
 
 Text number_fault(std::string_view number) {
-    if (shortened(number)) return msg("it is a number that a spreadsheet has shortened");
+    if (shortened(number)) return msg("a spreadsheet has shortened the number");
     if (!looks_like_iban(number)) return {};
     const int length = iban_length(number.substr(0, 2));
     if (number.size() != static_cast<std::size_t>(length))
-        return msg("it has %1 characters, and an IBAN of %2 has %3", number.size(), number.substr(0, 2), length);
+        return msg("it has %1 characters, but an IBAN of %2 has %3", number.size(), number.substr(0, 2), length);
     return remainder_of(number) == 1 ? Text() : msg("its check digits are wrong");
 }
 

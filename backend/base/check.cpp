@@ -7,7 +7,7 @@
 namespace indoubt::base {
 
 void check_failed(const char* expression, const char* file, int line, const char* why) {
-    std::fprintf(stderr, "indoubt: internal check failed: %s (%s)\n  at %s:%d\nThe process stops so that nothing wrong is written.\n", why, expression,
+    std::fprintf(stderr, "indoubt: internal check failed: %s (%s)\n  at %s:%d\nThe process stops to avoid writing incorrect data.\n", why, expression,
                  file, line);
     std::fflush(stderr);
     std::abort();

@@ -10,10 +10,9 @@ Text no_room(int error_number) {
         case ENOSPC:
             return msg("the disk is full; free some space");
         case EDQUOT:
-            return msg("your disk quota is used up; delete files of yours there, or ask for a larger quota");
+            return msg("the disk quota is exceeded; delete some files or request a larger quota");
         case EFBIG:
-            return msg(
-                "no file of this process may become that large; start it with a higher limit (ulimit -f, or LimitFSIZE= of a service)");
+            return msg("the file size limit of this process is exceeded; raise it (ulimit -f, or LimitFSIZE= for a service)");
         default:
             return {};
     }

@@ -6,10 +6,10 @@
 namespace indoubt::base {
 
 Result<NodeId> NodeId::parse(std::string_view text) {
-    if (text.empty() || text.size() > 8) return invalid_argument(msg("a node name has 1 to 8 characters, got \"%1\"", text));
+    if (text.empty() || text.size() > 8) return invalid_argument(msg("a node name must have 1 to 8 characters, got \"%1\"", text));
     for (char c : text) {
         const bool good = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
-        if (!good) return invalid_argument(msg("a node name has only letters, digits and '-', got \"%1\"", text));
+        if (!good) return invalid_argument(msg("a node name may contain only letters, digits and '-', got \"%1\"", text));
     }
     return of(text);
 }
@@ -69,11 +69,12 @@ Result<Xid> Xid::parse(std::string_view text) {
     const auto cluster = sized ? parse_hex(text.substr(0, prefix)) : std::nullopt;
     const auto high = sized ? parse_hex(text.substr(prefix, word_digits)) : std::nullopt;
     const auto low = sized ? parse_hex(text.substr(prefix + word_digits)) : std::nullopt;
-    if (!cluster || !high || !low) return invalid_argument(msg("an xid has 40 hexadecimal digits (32 in an older cluster), got \"%1\"", text));
+    if (!cluster || !high || !low) return invalid_argument(msg("an XID must have 40 hexadecimal digits (32 in an older cluster), got "
+                                                               "\"%1\"", text));
     const std::uint64_t key = mix64(*cluster);
     const std::uint64_t packed = unmix64(*high) ^ key, number = unmix64(*low) ^ key;
     const auto node = NodeId::parse(NodeId::from_packed(packed).name());
-    if (!node || node->packed() != packed || (prefix != 0 && *cluster == 0)) return invalid_argument(msg("no coordinator has issued the xid \"%1\"", text));
+    if (!node || node->packed() != packed || (prefix != 0 && *cluster == 0)) return invalid_argument(msg("\"%1\" is not a valid XID", text));
     return Xid{*node, static_cast<Incarnation>(number >> 40), number & xid_counter_max, static_cast<std::uint32_t>(*cluster)};
 }
 

@@ -57,7 +57,7 @@ constexpr auto digits_of = [] {
 
 Result<Currency> Currency::parse(std::string_view code) {
     for (const Withdrawn& one : withdrawn)
-        if (one.code == code) return invalid_argument(msg("%1 is no currency any more; %2 took its place", code, one.successor));
+        if (one.code == code) return invalid_argument(msg("the currency %1 is obsolete and was replaced by %2", code, one.successor));
     return parse_any(code);
 }
 

@@ -92,7 +92,7 @@ Result<Amount> typed_amount(std::string_view written, Currency currency) {
     if (decimal.ends_with('.')) decimal.pop_back();
     if (const auto small = parse_amount(decimal, currency); !small)
         return invalid_argument(msg("%1; if thousands are meant, write %2", small.error().message, whole));
-    return invalid_argument(msg("%1 can be read in two ways: write %2 or %3", text, whole, decimal));
+    return invalid_argument(msg("%1 is ambiguous: write %2 or %3", text, whole, decimal));
 }
 
 }  // namespace indoubt::base

@@ -90,7 +90,7 @@ std::string encode_payment(const events::Payment& payment) { return encode(payme
 void append_payment(std::string& out, const events::Payment& payment) { append(out, payment); }
 Result<events::Payment> decode_payment(std::string_view bytes) {
     if (bytes.size() > base::limits::message_bytes_max)
-        return base::invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", "payment", bytes.size(), base::limits::message_bytes_max));
+        return base::invalid_argument(msg("%1 has %2 bytes; the limit is %3", "payment", bytes.size(), base::limits::message_bytes_max));
     return decode<events::Payment>(bytes, "payment", Origin::stranger);
 }
 

@@ -42,7 +42,7 @@ void Decoder::next_of_any_length() {
         return;
     }
     std::uint64_t tag = 0;
-    if (!read_varint(tag) || tag >> 3 == 0 || tag >> 32 != 0) return fail(nullptr, msg("is not a message: a field tag is broken"));
+    if (!read_varint(tag) || tag >> 3 == 0 || tag >> 32 != 0) return fail(nullptr, msg("is not a valid message: a field tag is malformed"));
     m_field = static_cast<std::uint32_t>(tag >> 3);
     m_wire = static_cast<std::uint32_t>(tag & 7);
 }
@@ -52,12 +52,12 @@ void Decoder::skip() {
     std::string_view view;
     switch (m_wire) {
         case 0:
-            if (!read_varint(ignored)) return fail(nullptr, msg("has a broken unknown field"));
+            if (!read_varint(ignored)) return fail(nullptr, msg("has a malformed unknown field"));
             return next();
         case 1:
         case 5: {
             const std::ptrdiff_t width = m_wire == 1 ? 8 : 4;
-            if (m_end - m_at < width) return fail(nullptr, msg("has a broken unknown field"));
+            if (m_end - m_at < width) return fail(nullptr, msg("has a malformed unknown field"));
             m_at += width;
             return next();
         }
@@ -74,7 +74,7 @@ bool Decoder::take_varint(const char* name, std::uint64_t& value) {
         return false;
     }
     if (!read_varint(value)) {
-        fail(name, msg("is cut short"));
+        fail(name, msg("is truncated"));
         return false;
     }
     next();
@@ -88,7 +88,7 @@ bool Decoder::take_length(const char* name, std::string_view& value) {
         return false;
     }
     if (!read_varint(length) || length > static_cast<std::uint64_t>(m_end - m_at)) {
-        fail(name, msg("is cut short"));
+        fail(name, msg("is truncated"));
         return false;
     }
     value = {m_at, static_cast<std::size_t>(length)};
@@ -103,7 +103,7 @@ void Decoder::take_node(const char* name, base::NodeId& value) {
         value = base::NodeId::of(view);
     } else {
         auto parsed = base::NodeId::parse(view.substr(0, 9));
-        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is no node name"));
+        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is not a node name"));
         value = *parsed;
     }
     next();
@@ -116,7 +116,7 @@ void Decoder::take_currency(const char* name, base::Currency& value) {
         value = base::Currency::of(view);
     } else {
         const base::Result<base::Currency> parsed = base::Currency::parse_any(view.substr(0, 4));
-        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is no currency code"));
+        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is not a currency code"));
         value = *parsed;
     }
     next();
@@ -126,7 +126,7 @@ void Decoder::take_text(const char* name, std::string& value, std::size_t most) 
     std::string_view view;
     if (!take_length(name, view)) return;
     if (!m_own) {
-        if (view.size() > most) return fail(name, msg("has %1 bytes, at most %2 are allowed", view.size(), most));
+        if (view.size() > most) return fail(name, msg("has %1 bytes; the limit is %2", view.size(), most));
         if (!base::valid_utf8(view)) return fail(name, msg("is not valid UTF-8"));
     }
     value.assign(view);

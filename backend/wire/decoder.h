@@ -83,7 +83,7 @@ class Decoder {
         static_assert(sizeof(T) == 8);
         while (m_field == number) {
             if (m_wire != 1) return fail(name, msg("has the wrong wire type"));
-            if (m_end - m_at < 8) return fail(name, msg("is cut short"));
+            if (m_end - m_at < 8) return fail(name, msg("is truncated"));
             std::memcpy(&value, m_at, 8);
             m_at += 8;
             next();
@@ -202,7 +202,7 @@ class Decoder {
         std::uint64_t raw = 0;
         if (!take_varint(name, raw)) return;
         if (raw < static_cast<std::uint64_t>(least) || raw > static_cast<std::uint64_t>(most))
-            return fail(name, msg("has the unknown value %1; this program knows %2 to %3", raw, least, most));
+            return fail(name, msg("has the unknown value %1; this program supports %2 to %3", raw, least, most));
         value = static_cast<E>(raw);
     }
     template <class T>

@@ -198,7 +198,7 @@ base::Result<std::vector<InspectedField>> inspect_event(std::string_view bytes) 
     std::vector<InspectedField> fields;
     Walk walk(bytes, fields);
     if (!walk.message(v1::Event::descriptor(), bytes.size(), "", 0))
-        return base::invalid_argument(msg("the bytes make no sense from offset %1 on", walk.at()));
+        return base::invalid_argument(msg("cannot decode the bytes from offset %1", walk.at()));
     return fields;
 }
 

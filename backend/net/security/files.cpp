@@ -74,7 +74,7 @@ base::Result<> write_private_file(const std::filesystem::path& path, std::string
     const std::string directory = path.has_parent_path() ? path.parent_path().string() : ".";
     const Descriptor names(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (names.valid() && ::fsync(names.get()) != 0 && errno != EINVAL && errno != ENOTSUP)
-        return system_error(msg("cannot be sure that %1 lasts over a power cut", path.string()), errno);
+        return system_error(msg("cannot sync %1 to disk", path.string()), errno);
     return base::Ok{};
 }
 
@@ -87,10 +87,12 @@ base::Result<std::string> read_private_file(const std::filesystem::path& path, s
     if (info.st_uid != ::geteuid() && info.st_uid != 0)
         return base::Error{base::ErrorCode::permission_denied, msg("%1 belongs to another user", path.string())};
     if ((info.st_mode & 077) != 0 && holds == Holds::settings)
-        return base::Error{base::ErrorCode::permission_denied, msg("%1 can be read or written by others; see that nobody has changed it, then chmod 600 it", path.string())};
+        return base::Error{base::ErrorCode::permission_denied, msg("%1 is readable or writable by other users; check that it was not "
+                                                                   "modified, then run chmod 600 on it", path.string())};
     if ((info.st_mode & 077) != 0)
         return base::Error{base::ErrorCode::permission_denied,
-                           msg("%1 can be read or written by others, so it keeps no secret; remove it and restart the cluster (chmod 600 only if nobody has read it)", path.string())};
+                           msg("%1 is readable or writable by other users and may be compromised; remove it and restart the cluster "
+                               "(use chmod 600 only if no other user has read it)", path.string())};
     auto content = base::read_to_end(file.get(), path.string(), most);
     if (!content) return base::data_loss(content.error().message);
     return content;
@@ -99,7 +101,7 @@ base::Result<std::string> read_private_file(const std::filesystem::path& path, s
 base::Result<> make_private_directory(const std::filesystem::path& path, std::string_view mark) {
     std::error_code code;
     if (path.has_parent_path()) std::filesystem::create_directories(path.parent_path(), code);
-    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return system_error(msg("cannot create a directory of its own, choose another place than %1", path.string()), errno);
+    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return system_error(msg("cannot create the directory %1", path.string()), errno);
     struct stat info {};
     if (::stat(path.c_str(), &info) != 0) return system_error(msg("cannot use %1", path.string()), errno);
     if (!S_ISDIR(info.st_mode)) return base::failed_precondition(msg("%1 is not a directory", path.string()));
@@ -108,7 +110,8 @@ base::Result<> make_private_directory(const std::filesystem::path& path, std::st
     const bool marked = !mark.empty() && std::filesystem::exists(path / mark, code);
     const bool ours = (info.st_mode & S_ISVTX) == 0 && (marked || std::filesystem::is_empty(path, code));
     if (ours && !code && ::chmod(path.c_str(), 0700) == 0) return base::Ok{};
-    return base::Error{base::ErrorCode::permission_denied, msg("the directory %1 is open to others and holds other files; name one that does not exist yet, or chmod 700 it if it is yours alone", path.string())};
+    return base::Error{base::ErrorCode::permission_denied, msg("the directory %1 is accessible to other users and contains other files; "
+                                                               "specify a new directory, or run chmod 700 on it if only you use it", path.string())};
 }
 
 }  // namespace indoubt::security

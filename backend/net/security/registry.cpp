@@ -195,9 +195,11 @@ base::Result<RunningCluster> find_running_cluster() {
     if (std::any_of(found.begin(), found.end(), [](const auto& cluster) { return cluster.here; }))
         std::erase_if(found, [](const auto& cluster) { return !cluster.here; });
     if (found.empty())
-        return base::not_found(msg("no cluster of this user is running; start the console (indoubt) or indoubtd, or name one with --connect"));
+        return base::not_found(msg("no cluster is running for this user; start the console (indoubt) or indoubtd, or specify a cluster "
+                                   "with --connect"));
     if (found.size() == 1) return found.front();
-    Text text = msg("%1 clusters of this user are running; name the one you mean with --connect ADDRESS, or for a whole shell with INDOUBT_CONNECT:", found.size());
+    Text text = msg("%1 clusters are running for this user; select one with --connect ADDRESS or the INDOUBT_CONNECT environment "
+                    "variable:", found.size());
     for (const auto& cluster : found) text += "\n  " + to_choose(cluster);
     return base::invalid_argument(text);
 }

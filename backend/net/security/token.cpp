@@ -36,7 +36,7 @@ bool well_formed(std::string_view token) {
 base::Result<std::string> make_token() {
     std::array<unsigned char, token_bytes> bytes{};
     if (RAND_bytes(bytes.data(), static_cast<int>(bytes.size())) != 1)
-        return base::Error{base::ErrorCode::internal, msg("the system has no random numbers to make a token of")};
+        return base::Error{base::ErrorCode::internal, msg("cannot generate a token: the system's random number generator failed")};
     return hexadecimal(bytes.data(), bytes.size());
 }
 
@@ -50,7 +50,8 @@ base::Result<std::uint64_t> make_identity() {
     std::uint64_t identity = 0;
     while (identity == 0)
         if (RAND_bytes(reinterpret_cast<unsigned char*>(&identity), sizeof identity) != 1)
-            return base::Error{base::ErrorCode::internal, msg("the system has no random numbers to tell this cluster from others by")};
+            return base::Error{base::ErrorCode::internal, msg("cannot generate a cluster identity: the system's random number generator "
+                                                              "failed")};
     return identity;
 }
 
@@ -64,7 +65,7 @@ base::Result<std::string> read_token_file(const std::filesystem::path& path) {
     if (!content) return content.error();
     std::string token = std::move(content).value();
     while (!token.empty() && (token.back() == '\n' || token.back() == '\r')) token.pop_back();
-    if (!well_formed(token)) return base::data_loss(msg("%1 does not hold a token (64 hexadecimal digits)", path.string()));
+    if (!well_formed(token)) return base::data_loss(msg("%1 does not contain a token (64 hexadecimal digits)", path.string()));
     return token;
 }
 

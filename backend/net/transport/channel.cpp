@@ -110,14 +110,14 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
         const std::string& path = *socket;
         if (path.empty() || path[0] != '/') return base::invalid_argument(msg("address '%1': a socket needs an absolute path", address));
         if (path.size() > socket_path_bytes_max)
-            return base::invalid_argument(msg("address '%1': the path of a socket has at most %2 bytes", address, socket_path_bytes_max));
+            return base::invalid_argument(msg("address '%1': a socket path must not exceed %2 bytes", address, socket_path_bytes_max));
         if (path.find(',') != std::string::npos)
-            return base::invalid_argument(msg("address '%1': the path of a socket cannot have a comma in it, for gRPC would take it for the end", address));
+            return base::invalid_argument(msg("address '%1': a socket path must not contain a comma, which gRPC treats as a separator", address));
         const std::string directory = path.substr(0, std::max<std::size_t>(path.rfind('/'), 1));
         if (::access(directory.c_str(), W_OK | X_OK) != 0)
             return base::Error{errno == ENOENT || errno == ENOTDIR ? base::ErrorCode::invalid_argument : base::ErrorCode::permission_denied,
-                               msg("address '%1': no socket can be made in %2: %3", address, directory, std::strerror(errno))};
-        if (answers(path)) return base::failed_precondition(msg("another program listens on %1", address));
+                               msg("address '%1': cannot create a socket in %2: %3", address, directory, std::strerror(errno))};
+        if (answers(path)) return base::failed_precondition(msg("another program is listening on %1", address));
         ::unlink(path.c_str());
         builder.AddListeningPort(security::uri_of(address), grpc::InsecureServerCredentials(), port);
         return base::Ok{};
@@ -125,14 +125,14 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
     const auto colon = address.rfind(':');
     const std::string host = colon == std::string::npos ? address : address.substr(0, colon);
     if (host != "127.0.0.1" && host != "localhost" && host != "[::1]")
-        return base::invalid_argument(msg("address '%1': only loopback is served (127.0.0.1, localhost or [::1])", address));
+        return base::invalid_argument(msg("address '%1': only loopback addresses are supported (127.0.0.1, localhost or [::1])", address));
     int number = -1;
     const char* first = address.data() + colon + 1;
     const char* last = address.data() + address.size();
     if (colon == std::string::npos || std::from_chars(first, last, number).ptr != last || number < 0 || number > 65535)
-        return base::invalid_argument(msg("address '%1': needs a port from 0 to 65535", address));
+        return base::invalid_argument(msg("address '%1': a port from 0 to 65535 is required", address));
     if (number != 0 && !port_free(number, host == "[::1]"))
-        return base::failed_precondition(msg("port %1 is in use by another program; choose another, or 0 for any free one", number), base::ReasonCode::port_in_use);
+        return base::failed_precondition(msg("port %1 is in use by another program; choose another port, or 0 for any free port", number), base::ReasonCode::port_in_use);
     builder.AddListeningPort((host == "localhost" ? "127.0.0.1" : host) + ":" + std::to_string(number), grpc::InsecureServerCredentials(), port);
     return base::Ok{};
 }

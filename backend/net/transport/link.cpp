@@ -178,7 +178,7 @@ void Link::done(LinkCall& call, const std::string& why, bool refused) {
         }
         m_idle.notify_all();
     }
-    if (refused && again) m_receiver.rejected("node " + m_peer.name() + " refuses the link: " + why);
+    if (refused && again) m_receiver.rejected("node " + m_peer.name() + " rejected the connection: " + why);
 }
 
 void Link::cancel() {

@@ -14,7 +14,7 @@ PeerNetwork::PeerNetwork(PeerSettings settings, Receiver& receiver) : m_settings
 
 base::Result<std::unique_ptr<PeerNetwork>> PeerNetwork::start(PeerSettings settings, Receiver& receiver) {
     if (!security::socket_of(settings.listen))
-        return base::invalid_argument(msg("node %1 cannot listen on %2: nodes meet on unix sockets only", settings.self.name(), settings.listen));
+        return base::invalid_argument(msg("node %1 cannot listen on %2: nodes communicate over Unix sockets only", settings.self.name(), settings.listen));
     std::unique_ptr<PeerNetwork> self(new PeerNetwork(std::move(settings), receiver));
     auto server = PeerServer::start(self->m_settings, receiver);
     if (!server) return server.error();
@@ -30,7 +30,7 @@ PeerNetwork::~PeerNetwork() {
 }
 
 void PeerNetwork::connect(base::NodeId node, const std::string& address, bool eager) {
-    if (!security::socket_of(address)) return m_receiver.rejected("node " + node.name() + " is not dialled at " + address + ": nodes meet on unix sockets only");
+    if (!security::socket_of(address)) return m_receiver.rejected("node " + node.name() + " cannot be reached at " + address + ": nodes communicate over Unix sockets only");
     auto link = std::make_shared<Link>(m_settings, m_receiver, node, address);
     m_links[node] = link;
     if (eager) link->dial();

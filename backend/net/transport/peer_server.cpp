@@ -63,10 +63,10 @@ class PeerServer::Service : public v1::Peer::CallbackService {
             const PeerSettings& own = m_service.m_settings;
             if (!m_in.has_hello()) return {grpc::StatusCode::FAILED_PRECONDITION, "the first frame of a link must be a hello"};
             const auto& given = m_in.hello();
-            if (!security::same_token(given.token(), own.token)) return {grpc::StatusCode::UNAUTHENTICATED, "a peer without this cluster's token"};
+            if (!security::same_token(given.token(), own.token)) return {grpc::StatusCode::UNAUTHENTICATED, "the peer did not present this cluster's token"};
             if (given.cluster() != own.cluster)
                 return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " belongs to the cluster '" + given.cluster() + "'"};
-            if (given.version() != 1) return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " speaks another version"};
+            if (given.version() != 1) return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " uses an incompatible protocol version"};
             if (given.to() != own.self.name())
                 return {grpc::StatusCode::FAILED_PRECONDITION, "this is node " + own.self.name() + ", not " + given.to()};
             auto peer = base::NodeId::parse(given.node());
@@ -91,7 +91,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
             if (!envelopes) return {grpc::StatusCode::DATA_LOSS, "a frame from node " + m_peer.name() + " that cannot be read: " + envelopes.error().message.english()};
             for (const auto& envelope : *envelopes)
                 if (envelope.message->from != m_peer || envelope.message->to != m_service.m_settings.self)
-                    return {grpc::StatusCode::FAILED_PRECONDITION, "node " + m_peer.name() + " speaks for another node"};
+                    return {grpc::StatusCode::FAILED_PRECONDITION, "node " + m_peer.name() + " sent a message on behalf of another node"};
             m_service.m_receiver.received(std::move(*envelopes));
             return grpc::Status::OK;
         }

@@ -39,21 +39,20 @@ AtRest::Mark AtRest::mark_of(const std::filesystem::path& directory) {
 
 base::Result<AtRest> AtRest::look(const std::filesystem::path& directory) {
     std::error_code code;
-    if (!std::filesystem::is_directory(directory, code))
-        return base::not_found(base::verbatim("there is no directory " + directory.string()));
+    if (!std::filesystem::is_directory(directory, code)) return base::not_found(base::verbatim("no such directory: " + directory.string()));
     AtRest rest;
     rest.m_directory = directory;
     rest.m_mark = mark_of(directory);
     if (const std::string who = holder(directory); !who.empty())
         return base::failed_precondition(
-            base::verbatim("a cluster runs on " + directory.string() + " (" + who + "); name it with --connect, or stop it first"));
+            base::verbatim("a cluster is running on " + directory.string() + " (" + who + "); use --connect, or stop it first"));
     return rest;
 }
 
 base::Result<> AtRest::still() const {
     if (holder(m_directory).empty() && mark_of(m_directory) == m_mark) return base::Ok{};
-    return base::failed_precondition(base::verbatim("a cluster has started on " + m_directory.string() +
-                                                    " meanwhile, so what was read there counts for nothing; try again"));
+    return base::failed_precondition(
+        base::verbatim("a cluster started on " + m_directory.string() + " while it was being read, so the result is invalid; try again"));
 }
 
 }  // namespace indoubt::backup

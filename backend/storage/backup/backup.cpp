@@ -25,10 +25,10 @@ constexpr std::size_t beside_bytes_max = 1u << 20;
 base::Result<> make_empty(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
-        return base::failed_precondition(base::verbatim(directory.string() + " is a file; name a directory that is new or empty"));
+        return base::failed_precondition(base::verbatim(directory.string() + " is a file; specify a new or empty directory"));
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
         return base::failed_precondition(base::verbatim("the directory " + directory.string() +
-                                                        " is not empty, and nothing is ever overwritten; name one that is new or empty"));
+                                                        " is not empty and will not be overwritten; specify a new or empty directory"));
     return security::make_private_directory(directory);
 }
 
@@ -146,7 +146,7 @@ base::Result<> put_log(const std::filesystem::path& from, const SavedLog& log, c
     const auto sum = sum_of(database);
     if (!sum) return sum.error();
     if (sum->bytes != log.bytes || sum->checksum != log.checksum)
-        return base::data_loss(base::verbatim(database.string() + " is not what was written; do not trust this disk"));
+        return base::data_loss(base::verbatim(database.string() + " does not match what was written; the disk may be faulty"));
     return adopt();
 }
 
@@ -173,7 +173,7 @@ std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::pa
 base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     if (!is_backup(directory))
         return base::data_loss(base::verbatim("there is no backup in " + directory.string() + ": the file " + storage::manifest_file +
-                                              ", which is written last, is missing; it was not finished, or is another directory"));
+                                              " is missing; the backup did not finish, or this is the wrong directory"));
     constexpr std::size_t manifest_bytes_max = std::size_t{1} << 20;
     const auto text = base::read_file((directory / storage::manifest_file).string(), manifest_bytes_max);
     if (!text) return base::data_loss(text.error().message);
@@ -183,10 +183,10 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
         if (!log.saved()) continue;
         const auto file = directory / log.file();
         const auto sum = sum_of(file);
-        if (!sum) return base::data_loss("the backup is not complete: " + sum.error().message);
+        if (!sum) return base::data_loss("the backup is incomplete: " + sum.error().message);
         if (sum->bytes != log.bytes || sum->checksum != log.checksum)
             return base::data_loss(
-                base::verbatim("the backup is damaged: " + file.string() + " is not as it was written; use another backup"));
+                base::verbatim("the backup is damaged: " + file.string() + " has changed since it was written; use another backup"));
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
@@ -195,10 +195,10 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
         if (!written) continue;
         const auto file = directory / name;
         const auto sum = sum_of(file);
-        if (!sum) return base::data_loss("the backup is not complete: " + sum.error().message);
+        if (!sum) return base::data_loss("the backup is incomplete: " + sum.error().message);
         if (*sum != *written)
             return base::data_loss(
-                base::verbatim("the backup is damaged: " + file.string() + " is not as it was written; use another backup"));
+                base::verbatim("the backup is damaged: " + file.string() + " has changed since it was written; use another backup"));
     }
     return manifest;
 }

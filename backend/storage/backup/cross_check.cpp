@@ -131,7 +131,7 @@ bool CrossCheck::judge(const Xid& xid, const Open& open) {
                            [&](const Branch& one) { return one.state == state && !one.forced; });
     };
     if (in(State::booked) && in(State::released)) {
-        contradict("payment " + xid.short_text() + " was committed at one node and aborted at another, and nobody forced that");
+        contradict("payment " + xid.short_text() + " was committed at one node and aborted at another without a forced outcome");
         return true;
     }
     if (in(State::prepared)) return false;
@@ -159,7 +159,7 @@ bool CrossCheck::judge(const Xid& xid, const Open& open) {
     }
     if (!moves(sums)) return true;
     if (forced && lacking > 0 && !committed && !lost) return false;  // it may still be compensated; else finish() counts it
-    if (!forced && lacking == 0) contradict("the legs of payment " + xid.short_text() + ", as its nodes booked them, do not sum to zero");
+    if (!forced && lacking == 0) contradict("the legs of payment " + xid.short_text() + ", as booked by its nodes, do not sum to zero");
     for (const auto& [currency, minor] : sums) {
         Money& money = m_money[currency];
         (lost ? money.unbooked : lacking > 0 ? money.on_its_way : money.forced) += lacking > 0 ? -minor : minor;
@@ -186,7 +186,7 @@ void CrossCheck::finish() {
     for (const auto& [node, end] : m_ended)
         if (std::string what = m_expected.lacking(node, end.last_lsn, m_expected.life(node)).english(); !what.empty())
             miss(node, std::move(what));
-    if (m_omitted > 0) m_contradictions.push_back("and " + std::to_string(m_omitted) + " more of the kind");
+    if (m_omitted > 0) m_contradictions.push_back("and " + std::to_string(m_omitted) + " more of this kind");
 }
 
 void CrossCheck::miss(const Xid& xid, const Branch& branch, bool ended) {
@@ -198,7 +198,8 @@ void CrossCheck::miss(const Xid& xid, const Branch& branch, bool ended) {
     Lack& unbooked = m_unbooked[branch.node];
     if (unbooked.payments++ >= examples_most) return;
     const std::string amounts = moves(branch.legs) ? ": " + text_of(branch.legs) : "";
-    unbooked.examples.push_back("payment " + xid.short_text() + " was committed on its vote, is lost, and is not booked again" + amounts);
+    unbooked.examples.push_back("payment " + xid.short_text() +
+                                " was committed, but this node lost its branch and has not booked it again" + amounts);
 }
 
 void CrossCheck::miss(NodeId node, std::string example) {
@@ -221,8 +222,8 @@ std::vector<std::string> CrossCheck::lacks(NodeId node) const {
     if (found == lacks.end() || end == m_ended.end() || !end->second.whole) return {};
     std::vector<std::string> all = found->second.examples;
     if (const std::uint64_t more = found->second.payments - all.size(); more > 0)
-        all.back() += ", and " + std::to_string(more) + " more like it";
-    if (!lossy) all.front() = "it ends too soon for the others: " + all.front();
+        all.back() += ", and " + std::to_string(more) + " more of this kind";
+    if (!lossy) all.front() = "the log is behind the other logs: " + all.front();
     return all;
 }
 

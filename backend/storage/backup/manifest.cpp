@@ -73,9 +73,9 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
     int found_version = 0;
     std::getline(lines, line);
     std::istringstream first(line);
-    if (!(first >> word >> found_version) || word != "indoubt-backup") return damaged("it does not say what it is");
+    if (!(first >> word >> found_version) || word != "indoubt-backup") return damaged("its header is missing");
     if (found_version > version)
-        return base::failed_precondition(base::verbatim("a newer version of this program wrote the backup; restore it with that one"),
+        return base::failed_precondition(base::verbatim("the backup was written by a newer version; restore it with that version"),
                                          base::ReasonCode::data_too_new);
     if (text.substr(end) != "end " + hex(wire::crc32c(text.substr(0, end)), 8) + "\n") return damaged("its checksum is wrong");
     while (std::getline(lines, line)) {
@@ -102,7 +102,7 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
             std::string name;
             words >> name >> log.last_lsn >> log.last_life >> log.bytes >> std::hex >> log.checksum;
             const auto node = base::NodeId::parse(name);
-            if (!words || !node) return damaged("the line \"" + line + "\" makes no sense");
+            if (!words || !node) return damaged("the line \"" + line + "\" is invalid");
             log.node = *node;
             manifest.logs.push_back(log);
         } else if (word == "damaged" && !manifest.logs.empty()) {  // refers to the preceding log
@@ -110,13 +110,13 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
             std::getline(words, manifest.logs.back().damage);
         }
     }
-    if (manifest.logs.empty()) return damaged("it names no log");
+    if (manifest.logs.empty()) return damaged("it lists no logs");
     return manifest;
 }
 
 base::Result<FileSum> sum_of(const std::filesystem::path& file) {
     std::ifstream in(file, std::ios::binary);
-    if (!in) return base::not_found(base::verbatim("there is no file " + file.string()));
+    if (!in) return base::not_found(base::verbatim("no such file: " + file.string()));
     FileSum sum;
     std::string bytes(read_bytes, '\0');
     while (in) {
@@ -125,7 +125,7 @@ base::Result<FileSum> sum_of(const std::filesystem::path& file) {
         sum.checksum = wire::crc32c(std::string_view(bytes).substr(0, got), sum.checksum);
         sum.bytes += got;
     }
-    if (in.bad()) return base::data_loss(base::verbatim("the disk failed while " + file.string() + " was read"));
+    if (in.bad()) return base::data_loss(base::verbatim("an I/O error occurred while reading " + file.string()));
     return sum;
 }
 

@@ -49,8 +49,8 @@ std::uint64_t last_order(const std::vector<events::RecordPtr>& records) {
 ReplayCheck::ReplayCheck(base::NodeId node, storage::StoredSnapshot snapshot) : m_snapshot(std::move(snapshot)), m_part_most(part_least) {
     m_config.self = node;
     if (!m_snapshot.problem.empty())
-        m_problems.push_back("its snapshot of record " + std::to_string(m_snapshot.lsn) + " cannot be read (" + m_snapshot.problem +
-                             "); a start replays all records instead, which takes longer and loses nothing");
+        m_problems.push_back("its snapshot at record " + std::to_string(m_snapshot.lsn) + " cannot be read (" + m_snapshot.problem +
+                             "); the whole log will be replayed at startup, which is slower but loses no data");
 }
 
 void ReplayCheck::hear(ports::AppendPtr event) {
@@ -92,33 +92,32 @@ void ReplayCheck::compare(const std::vector<events::RecordPtr>& computed) {
     const auto core = runtime::Core::recover(m_config, trusted, 1, outputs);
     const std::string what = core ? difference(computed, core->snapshot()) : core.error().message.english();
     if (!what.empty())
-        m_problems.push_back("its snapshot of record " + std::to_string(m_snapshot.lsn) +
-                             " is not what the records before it lead to: " + what);
+        m_problems.push_back("its snapshot at record " + std::to_string(m_snapshot.lsn) + " does not match the preceding records: " + what);
 }
 
 std::string ReplayCheck::difference(const std::vector<events::RecordPtr>& computed, const std::vector<events::RecordPtr>& stored) const {
     const Lines right = lines_of(computed), found = lines_of(stored);
     for (const auto& [name, line] : right) {
         const auto other = found.find(name);
-        if (other == found.end()) return "account " + name + " is missing in it";
+        if (other == found.end()) return "account " + name + " is missing from the snapshot";
         if (!(other->second == line))
             return "account " + name + " has " + base::text({other->second.posted_minor, other->second.currency}, true) +
-                   " in it, the records say " + base::text({line.posted_minor, line.currency}, true);
+                   " in the snapshot, but the records give " + base::text({line.posted_minor, line.currency}, true);
     }
     for (const auto& [name, line] : found)
         if (!right.contains(name)) return "no record opened account " + name;
     const auto open = open_in(computed), open_there = open_in(stored);
     for (const auto& [xid, records] : open)
         if (const auto other = open_there.find(xid); other == open_there.end() || other->second != records)
-            return "payment " + xid.short_text() + " stands otherwise in it";
+            return "payment " + xid.short_text() + " has a different state in the snapshot";
     for (const auto& [xid, records] : open_there)
-        if (!open.contains(xid)) return "payment " + xid.short_text() + " is open in it, and over by the records";
+        if (!open.contains(xid)) return "payment " + xid.short_text() + " is open in the snapshot, but finished according to the records";
     const auto scheduled = scheduled_in(computed), scheduled_there = scheduled_in(stored);
     for (const auto& [key, records] : scheduled)
         if (const auto other = scheduled_there.find(key); other == scheduled_there.end() || other->second != records)
-            return "the payment with the key " + key + ", which waits for its day, stands otherwise in it";
-    if (scheduled.size() != scheduled_there.size()) return "payments wait for their day in it that no record parked";
-    return last_order(computed) == last_order(stored) ? "" : "the chain of orders goes on from another one";
+            return "the scheduled payment with the key " + key + " has a different state in the snapshot";
+    if (scheduled.size() != scheduled_there.size()) return "the snapshot contains scheduled payments that are not in the records";
+    return last_order(computed) == last_order(stored) ? "" : "the hash chain of operator actions does not match";
 }
 
 }  // namespace indoubt::backup

@@ -55,7 +55,7 @@ class Stream {
         m_replay->finish();
         for (const auto& problem : m_replay->problems()) m_verdict.problems.push_back(problem);
         if (!m_until && m_verdict.readable && m_verdict.snapshot_lsn > m_verdict.last_lsn)
-            m_verdict.problems.push_back("it ends at record " + std::to_string(m_verdict.last_lsn) + ", and its snapshot is of record " +
+            m_verdict.problems.push_back("it ends at record " + std::to_string(m_verdict.last_lsn) + ", but its snapshot is at record " +
                                          std::to_string(m_verdict.snapshot_lsn));
     }
     NodeVerdict& verdict() { return m_verdict; }
@@ -70,8 +70,8 @@ class Stream {
         for (const auto& [name, line] : accounts) ++counts[line.currency];
         const std::string& first = accounts.begin()->first;
         const std::string more = accounts.size() > 1 ? " and " + std::to_string(accounts.size() - 1) + " more" : "";
-        m_verdict.problems.push_back("what account " + first + more +
-                                     " was opened with is lost; add it with: indoubtctl account open ACCOUNT --balance AMOUNT");
+        m_verdict.problems.push_back("the opening balance of account " + first + more +
+                                     " is lost; restore it with: indoubtctl account open ACCOUNT --balance AMOUNT");
         return counts;
     }
     const std::shared_ptr<const events::ClusterShape>& shape() const { return m_shape; }
@@ -113,8 +113,8 @@ class Stream {
                              record.kind == events::RecordKind::scheduled_over;
         if (!chained || !record.order) return;
         if (record.order->previous != m_last_order)
-            m_verdict.problems.push_back("the chain of orders is broken at record " + std::to_string(event.lsn) +
-                                         ": an order before it was changed, or is missing");
+            m_verdict.problems.push_back("the hash chain of operator actions is broken at record " + std::to_string(event.lsn) +
+                                         ": an earlier action was modified or is missing");
         // The hash omits the typed facts. If they contradict the sentences, the next link must not match either.
         m_last_order = events::facts_match_sentences(*record.order) ? events::hash_value(record) : ~events::hash_value(record);
     }
@@ -156,7 +156,7 @@ void compare_identities(const Streams& streams, std::vector<std::string>& proble
         const auto* shape = stream->shape().get();
         if (!first) first = shape;
         if (shape && shape->identity != first->identity)
-            problems.push_back("node " + stream->verdict().node.name() + " belongs to another cluster than the others");
+            problems.push_back("node " + stream->verdict().node.name() + " belongs to a different cluster than the other nodes");
     }
 }
 

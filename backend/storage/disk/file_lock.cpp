@@ -37,9 +37,9 @@ constexpr std::string_view made_words = "database made";
 base::Error explain(const std::string& path, int error) {
     const std::string detail = std::strerror(error);
     if (error == EACCES || error == EPERM || error == EROFS)
-        return {base::ErrorCode::permission_denied, msg("cannot write %1: %2; a node needs a directory it may write to", path, detail)};
+        return {base::ErrorCode::permission_denied, msg("cannot write %1: %2; the node needs a writable directory", path, detail)};
     if (const Text no_room = base::no_room(error); !no_room.empty())
-        return {base::ErrorCode::resource_exhausted, msg("cannot write %1: %2, and start the node again", path, no_room)};
+        return {base::ErrorCode::resource_exhausted, msg("cannot write %1: %2, then restart the node", path, no_room)};
     if (error == ENOENT || error == ENOTDIR) return base::not_found(msg("cannot write %1: its directory does not exist", path));
     return {base::ErrorCode::internal, msg("cannot write %1: %2", path, detail)};
 }

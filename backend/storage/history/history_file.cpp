@@ -97,7 +97,7 @@ base::Result<Connection> HistoryFile::prepared(const std::string& path, std::uin
         return connection;
     }
     if (*version != history_version || *identity != stored(cluster))
-        return base::failed_precondition(msg("%1 is not of this cluster and version", path));
+        return base::failed_precondition(msg("%1 belongs to another cluster or version", path));
     return connection;
 }
 

@@ -120,7 +120,7 @@ base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, cons
     if (copy.last_lsn < from.last_lsn)
         copy.damage = !copied->problem.empty()
                           ? copied->problem
-                          : "record " + std::to_string(copy.last_lsn + 1) + " of " + from.log.path() + " cannot be read any more";
+                          : "record " + std::to_string(copy.last_lsn + 1) + " of " + from.log.path() + " can no longer be read";
     return copy;
 }
 

@@ -131,7 +131,7 @@ base::Result<> SqliteLog::Writer::read_folded(Examined& examined) {
     const auto last = m_connection.number("SELECT max(lsn) FROM records");
     if (!last.ok()) return last.error();
     if (static_cast<std::uint64_t>(*last) == examined.recovered.last_lsn) return base::Ok{};
-    return base::data_loss(msg("the disk has lost records of %1 while they were read: it held %2 and now holds %3; do not trust this disk", m_path, examined.recovered.last_lsn, *last));
+    return base::data_loss(msg("records of %1 disappeared while they were being read: it had %2 and now has %3; the disk may be faulty", m_path, examined.recovered.last_lsn, *last));
 }
 
 void SqliteLog::Writer::start() {
@@ -309,7 +309,7 @@ void SqliteLog::Writer::fail(Operation doing) {
 }
 
 void SqliteLog::Writer::fail(base::Error error) {
-    error.message = msg("%1; the node stops, because what the disk still holds is not known", error.message);
+    error.message = msg("%1; the node stops because the state of the data on disk is unknown", error.message);
     {
         std::lock_guard lock(m_mutex);
         if (std::exchange(m_stats.failed, true)) return;

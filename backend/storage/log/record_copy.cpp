@@ -65,7 +65,7 @@ static base::Error not_written(const Text& what, int error, base::ErrorCode othe
 
 base::Result<Connection> make_log(const std::string& path) {
     const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (file < 0) return not_written(msg("cannot make %1", path), errno, base::ErrorCode::permission_denied);
+    if (file < 0) return not_written(msg("cannot create %1", path), errno, base::ErrorCode::permission_denied);
     ::close(file);
     auto log = Connection::open(path, Connection::Mode::existing, nullptr);
     if (!log.ok()) return log;
@@ -80,7 +80,7 @@ base::Result<> sync_log(const std::string& path) {
     const int error = errno;
     if (file >= 0) ::close(file);
     if (synced) return base::Ok{};
-    return not_written(msg("cannot bring %1 to the disk", path), error, base::ErrorCode::data_loss);
+    return not_written(msg("cannot sync %1 to disk", path), error, base::ErrorCode::data_loss);
 }
 
 base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::uint64_t last_lsn,

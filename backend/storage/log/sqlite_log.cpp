@@ -18,7 +18,7 @@ base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions opti
     if (!kept.ok()) return kept.error();
     opened = Writer::open(path, std::move(options), std::move(callbacks));
     if (!opened.ok()) return opened;
-    opened->missing = MissingRecords{msg("its files could not be read whole"), opened->missing ? opened->missing->durable_lsn : 0};
+    opened->missing = MissingRecords{msg("its files could not be read completely"), opened->missing ? opened->missing->durable_lsn : 0};
     opened->remarks.push_back(std::move(*kept));
     return opened;
 }
@@ -28,7 +28,7 @@ base::Result<events::Event> SqliteLog::first(const std::string& path) {
     if (!connection) return connection.error();
     auto records = read_records(*connection, 1, 1);
     if (!records) return records.error();
-    if (records->empty()) return base::not_found(msg("the database %1 holds no records", path));
+    if (records->empty()) return base::not_found(msg("the database %1 contains no records", path));
     return std::move(records->front());
 }
 

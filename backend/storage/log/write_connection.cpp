@@ -30,7 +30,7 @@ base::Result<> WriteConnection::set_commit_sync(bool on) {
     const auto level = number("PRAGMA synchronous");
     constexpr std::int64_t normal = 1, full = 2;
     if (level.ok() && *level == (on ? full : normal)) return base::Ok{};
-    return base::Error{base::ErrorCode::internal, msg("SQLite does not say when it syncs %1", path())};
+    return base::Error{base::ErrorCode::internal, msg("cannot monitor when SQLite syncs %1", path())};
 }
 
 }  // namespace indoubt::storage

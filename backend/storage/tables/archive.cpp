@@ -128,7 +128,7 @@ base::Result<std::uint64_t> ArchiveWriter::step(Connection& connection, std::uin
     m_entries = 0;
     const auto read = m_records.each(from + 1, [&](const StoredRecord& record) {
         auto event = wire::decode_event(record.event, wire::Origin::own);
-        if (event.ok() && (event->record() == nullptr || event->lsn != last + 1)) event = base::data_loss(msg("it is not the record of this place"));
+        if (event.ok() && (event->record() == nullptr || event->lsn != last + 1)) event = base::data_loss(msg("it is not the expected record"));
         if (!event.ok() && !m_accept_loss) indexed = event.error();
         else if (event.ok() && !index(*event)) indexed = connection.error(Operation::indexing);
         if (indexed.ok()) last = record.lsn;

@@ -22,8 +22,7 @@ bool holds_something(const std::string& path) {
 }
 
 base::Error strangers(const std::string& path, const Text& why) {
-    return base::data_loss(
-        msg("the database %1 and the write-ahead log %1-wal beside it do not belong together: %2; %3", path, why, put_back(path)));
+    return base::data_loss(msg("the database %1 and its write-ahead log %1-wal do not match: %2; %3", path, why, put_back(path)));
 }
 
 std::int64_t size_of(const std::string& path) {
@@ -51,7 +50,7 @@ base::Result<> check_pages(const std::string& path, Connection& together) {
     if (!pages.ok() || !page.ok() || *page <= 0) return base::Ok{};
     const std::int64_t there = size_of(path) / *page, frames = frames_of(path, *page);
     if (*pages <= there + frames) return base::Ok{};
-    return strangers(path, msg("%1 pages are missing in the database, and the write-ahead log has at most %2", *pages - there, frames));
+    return strangers(path, msg("%1 pages are missing from the database, but the write-ahead log has at most %2", *pages - there, frames));
 }
 
 // What the database holds alone is a beginning of what it holds together with its own write-ahead log, which adds records without a gap. A
@@ -63,16 +62,17 @@ base::Result<> check_pair(const std::string& path, Connection& together) {
     const auto before = alone->number("SELECT max(lsn) FROM records");
     if (!before.ok()) return base::Ok{};
     const auto after = together.number("SELECT max(lsn) FROM records");
-    if (!after.ok()) return strangers(path, msg("with it nothing can be read, without it %1 records", *before));
+    if (!after.ok()) return strangers(path, msg("no records are readable with the write-ahead log, and %1 without it", *before));
     if (*before > *after) {
         const auto newest = read_records(*alone, static_cast<std::uint64_t>(*before), 1);
         if (!newest.ok() || newest->empty()) return base::Ok{};
-        return strangers(path, msg("it would take the database from record %1 back to record %2", *before, *after));
+        return strangers(path, msg("applying it would revert the database from record %1 to record %2", *before, *after));
     }
     const auto added = records_after(together, static_cast<std::uint64_t>(*before));
     if (added.ok() && *added == static_cast<std::uint64_t>(*after - *before)) return base::Ok{};
     return strangers(
-        path, msg("between record %1, where the database ends, and record %2, where the log ends, some are missing", *before, *after));
+        path, msg("records are missing between the end of the database (record %1) and the end of the write-ahead log (record %2)", *before,
+                  *after));
 }
 
 // Records can be whole while other pages are of another day. SQLite finds out when it folds the log, and that changes files: so it is tried
@@ -102,10 +102,9 @@ base::Result<> check_folding(const std::string& path, bool remembered) {
     base::Result<> folded = error ? base::Result<>(base::unavailable(base::verbatim(error.message()))) : fold(trial);
     remove_trial();
     if (folded.ok()) return folded;
-    if (folded.error().code == base::ErrorCode::data_loss) return strangers(path, msg("its pages do not fit those of the database"));
+    if (folded.error().code == base::ErrorCode::data_loss) return strangers(path, msg("its pages do not match those of the database"));
     if (remembered) return base::Ok{};  // a full disk, say, tells nothing of these files
-    return base::unavailable(
-        msg("cannot try on a copy whether %1 and its write-ahead log belong together: %2", path, folded.error().message));
+    return base::unavailable(msg("cannot check on a copy whether %1 matches its write-ahead log: %2", path, folded.error().message));
 }
 
 }  // namespace
@@ -113,8 +112,7 @@ base::Result<> check_folding(const std::string& path, bool remembered) {
 Text put_back(const std::string& path) {
     const std::string name = std::filesystem::path(path).filename().string();
     return msg(
-        "nothing was changed. %1, %1-wal and %1.lock belong together: move those that are here aside, and put back from one copy all that "
-        "it has of them",
+        "nothing was changed. %1, %1-wal and %1.lock belong together: move the current files aside and restore the set from a single copy",
         name);
 }
 
@@ -129,17 +127,17 @@ Text what_is_lost(const std::string& path, bool was_made) {
 Text what_is_older(const std::string& path, std::uint64_t last, std::uint64_t durable) {
     if (last >= durable) return {};
     return msg(
-        "the database %1 ends at record %2, but record %3 was durable: its write-ahead log %1-wal was removed, cut or damaged, or an old "
-        "copy was put back",
+        "the database %1 ends at record %2, but record %3 was durable: its write-ahead log %1-wal was removed, truncated or damaged, or an "
+        "old copy was restored",
         path, last, durable);
 }
 
 Text what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t durable) {
     if (last >= durable) return {};
     return msg(
-        "the files of %1 are a copy that was made while the node wrote them: its log ends at record %2, and record %3 was written before "
-        "the copy was done. What the logs of such a copy say of each other does not fit: a payment can be booked at one node and unknown "
-        "at another. `indoubtctl backup` makes copies that fit",
+        "the files of %1 were copied while the node was writing them: the log ends at record %2, but record %3 was written before the copy "
+        "finished. The logs in such a copy are inconsistent: a payment can be booked at one node and unknown at another. Use `indoubtctl "
+        "backup` for consistent copies",
         path, last, durable);
 }
 
@@ -149,8 +147,7 @@ base::Result<Examined> examine(const std::string& path, bool remembered) {
     if (!holds_something(path)) {
         if (!logged) return found;
         return base::data_loss(
-            msg("the database %1 is missing or empty, and the write-ahead log %1-wal is there, with records that belong to it; %2", path,
-                put_back(path)));
+            msg("the database %1 is missing or empty, but its write-ahead log %1-wal contains records; %2", path, put_back(path)));
     }
     if (holds_something(path + "-journal")) return found;  // it was being made when its node ended: SQLite takes that back by itself
     auto connection = Connection::open(path, Connection::Mode::untouched, nullptr);

@@ -24,7 +24,7 @@ class KeyFilter {
         if (may_hold(key)) return;
         std::size_t count = m_count.load(std::memory_order_relaxed);
         if (count == 0 || m_layers[count - 1]->keys == m_first_keys << (count - 1)) {
-            INDOUBT_CHECK(count < m_layers.size(), "nobody has paid so often");
+            INDOUBT_CHECK(count < m_layers.size(), "the key filter has a free layer");
             m_layers[count] = std::make_unique<Layer>((m_first_keys << count) * bits_a_key / block_bits + 1);
             m_count.store(++count, std::memory_order_release);
         }

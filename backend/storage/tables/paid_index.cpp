@@ -251,7 +251,7 @@ base::Result<> PaidIndex::read_old() {
     const std::uint64_t until = m_unread;
     const auto unread = [this](const Text& what) {
         return base::data_loss(
-            msg("%1: without it nobody can tell whether a payment was made before; %2. To go on without it: indoubtctl node restart %3 "
+            msg("%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 "
                 "--accept-loss --reason TEXT",
                 what, put_back(m_settings.path), std::filesystem::path(m_settings.path).stem().string()));
     };

@@ -29,7 +29,7 @@ std::string squeeze(const std::string& whole) {
 }
 
 base::Result<std::string> unsqueeze(std::string_view packed) {
-    if (packed.empty() || packed[0] != columns_1) return no_block(msg("a newer version wrote it"));
+    if (packed.empty() || packed[0] != columns_1) return no_block(msg("it was written by a newer version"));
     packed.remove_prefix(1);
     const auto size = ZSTD_getFrameContentSize(packed.data(), packed.size());
     if (size == ZSTD_CONTENTSIZE_ERROR || size == ZSTD_CONTENTSIZE_UNKNOWN || size > unpacked_most)
@@ -111,10 +111,10 @@ base::Result<UnpackedRecords> UnpackedRecords::none_yet(std::string_view packed)
     std::uint64_t number = 0;
     if (!take_varint(left, rest->records) || !take_varint(left, number) || number < 3 || number > left.size() ||
         rest->records > left.size())
-        return no_block(msg("its head is damaged"));
+        return no_block(msg("its header is damaged"));
     std::vector<std::uint64_t> sizes(number);
     for (std::uint64_t& size : sizes)
-        if (!take_varint(left, size)) return no_block(msg("its head is damaged"));
+        if (!take_varint(left, size)) return no_block(msg("its header is damaged"));
     for (const std::uint64_t size : sizes) {
         if (size > left.size()) return no_block(msg("a column is missing"));
         rest->columns.push_back(left.substr(0, size));
@@ -188,7 +188,7 @@ base::Result<> UnpackedRecords::next(std::uint64_t wanted) {
     place.begin = bytes.size();
     const bool passed_over = place.lsn < wanted && !rest.every;
     std::string* const into = passed_over ? nullptr : &bytes;
-    if (!take(rest.xids, into)) return damaged(msg("an xid is missing"));
+    if (!take(rest.xids, into)) return damaged(msg("an XID is missing"));
     place.xid = bytes.size() - place.begin;
     const bool whole = in_one_piece != 0 ? take(rest.pieces, into) : passed_over ? rest.events->pass_over() : rest.events->take(bytes);
     if (!whole) return damaged(msg("an event is missing"));

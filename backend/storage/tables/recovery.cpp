@@ -19,8 +19,8 @@ namespace {
 
 base::Error damaged(const Connection& connection, std::uint64_t first_lsn, std::uint64_t bad_lsn, const Text& why) {
     const Text readable = bad_lsn > first_lsn ? msg("records %1 to %2 can be read", first_lsn, bad_lsn - 1)
-                                 : first_lsn > 1     ? msg("the snapshot of record %1 can be read", first_lsn - 1)
-                                                     : msg("nothing can be read");
+                                 : first_lsn > 1     ? msg("the snapshot at record %1 can be read", first_lsn - 1)
+                                                     : msg("no records can be read");
     return base::data_loss(msg("the database %1 is damaged at record %2: %3; %4; %5", connection.path(), bad_lsn, why, readable, put_back(connection.path())));
 }
 
@@ -30,7 +30,7 @@ base::Result<std::uint64_t> each_stored(Connection& connection, std::uint64_t fr
     std::uint64_t expected = from_lsn;
     Text wrong;
     const auto read = most == 0 ? base::Result<>(base::Ok{}) : RecordReader(connection).each(from_lsn, [&](const StoredRecord& record) {
-        if (record.lsn != expected) wrong = msg("it is missing, the next one is %1", record.lsn);
+        if (record.lsn != expected) wrong = msg("it is missing, and the next record is %1", record.lsn);
         else if (record_checksum(record.lsn, record.event) != record.checksum) wrong = msg("its checksum is wrong");
         return wrong.empty() && take(record) && ++expected - from_lsn < most;
     });
@@ -46,7 +46,7 @@ base::Result<std::uint64_t> each_record(Connection& connection, std::uint64_t fr
     auto last = each_stored(connection, from_lsn, most, [&](const StoredRecord& record) {
         auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok()) decoded = damaged(connection, from_lsn, record.lsn, event.error().message);
-        else if (event->lsn != record.lsn || event->record() == nullptr) decoded = damaged(connection, from_lsn, record.lsn, msg("it is not the record of this place"));
+        else if (event->lsn != record.lsn || event->record() == nullptr) decoded = damaged(connection, from_lsn, record.lsn, msg("it is not the expected record"));
         else take(std::move(*event));
         return decoded.ok();
     });
@@ -92,7 +92,7 @@ base::Result<ports::Recovered> recover(Connection& connection, std::vector<std::
         recovered.snapshot = std::move(snapshot->records);
         recovered.snapshot_lsn = snapshot->lsn;
     } else {  // the log still has every record: slower, not lost
-        remarks.push_back("the snapshot of record " + std::to_string(snapshot->lsn) + " cannot be read (" + snapshot->problem + "); the whole log was replayed instead");
+        remarks.push_back("the snapshot at record " + std::to_string(snapshot->lsn) + " cannot be read (" + snapshot->problem + "); the whole log was replayed instead");
     }
     auto last = each_record(connection, recovered.snapshot_lsn + 1, std::numeric_limits<std::size_t>::max(), [&](events::Event&& event) {
         recovered.tail.push_back(std::make_shared<const events::Event>(std::move(event)));

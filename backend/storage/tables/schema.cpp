@@ -46,7 +46,7 @@ base::Result<> from_0_to_1(Connection& connection) {
             const std::string event(from->bytes(1));
             auto decoded = wire::decode_event(event, wire::Origin::own);
             if (!decoded.ok() || decoded->record() == nullptr)
-                return base::data_loss(msg("cannot migrate %1: record %2 cannot be read (%3)", connection.path(), lsn, decoded.ok() ? msg("it holds no record") : decoded.error().message));
+                return base::data_loss(msg("cannot migrate %1: record %2 cannot be read (%3)", connection.path(), lsn, decoded.ok() ? msg("it contains no record") : decoded.error().message));
             to->bind(1, lsn);
             to->bind(2, static_cast<std::int64_t>(decoded->record()->kind));
             to->bind(3, event);
@@ -88,7 +88,8 @@ base::Result<> from_5_to_6(Connection& connection) { return connection.execute("
 base::Error of_another_program(const std::string& path) { return base::failed_precondition(msg("%1 is a database of another program; choose another data directory", path)); }
 
 base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
-    return base::failed_precondition(msg("%1 has schema version %2, this program knows versions up to %3; start it with the newer version that wrote it, nothing was changed", path, version, schema_version), base::ReasonCode::data_too_new);
+    return base::failed_precondition(msg("%1 has schema version %2, but this program supports versions up to %3; use the newer version "
+                                         "that wrote it. Nothing was changed", path, version, schema_version), base::ReasonCode::data_too_new);
 }
 
 struct Migration {
@@ -112,7 +113,8 @@ base::Result<> check_schema(Connection& connection) {
     if (!version.ok()) return version.error();
     if (*id != application_id) return of_another_program(connection.path());
     if (*version > schema_version) return of_a_newer_version(connection.path(), *version);
-    if (*version == 0) return base::failed_precondition(msg("%1 was written by a version whose records have no checksums; start a cluster on it once, which adds them", connection.path()));
+    if (*version == 0) return base::failed_precondition(msg("%1 was written by a version without record checksums; start a cluster on "
+                                                            "it once to add them", connection.path()));
     return base::Ok{};
 }
 

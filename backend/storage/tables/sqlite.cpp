@@ -33,19 +33,19 @@ bool wrote(int code) {
 // `system`: the errno behind it.
 Error what_failed(int code, const std::string& path, const Text& detail, int system) {
     if (const Text no_room = wrote(code) ? base::no_room(system) : Text(); !no_room.empty())
-        return {ErrorCode::resource_exhausted, msg("%1, and start the node again", no_room)};
+        return {ErrorCode::resource_exhausted, msg("%1, then restart the node", no_room)};
     switch (code & 0xff) {
-        case SQLITE_FULL: return {ErrorCode::resource_exhausted, msg("the disk is full; free some space and start the node again")};
+        case SQLITE_FULL: return {ErrorCode::resource_exhausted, msg("the disk is full; free some space, then restart the node")};
         case SQLITE_CORRUPT: return {ErrorCode::data_loss, msg("the database is damaged (%1); %2", detail, put_back(path))};
-        case SQLITE_NOTADB: return {ErrorCode::data_loss, msg("this is no SQLite database, or its first page is damaged; %1", put_back(path))};
+        case SQLITE_NOTADB: return {ErrorCode::data_loss, msg("this is not an SQLite database, or its first page is damaged; %1", put_back(path))};
         case SQLITE_READONLY:
         case SQLITE_PERM:
         case SQLITE_CANTOPEN:
-            return {ErrorCode::permission_denied, msg("it cannot be written (%1); check the rights of the file and its directory", detail)};
+            return {ErrorCode::permission_denied, msg("it is not writable (%1); check the permissions of the file and its directory", detail)};
         case SQLITE_BUSY:
-        case SQLITE_LOCKED: return {ErrorCode::failed_precondition, msg("another process uses it; stop that one first")};
+        case SQLITE_LOCKED: return {ErrorCode::failed_precondition, msg("it is in use by another process; stop that process first")};
         case SQLITE_IOERR:
-            return {ErrorCode::data_loss, msg("the disk failed (%1, code %2); what was not reported durable may be lost", detail, code)};
+            return {ErrorCode::data_loss, msg("I/O error (%1, code %2); data that was not reported as durable may be lost", detail, code)};
         default: return {ErrorCode::internal, detail};
     }
 }
@@ -60,12 +60,12 @@ Text operation_text(Operation doing, const std::string& path) {
         case Operation::migrate: return msg("cannot migrate %1", path);
         case Operation::opening: return msg("opening %1", path);
         case Operation::reading: return msg("reading %1", path);
-        case Operation::reading_paid: return msg("reading what was paid in %1", path);
+        case Operation::reading_paid: return msg("reading the index of committed payments in %1", path);
         case Operation::searching: return msg("searching %1", path);
         case Operation::writing: return msg("writing to %1", path);
         case Operation::writing_snapshot: return msg("writing a snapshot to %1", path);
         case Operation::syncing: return msg("syncing %1", path);
-        case Operation::checkpointing: return msg("folding the write-ahead log into %1", path);
+        case Operation::checkpointing: return msg("checkpointing the write-ahead log into %1", path);
         case Operation::indexing: return msg("indexing %1", path);
         case Operation::packing: return msg("packing %1", path);
     }
