@@ -71,7 +71,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     connect(&run, &FileRun::allowedChanged, this, &FilePage::showFoot);
     connect(&run, &FileRun::reportSaved, this, [this](const QString& path, const QString& problem) {
         if (problem.isEmpty())
-            m_context.navigator->say(tr("The status report is in %1.").arg(path));
+            m_context.navigator->say(tr("The status report was saved to %1.").arg(path));
         else
             m_context.navigator->say(tr("The status report could not be saved: %1").arg(problem), true);
     });
@@ -85,7 +85,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
 
 void FilePage::makeHead() {
     m_head = new widgets::PaneHead(tr("Payment file"), this);
-    m_other = widgets::secondaryButton(tr("Another file..."), this, true);
+    m_other = widgets::secondaryButton(tr("Open another file..."), this, true);
     m_other->setObjectName(QStringLiteral("file.other"));
     m_next = widgets::secondaryButton(tr("Next file"), this, true);
     m_next->setObjectName(QStringLiteral("file.next"));
@@ -100,7 +100,7 @@ void FilePage::makeHead() {
 
 void FilePage::makeTable() {
     m_rows = new FileRows(m_context, m_run, this);
-    m_table = new widgets::DataTable("fileTable", tr("Payments of the file"), m_rows, this);
+    m_table = new widgets::DataTable("fileTable", tr("Payments in the file"), m_rows, this);
     m_table->setStretchMinimum(120);
     m_table->setItemDelegateForColumn(FileRows::State, new TickDelegate(m_table));
     m_table->setItemDelegateForColumn(FileRows::Amount, new widgets::AmountDelegate(m_table));
@@ -131,17 +131,17 @@ QWidget* FilePage::makeFoot() {
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_progress = new QProgressBar(foot);
     m_progress->setObjectName(QStringLiteral("file.progress"));
-    m_progress->setAccessibleName(tr("Payments done"));
+    m_progress->setAccessibleName(tr("Payments processed"));
     m_progress->setTextVisible(false);
     m_progress->setFixedWidth(progress_width);
     m_stop = widgets::secondaryButton(tr("Stop"), foot);
     m_stop->setObjectName(QStringLiteral("file.stop"));
-    m_stop->setToolTip(tr("What has begun ends; the rest is not begun"));
+    m_stop->setToolTip(tr("Payments in progress will finish. The others will not be submitted."));
     m_report = widgets::secondaryButton(tr("Save the status report..."), foot);
     m_report->setObjectName(QStringLiteral("file.report"));
-    m_again = widgets::secondaryButton(tr("Look at what is left"), foot);
+    m_again = widgets::secondaryButton(tr("Check remaining rows"), foot);
     m_again->setObjectName(QStringLiteral("file.again"));
-    m_again->setToolTip(tr("Asks anew what would become of each row; nothing is paid twice"));
+    m_again->setToolTip(tr("Checks each row again. No payment is made twice."));
     m_pay = widgets::primaryButton({}, foot);
     m_pay->setObjectName(QStringLiteral("file.pay"));
     auto* row = new QHBoxLayout(foot);
@@ -165,24 +165,24 @@ void FilePage::addCommands() {
         m_context.commands->add(this, {QLatin1String(id), text, detail, {}, glyph, std::move(run), std::move(whyNot)});
     };
     add(
-        "file.pay", tr("Pay the open payment file"), tr("as its button says"), theme::Glyph::Send, [this] { m_run.pay(); },
+        "file.pay", tr("Pay the open payment file"), tr("same as the Pay button"), theme::Glyph::Send, [this] { m_run.pay(); },
         [this] { return m_run.stage() == Stage::Ready ? whyNotNow() : tr("no payment file is ready"); });
     add(
-        "file.stop", tr("Stop paying the file"), tr("what has begun ends"), theme::Glyph::Pause, [this] { m_run.stop(); },
+        "file.stop", tr("Stop paying the file"), tr("payments in progress will finish"), theme::Glyph::Pause, [this] { m_run.stop(); },
         [this] { return m_run.busy() ? QString() : tr("no file is being paid"); });
     add(
         "file.report", tr("Save the status report of the payment file"), QStringLiteral("pain.002"), theme::Glyph::Log,
-        [this] { saveReport(); }, [this] { return m_run.canReport() ? QString() : tr("there is none yet"); });
+        [this] { saveReport(); }, [this] { return m_run.canReport() ? QString() : tr("no status report is available yet"); });
     add(
         "file.close", tr("Close the payment file"), {}, theme::Glyph::Close, [this] { m_run.close(); },
         [this] {
-            return m_run.stage() == Stage::None ? tr("no payment file is open") : m_run.busy() ? tr("it is being paid") : QString();
+            return m_run.stage() == Stage::None ? tr("no payment file is open") : m_run.busy() ? tr("the file is being paid") : QString();
         });
 }
 
 QString FilePage::whyNotNow() const {
     const QString why = feed::whyNotNow(m_context);
-    return why.isEmpty() && m_run.toDo() == 0 ? tr("nothing of it is left to pay") : why;
+    return why.isEmpty() && m_run.toDo() == 0 ? tr("the file has no payments left to submit") : why;
 }
 
 void FilePage::follow() {
@@ -214,7 +214,7 @@ void FilePage::showHead() {
     const auto& waiting = m_run.waiting();
     m_head->setRight(waiting.isEmpty()
                          ? QString()
-                         : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file waits"), tr("%1 more files wait")));
+                         : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file queued"), tr("%1 more files queued")));
     m_next->setVisible(!waiting.isEmpty());
     for (auto* button : {m_next, m_close}) button->setEnabled(!m_run.busy());
 }
@@ -230,22 +230,22 @@ void FilePage::showMessage() {
             m_message->setText(tr("Reading %1").arg(name));
             break;
         case Stage::Asking:
-            m_message->setText(tr("Looking up what was paid before"), tr("Nothing is paid by this."));
+            m_message->setText(tr("Checking for earlier payments"), tr("This check makes no payments."));
             break;
         case Stage::Refused:
             if (m_run.refusal().question) {
                 m_question->ask(*m_run.refusal().question, m_run.readings());
                 return m_body->setCurrentWidget(m_question);
             }
-            m_message->setText(tr("\"%1\" cannot be paid. Nothing has moved.").arg(name), feed::errorText(m_run.error()),
+            m_message->setText(tr("Cannot import \"%1\". No payments were made.").arg(name), feed::errorText(m_run.error()),
                                theme::Glyph::Aborted);
             connect(m_message->setAction(tr("Choose another file...")), &QPushButton::clicked, this,
                     [this] { m_context.navigator->run(QStringLiteral("payment.file")); });
             break;
         case Stage::NoAnswer:
-            m_message->setText(tr("Nothing is paid: what was paid before is not known."), feed::errorText(m_run.error()),
+            m_message->setText(tr("The check for earlier payments failed. No payments were made."), feed::errorText(m_run.error()),
                                theme::Glyph::Undetermined);
-            connect(m_message->setAction(tr("Ask again")), &QPushButton::clicked, this, [this] { m_run.ask(); });
+            connect(m_message->setAction(tr("Retry")), &QPushButton::clicked, this, [this] { m_run.ask(); });
             break;
         default:
             return m_body->setCurrentWidget(m_table);
@@ -262,13 +262,13 @@ void FilePage::showWarning() {
         const auto& missing = m_run.preview()->short_of_money;
         if (!missing.empty()) {
             const auto& first = missing.front();
-            lines << tr("%1 has %2, and this file takes %3 from it: what the money does not reach for will be refused.")
+            lines << tr("%1 has %2, but this file debits %3. Payments that exceed the funds will be aborted.")
                          .arg(feed::accountText(first.account, *m_context.session),
                               feed::amountText(first.available.minor, first.available.currency),
                               feed::amountText(first.takes.minor, first.takes.currency));
             if (missing.size() > 1)
-                lines.last() +=
-                    u' ' + feed::counted(missing.size() - 1, tr("So it is with 1 more account."), tr("So it is with %1 more accounts."));
+                lines.last() += u' ' + feed::counted(missing.size() - 1, tr("The same applies to 1 more account."),
+                                                     tr("The same applies to %1 more accounts."));
         }
     }
     // These stay while it is paid and after: the rows below do not jump.
@@ -283,7 +283,7 @@ void FilePage::showWarning() {
     m_warning->setToolTip(lines.size() > lines_most ? lines.join(u'\n') : QString());
     if (lines.size() > lines_most) {
         const auto more = static_cast<std::uint64_t>(lines.size() - lines_most + 1);
-        lines = lines.mid(0, lines_most - 1) << tr("And %1 more remarks.").arg(feed::countText(more));
+        lines = lines.mid(0, lines_most - 1) << tr("%1 more warnings are not shown.").arg(feed::countText(more));
     }
     m_warning->setText(lines.join(u'\n'));
 }
@@ -295,7 +295,7 @@ void FilePage::showFoot() {
     const auto suspected = in(m_run.totals(), Standing::Suspected).payments;
     m_all->setVisible(ready && suspected > 0);
     if (ready && suspected > 0) {
-        m_all->setText(feed::counted(suspected, tr("Pay the suspected duplicate, too"), tr("Pay all %1 suspected duplicates, too")));
+        m_all->setText(feed::counted(suspected, tr("Also pay the suspected duplicate"), tr("Also pay all %1 suspected duplicates")));
         const auto ticked = m_run.allowedCount();
         m_all->setTristate(ticked > 0 && ticked < suspected);
         m_all->setCheckState(ticked == 0 ? Qt::Unchecked : ticked < suspected ? Qt::PartiallyChecked : Qt::Checked);
@@ -324,22 +324,22 @@ void FilePage::showFoot() {
 }
 
 QString FilePage::noteText() const {
-    if (m_run.stage() == Stage::Done) return tr("Done: every row has its result.");
+    if (m_run.stage() == Stage::Done) return tr("Finished. Every row has a result.");
     if (m_run.stage() == Stage::Ready) {
         QString why = whyNotNow();
         if (!why.isEmpty()) why[0] = why[0].toUpper();
         return why;
     }
     if (!m_run.busy()) return {};
-    if (m_run.comparing()) return tr("Compared once more with what was paid meanwhile");
+    if (m_run.comparing()) return tr("Checking for payments made in the meantime");
     const QString done = tr("%1 of %2").arg(feed::countText(m_run.done()), feed::countText(m_run.toDo()));
-    return m_run.stopping() ? tr("%1; what has begun ends").arg(done) : done;
+    return m_run.stopping() ? tr("%1; finishing payments in progress").arg(done) : done;
 }
 
 void FilePage::showRow() {
     const auto order = m_rows->orderAt(m_table->currentIndex().row());
     m_detail->setInk(order ? widgets::Ink::Text : widgets::Ink::Muted);
-    if (!order) return m_detail->setText(tr("Choose a row to read all of it."));
+    if (!order) return m_detail->setText(tr("Select a row to see its details."));
     const auto& one = m_run.file()->orders[*order];
     QStringList words{m_rows->whyText(*order)};
     if (!words[0].isEmpty()) {
@@ -412,9 +412,9 @@ void FilePage::arrange() {
     m_table->setColumnHidden(FileRows::Day, !dated || (small && repeats));
     widgets::Widths widths;
     if (m_rows->rowCount() > 9'000) widths << std::pair{"row", 92};
-    if (m_rows->namesYears()) widths << std::pair{"day", 148};
+    if (m_rows->namesYears()) widths << std::pair{"execution date", 148};
     if (small) widths << std::pair{"reference", 116} << std::pair{"earlier", 170};
-    if (narrow || repeats) widths << std::pair{"why", small ? 220 : narrow ? 280 : 400};
+    if (narrow || repeats) widths << std::pair{"cause", small ? 220 : narrow ? 280 : 400};
     m_table->setWidths(widths);
 }
 

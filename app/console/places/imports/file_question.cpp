@@ -25,8 +25,8 @@ FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
       m_words(new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this)),
       m_first(widgets::secondaryButton({}, this)),
       m_second(widgets::secondaryButton({}, this)),
-      m_take(widgets::primaryButton(tr("This account pays"), this)),
-      m_payer(new AccountBox(tr("The account that pays"), this)) {
+      m_take(widgets::primaryButton(tr("Use this account"), this)),
+      m_payer(new AccountBox(tr("Debtor account"), this)) {
     setObjectName(QStringLiteral("fileQuestion"));
     m_title->setObjectName(QStringLiteral("fileQuestion.title"));
     m_first->setObjectName(QStringLiteral("fileQuestion.first"));
@@ -69,19 +69,18 @@ void FileQuestion::ask(const Question& question, const Readings& said) {
         m_payer->addAccounts(m_context, m_accounts);
         m_payer->setCurrentIndex(-1);
         m_payer->clearEditText();
-        m_title->setText(tr("Who pays?"));
-        m_words->setText(tr("The file does not say it. Choose the account, or type its number."));
+        m_title->setText(tr("Which account pays?"));
+        m_words->setText(tr("The file does not name a debtor account. Select one, or type its number."));
         m_take->setEnabled(false);
         m_payer->setFocus();
         return;
     }
     const bool dates = question.about == Question::About::dates;
     const QString column = qs(question.column);
-    m_title->setText(dates ? tr("Which day is %1?").arg(qs(question.written)) : tr("How much is %1?").arg(qs(question.written)));
+    m_title->setText(dates ? tr("Which date is %1?").arg(qs(question.written)) : tr("Which amount is %1?").arg(qs(question.written)));
     m_words->setText((column.isEmpty() ? QString() : tr("Column \"%1\". ").arg(column)) +
-                     (dates
-                          ? tr("Both are days, and no other row of the file tells which is meant. The answer holds for all of them.")
-                          : tr("Both are amounts, and no other row of the file tells which is meant. The answer holds for all of them.")));
+                     (dates ? tr("The date format is ambiguous in every row of the file. Your answer applies to all rows.")
+                            : tr("The number format is ambiguous in every row of the file. Your answer applies to all rows.")));
     const auto reading = [dates](const std::string& text) {
         if (dates) return feed::dayText(text);
         // "1234.000 KWD", as amounts are written everywhere here.

@@ -125,7 +125,7 @@ QString FileRows::whyText(std::size_t order) const {
     if (m_run.standing(order) == Standing::PaidBefore) reason.clear();
     if (m_run.standing(order) == Standing::Suspected && earlier) reason = earlier->suspicion;
     const bool withdrawn = m_run.standing(order) == Standing::Suspected && earlier && !earlier->withdrawn_by.empty();
-    QString text = withdrawn ? tr("withdrawn by %1: %2").arg(qs(earlier->withdrawn_by), feed::localized(earlier->withdrawn_reason))
+    QString text = withdrawn ? tr("cancelled by %1: %2").arg(qs(earlier->withdrawn_by), feed::localized(earlier->withdrawn_reason))
                              : feed::localized(reason.empty() ? remark : reason);
     const auto& one = m_run.file()->orders[order];
     for (const auto* party : {&one.debtor, &one.creditor})  // masked here, too
@@ -139,8 +139,8 @@ QString FileRows::earlierText(std::size_t order) const {
     const QString name = qs(!earlier->reference.empty()       ? earlier->reference
                             : !earlier->end_to_end_id.empty() ? earlier->end_to_end_id
                                                               : earlier->xid.short_text());
-    if (!earlier->parked_until.empty()) return tr("%1, waits for %2").arg(name, feed::dayShort(earlier->parked_until));
-    if (!earlier->withdrawn_by.empty()) return tr("%1, withdrawn %2").arg(name, feed::dayShort(earlier->withdrawn_on));
+    if (!earlier->parked_until.empty()) return tr("%1, scheduled for %2").arg(name, feed::dayShort(earlier->parked_until));
+    if (!earlier->withdrawn_by.empty()) return tr("%1, cancelled on %2").arg(name, feed::dayShort(earlier->withdrawn_on));
     return earlier->paid_on.empty() ? name : QStringLiteral("%1, %2").arg(name, feed::dayShort(earlier->paid_on));
 }
 
@@ -157,15 +157,15 @@ FileRows::Columns FileRows::describe() const {
     const auto amount = of([](const Order& one, const Session&) { return feed::amountText(one.amount.minor, one.amount.currency); });
     const auto day =
         of([](const Order& one, const Session&) { return one.execution_date.empty() ? QString() : feed::dayShort(one.execution_date); });
-    return {{{"state", tr("what happens"), 116}, [this](std::size_t order) { return wordOf(m_run.standing(order)); }},
-            {{"row", tr("in the file"), 68, left, Tone::Muted},
+    return {{{"state", tr("status"), 116}, [this](std::size_t order) { return wordOf(m_run.standing(order)); }},
+            {{"row", tr("line"), 68, left, Tone::Muted},
              of([](const Order& one, const Session&) { return feed::localized(msg("line %1", one.line)); })},
             {{"reference", tr("reference"), 140, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
-            {{"creditor_account", tr("creditor's account"), 176, left, Tone::MonoMuted}, account},
+            {{"creditor_account", tr("creditor account"), 176, left, Tone::MonoMuted}, account},
             {{"amount", tr("amount"), 124, Qt::AlignRight}, amount},
-            {{"day", tr("day"), 112, left, Tone::Muted}, day},
-            {{"why", tr("why, remark"), 340}, [this](std::size_t order) { return whyText(order); }},
+            {{"execution date", tr("execution date"), 112, left, Tone::Muted}, day},
+            {{"cause", tr("details"), 340}, [this](std::size_t order) { return whyText(order); }},
             {{"earlier", tr("earlier payment"), 200}, [this](std::size_t order) { return earlierText(order); }}};
 }
 

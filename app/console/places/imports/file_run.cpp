@@ -162,7 +162,7 @@ void FileRun::ask() {
         if (!preview) return preview.error();
         return std::make_shared<const workload::Preview>(std::move(*preview));
     };
-    m_context.executor->run(this, tr("look at %1").arg(name()), work, [this, round = m_round](const Answer& answer) {
+    m_context.executor->run(this, tr("check %1").arg(name()), work, [this, round = m_round](const Answer& answer) {
         if (round != m_round) return;
         if (answer.ok()) return take(*answer);
         m_error = answer.error();

@@ -16,7 +16,7 @@ NewPayeesBar::NewPayeesBar(const feed::Context& context, FileRun& run, QWidget* 
     m_text = widgets::wrappedLabel("file.payees", theme::TextRole::Body, widgets::Ink::Text, this);
     m_button = widgets::secondaryButton({}, this, true);
     m_button->setObjectName(QStringLiteral("file.accounts"));
-    m_button->setToolTip(tr("Nothing is opened before you pay"));
+    m_button->setToolTip(tr("The accounts are opened only when you pay"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(theme::grid::pad, 6, theme::grid::pad, 6);
     row->setSpacing(12);
@@ -26,11 +26,11 @@ NewPayeesBar::NewPayeesBar(const feed::Context& context, FileRun& run, QWidget* 
     connect(&run, &FileRun::changed, this, &NewPayeesBar::follow);
     context.commands->add(this, {QStringLiteral("file.accounts"),
                                  tr("Open accounts for new payees of the payment file"),
-                                 tr("when it is paid"),
+                                 tr("when the file is paid"),
                                  {},
                                  theme::Glyph::Money,
                                  [&run] { run.openPayees(true); },
-                                 [this] { return isHidden() || m_run.opensPayees() ? tr("no payee is without an account") : QString(); }});
+                                 [this] { return isHidden() || m_run.opensPayees() ? tr("every payee has an account") : QString(); }});
     follow();
 }
 
@@ -47,13 +47,13 @@ void NewPayeesBar::follow() {
     setVisible(known);
     if (!known) return;
     if (m_run.opensPayees()) {
-        m_text->setText(tr("Accounts that are opened when you pay, with nothing on them: %1.").arg(whereText()));
+        m_text->setText(tr("These accounts will be opened with a zero balance when you pay: %1.").arg(whereText()));
         m_button->setText(tr("Do not open them"));
         return;
     }
     std::uint64_t accounts = 0;
     for (const auto& at : m_run.preview()->new_payees) accounts += at.accounts;
-    m_text->setText(tr("Payees without an account: %1. Payments to them are refused.").arg(whereText()));
+    m_text->setText(tr("Payees without an account: %1. Payments to them will be rejected.").arg(whereText()));
     m_button->setText(feed::counted(accounts, tr("Open 1 account"), tr("Open %1 accounts")));
 }
 

@@ -23,21 +23,21 @@ struct StandingLook {
 StandingLook lookOf(Standing standing) {
     switch (standing) {
         case Standing::Refused:
-            return {Glyph::Aborted, PaymentFile::tr("refused"), PaymentFile::tr("Refused: nothing moves")};
+            return {Glyph::Aborted, PaymentFile::tr("not paid"), PaymentFile::tr("Not paid: rejected or aborted")};
         case Standing::Unclear:
-            return {Glyph::Undetermined, PaymentFile::tr("not clear"), PaymentFile::tr("Not clear yet")};
+            return {Glyph::Undetermined, PaymentFile::tr("unknown"), PaymentFile::tr("Result unknown")};
         case Standing::Suspected:
-            return {Glyph::Copy, PaymentFile::tr("suspected"), PaymentFile::tr("Suspected duplicates: not paid, unless you tick them")};
+            return {Glyph::Copy, PaymentFile::tr("duplicate?"), PaymentFile::tr("Suspected duplicates: paid only if you tick them")};
         case Standing::NotBegun:
-            return {Glyph::Pause, PaymentFile::tr("not begun"), PaymentFile::tr("Not begun: stopped before")};
+            return {Glyph::Pause, PaymentFile::tr("not submitted"), PaymentFile::tr("Not submitted: the import was stopped")};
         case Standing::PaidBefore:
-            return {Glyph::Check, PaymentFile::tr("paid before"), PaymentFile::tr("Paid before: not paid again")};
+            return {Glyph::Check, PaymentFile::tr("already paid"), PaymentFile::tr("Already paid: skipped")};
         case Standing::Ahead:
-            return {Glyph::Clock, PaymentFile::tr("on its day"), PaymentFile::tr("Kept, and paid on their day")};
+            return {Glyph::Clock, PaymentFile::tr("to schedule"), PaymentFile::tr("To be scheduled for their execution date")};
         case Standing::Kept:
-            return {Glyph::Clock, PaymentFile::tr("kept"), PaymentFile::tr("Kept until their day")};
+            return {Glyph::Clock, PaymentFile::tr("scheduled"), PaymentFile::tr("Scheduled")};
         case Standing::Now:
-            return {Glyph::Send, PaymentFile::tr("paid now"), PaymentFile::tr("Paid now")};
+            return {Glyph::Send, PaymentFile::tr("to pay now"), PaymentFile::tr("To be paid now")};
         case Standing::Paid:
             return {Glyph::Committed, PaymentFile::tr("paid"), PaymentFile::tr("Paid")};
     }
@@ -83,8 +83,8 @@ QString wordOf(Standing standing) { return lookOf(standing).word; }
 
 QString totalWordOf(Standing standing) {
     if (standing == Standing::Suspected) return PaymentFile::tr("suspected duplicates");
-    if (standing == Standing::Kept) return PaymentFile::tr("kept until their day");
-    return standing == Standing::Ahead ? PaymentFile::tr("paid on their day") : wordOf(standing);
+    if (standing == Standing::Kept) return PaymentFile::tr("scheduled");
+    return standing == Standing::Ahead ? PaymentFile::tr("to schedule") : wordOf(standing);
 }
 
 QString groupWordOf(Standing standing, bool over) {
@@ -97,10 +97,10 @@ QString payWords(const Doing& doing) {
     const QString now = countText(doing.now), ahead = countText(doing.ahead),
                   day = doing.day.empty() ? QString() : feed::dayShort(doing.day);
     if (doing.now && doing.ahead)
-        words = day.isEmpty() ? PaymentFile::tr("Pay %1 now, keep %2 until their day").arg(now, ahead)
-                              : PaymentFile::tr("Pay %1 now, keep %2 until %3").arg(now, ahead, day);
+        words = day.isEmpty() ? PaymentFile::tr("Pay %1 now, schedule %2").arg(now, ahead)
+                              : PaymentFile::tr("Pay %1 now, schedule %2 for %3").arg(now, ahead, day);
     else if (doing.ahead)
-        words = day.isEmpty() ? PaymentFile::tr("Keep %1 until their day").arg(ahead) : PaymentFile::tr("Keep %1 until %2").arg(ahead, day);
+        words = day.isEmpty() ? PaymentFile::tr("Schedule %1").arg(ahead) : PaymentFile::tr("Schedule %1 for %2").arg(ahead, day);
     else if (doing.now)
         words = PaymentFile::tr("Pay %1 now").arg(now);
     if (doing.suspected) {

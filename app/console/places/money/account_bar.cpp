@@ -67,18 +67,19 @@ void AccountBar::showAgain() {
     m_words->setText(words);
     m_words->setVisible(!words.isEmpty());
     feed::allow(m_alone, off,
-                tr("Each debit waits until the one before is decided. Else it waits only where the money on hold makes the difference."));
+                tr("Each debit waits for the decision on the previous one. If this is off, a debit waits only when its result depends on "
+                   "money that is on hold."));
     feed::allow(m_change,
                 !off.isEmpty() ? off
-                : closed       ? tr("It is closed for good")
+                : closed       ? tr("The account is closed")
                                : QString(),
-                tr("Freeze it, or change its credit line and its limits"));
+                tr("Freeze the account or change its limits"));
     feed::allow(m_close,
                 !off.isEmpty() ? off
-                : closed       ? tr("It is closed for good")
-                : ofABank      ? tr("A bank's own account is never closed")
+                : closed       ? tr("The account is closed")
+                : ofABank      ? tr("A bank's own account cannot be closed")
                                : QString(),
-                tr("What is left goes to another account"));
+                tr("Close the account and transfer its balance to another account"));
 }
 
 void AccountBar::order(const events::AccountSettings& settings) {
@@ -102,7 +103,7 @@ void AccountBar::order(const events::AccountSettings& settings) {
             if (!answer.ok())
                 return m_context.navigator->say(tr("The account was not changed. %1").arg(feed::errorText(answer.error())), true);
             m_context.navigator->say(answer->alone ? tr("%1: one debit at a time.").arg(qs(answer->holder))
-                                                   : tr("%1: debits wait only where money is short.").arg(qs(answer->holder)));
+                                                   : tr("%1: debits wait only when funds are short.").arg(qs(answer->holder)));
         });
 }
 

@@ -55,21 +55,21 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     setObjectName(QStringLiteral("changeAccountDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
-    addWords(tr("%1 is there, %2 of it on hold.")
+    addWords(tr("The balance is %1, of which %2 is on hold.")
                  .arg(feed::amountText(row.posted_minor, row.currency), feed::amountText(row.held_minor, row.currency)));
-    m_state = new widgets::SegmentedControl({tr("Open"), tr("No payments out"), tr("Frozen")}, this);
+    m_state = new widgets::SegmentedControl({tr("Open"), tr("Credits only"), tr("Frozen")}, this);
     m_state->setObjectName(QStringLiteral("account.state"));
-    m_state->setAccessibleName(tr("What may happen to the account"));
+    m_state->setAccessibleName(tr("Account status"));
     m_state->setCurrentIndex(row.state == AccountState::no_payments_out ? 1 : row.state == AccountState::frozen ? 2 : 0);
     body()->addWidget(m_state, 0, Qt::AlignLeft);
     m_consequence = addWords({});
     m_consequence->setObjectName(QStringLiteral("account.consequence"));
     beginRow();
-    m_credit = addBound(tr("Credit line"), "account.credit", -std::min<std::int64_t>(row.floor_minor, 0));
-    m_ceiling = addBound(tr("Holds at most"), "account.ceiling", row.ceiling_minor);
-    m_dayLimit = addBound(tr("Pays at most a day"), "account.dayLimit", row.day_limit_minor);
+    m_credit = addBound(tr("Overdraft limit"), "account.credit", -std::min<std::int64_t>(row.floor_minor, 0));
+    m_ceiling = addBound(tr("Maximum balance"), "account.ceiling", row.ceiling_minor);
+    m_dayLimit = addBound(tr("Daily limit"), "account.dayLimit", row.day_limit_minor);
     endRow();
-    m_aliases = addField(tr("Other names, such as a phone number"), false);
+    m_aliases = addField(tr("Aliases, such as a phone number"), false);
     m_aliases->setObjectName(QStringLiteral("account.aliases"));
     m_aliases->setText(qs(row.aliases));
     beginRow();
@@ -79,8 +79,8 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     m_ticket = addField(tr("Ticket"), false);
     m_ticket->setMaximumWidth(220);
     endRow();
-    setSafeButton(tr("Leave it as it is"));
-    setActButton(tr("Change it"), false);
+    setSafeButton(tr("Cancel"));
+    setActButton(tr("Save"), false);
     actButton()->setObjectName(QStringLiteral("account.confirm"));
     connect(m_state, &widgets::SegmentedControl::currentChanged, this, &ChangeAccountDialog::review);
     for (auto* field : {m_credit, m_ceiling, m_dayLimit, m_aliases})
@@ -125,20 +125,20 @@ void ChangeAccountDialog::review() {
     after.floor_minor = settings->floor_minor.value_or(after.floor_minor);
     after.ceiling_minor = settings->ceiling_minor.value_or(after.ceiling_minor);
     QStringList words;
-    if (after.state == AccountState::frozen) words << tr("Nothing goes in or out.");
-    if (after.state == AccountState::no_payments_out) words << tr("It can be paid, and pays nobody.");
-    if (after.state != AccountState::open && m_row.held_minor != 0) words << tr("What is on hold ends as its payments are decided.");
+    if (after.state == AccountState::frozen) words << tr("The account can neither send nor receive payments.");
+    if (after.state == AccountState::no_payments_out) words << tr("The account can receive payments, but cannot send any.");
+    if (after.state != AccountState::open && m_row.held_minor != 0) words << tr("Payments with money on hold will still finish.");
     if (after.state == AccountState::open && events::has_floor(after.kind)) {
         const std::int64_t can = after.available_minor();
         words << (can >= 0 ? tr("%1 is available.").arg(amount(can))
-                           : tr("More is used than that: nothing goes out until %1 is paid back.").arg(amount(-can)));
+                           : tr("The overdraft exceeds this limit. Debits are blocked until %1 is repaid.").arg(amount(-can)));
     }
     if (after.ceiling_minor != 0 && after.state != AccountState::frozen)
         words << (after.ceiling_minor >= after.posted_minor
-                      ? tr("%1 can still come in.").arg(amount(after.ceiling_minor - after.posted_minor))
-                      : tr("More lies there already: nothing comes in until it is less."));
+                      ? tr("The account can receive another %1.").arg(amount(after.ceiling_minor - after.posted_minor))
+                      : tr("The balance already exceeds this maximum, so credits are blocked."));
     m_consequence->setText(words.join(u' '));
-    setBlockedWhy(*settings == events::AccountSettings{} ? tr("That is how it is now.") : QString());
+    setBlockedWhy(*settings == events::AccountSettings{} ? tr("There are no changes to save.") : QString());
 }
 
 void ChangeAccountDialog::carryOut() {
@@ -149,13 +149,13 @@ void ChangeAccountDialog::carryOut() {
     order.account = m_row.account;
     order.settings = *settings;
     m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
-    setBusy(true, tr("Changing it..."));
+    setBusy(true, tr("Saving..."));
     m_context.executor->run(
         this, windowTitle(), [order](client::OperatorClient& c) { return c.set_account(order); },
         [this](const base::Result<view::AccountRow>& answer) {
             setBusy(false);
             if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
-            m_context.navigator->say(tr("The account of %1 is changed.").arg(who(*answer, m_context)));
+            m_context.navigator->say(tr("The account of %1 was updated.").arg(who(*answer, m_context)));
             accept();
         });
 }
@@ -170,11 +170,10 @@ CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view:
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
     const QString left = feed::amountText(row.posted_minor, row.currency);
-    addWords(row.posted_minor == 0
-                 ? tr("Nothing is left there. Closed, it takes and pays nothing for ever, and its number is never used again.")
-                 : tr("Its %1 go to the account that you name. Then this one takes and pays nothing for ever, and its number is never used "
-                      "again.")
-                       .arg(left));
+    addWords(row.posted_minor == 0 ? tr("The balance is zero. A closed account cannot be reopened, and its number is not reused.")
+                                   : tr("The balance of %1 will be transferred to the account that you select. A closed account cannot be "
+                                        "reopened, and its number is not reused.")
+                                         .arg(left));
     m_underWay = addWords({});
     m_underWay->setObjectName(QStringLiteral("account.underWay"));
     if (row.posted_minor != 0 || row.held_minor != 0) {
@@ -184,11 +183,11 @@ CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view:
                 (other.node != row.node || other.account != row.account))
                 m_others.push_back(other);
         }
-        m_to = new imports::AccountBox(tr("What is left goes to"), this);
+        m_to = new imports::AccountBox(tr("Transfer the balance to"), this);
         m_to->setObjectName(QStringLiteral("account.to"));
         m_to->addItem(QString(), -1);
         m_to->addAccounts(context, m_others);
-        body()->addWidget(new widgets::TextLabel(tr("What is left goes to"), theme::TextRole::Body, widgets::Ink::Muted, this));
+        body()->addWidget(new widgets::TextLabel(tr("Transfer the balance to"), theme::TextRole::Body, widgets::Ink::Muted, this));
         body()->addWidget(m_to);
         connect(m_to, &QComboBox::currentTextChanged, this, &CloseAccountDialog::review);
         connect(m_to, &QComboBox::currentIndexChanged, this, &CloseAccountDialog::review);  // its text has changed before
@@ -201,8 +200,8 @@ CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view:
     m_ticket = addField(tr("Ticket"), false);
     m_ticket->setMaximumWidth(220);
     endRow();
-    setSafeButton(tr("Keep it"));
-    setActButton(tr("Close it for ever"));
+    setSafeButton(tr("Cancel"));
+    setActButton(tr("Close account"));
     actButton()->setObjectName(QStringLiteral("account.confirm"));
     connect(this, &DialogFrame::acted, this, &CloseAccountDialog::carryOut);
     review();
@@ -214,16 +213,17 @@ void CloseAccountDialog::foresee() {
     m_context.executor->run(this, windowTitle(), look, [this](const base::Result<client::ClosePlan>& plan) {
         if (!plan.ok()) return setBlockedWhy(feed::errorText(plan.error()));
         QStringList words;
-        if (!plan->under_way.empty()) words << tr("Under way, and awaited: %1.").arg(listedReferences(plan->under_way));
+        if (!plan->under_way.empty())
+            words << tr("These payments in progress will finish first: %1.").arg(listedReferences(plan->under_way));
         if (!plan->scheduled.empty())
-            words << tr("Waits for its day, and will be refused then: %1.").arg(listedReferences(plan->scheduled));
+            words << tr("These scheduled payments will be rejected on their execution date: %1.").arg(listedReferences(plan->scheduled));
         m_underWay->setText(words.join(u' '));
     });
 }
 
 void CloseAccountDialog::review() {
     const bool named = !m_to || (!m_to->unfinished() && m_to->currentData().toInt() >= 0);
-    setBlockedWhy(named ? QString() : tr("Choose the account that gets what is left"), named ? nullptr : m_to);
+    setBlockedWhy(named ? QString() : tr("Select the account that receives the balance"), named ? nullptr : m_to);
 }
 
 void CloseAccountDialog::carryOut() {
@@ -231,7 +231,7 @@ void CloseAccountDialog::carryOut() {
     const std::string to = chosen < 0 ? std::string() : m_others[static_cast<std::size_t>(chosen)].account;
     client::AccountOrder order;
     m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
-    setBusy(true, tr("Closing it..."));
+    setBusy(true, tr("Closing..."));
     const auto close = [order, row = m_row, to](client::OperatorClient& c) -> base::Result<client::ClosedAccount> {
         const auto plan = client::plan_to_close(c, row.account, row.node, to);
         return plan ? client::close_account(c, *plan, order) : base::Result<client::ClosedAccount>(plan.error());
@@ -240,8 +240,8 @@ void CloseAccountDialog::carryOut() {
         setBusy(false);
         if (!closed.ok()) return setBlockedWhy(feed::errorText(closed.error()));
         m_context.navigator->say(closed->moved_minor == 0
-                                     ? tr("The account of %1 is closed.").arg(who(m_row, m_context))
-                                     : tr("The account of %1 is closed; %2 went over.")
+                                     ? tr("The account of %1 was closed.").arg(who(m_row, m_context))
+                                     : tr("The account of %1 was closed, and %2 was transferred.")
                                            .arg(who(m_row, m_context), feed::amountText(closed->moved_minor, m_row.currency)));
         accept();
     });

@@ -79,12 +79,12 @@ static theme::Glyph stateSign(const view::AccountRow& row) {
 // Nothing is available of an account that pays nobody: its state stands there.
 static QString availableText(const view::AccountRow& row) {
     if (row.state != events::AccountState::open) return feed::localized(base::term(events::word(row.state)));
-    return events::has_floor(row.kind) ? feed::amountText(row.available_minor(), row.currency) : AccountsModel::tr("any amount");
+    return events::has_floor(row.kind) ? feed::amountText(row.available_minor(), row.currency) : AccountsModel::tr("unlimited");
 }
 
 QString holderText(const view::AccountRow& row) {
     if (!row.unopened) return qs(row.holder);
-    return row.holder.empty() ? AccountsModel::tr("opening lost") : AccountsModel::tr("%1 (opening lost)").arg(qs(row.holder));
+    return row.holder.empty() ? AccountsModel::tr("opening record lost") : AccountsModel::tr("%1 (opening record lost)").arg(qs(row.holder));
 }
 
 AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop, const widgets::ChosenSort& sort, Whose whose) {
@@ -260,7 +260,7 @@ AccountsModel::Columns AccountsModel::describe() const {
             {{"posted", tr("posted"), 143, right}, [](const Row& row) { return feed::amountText(row.posted_minor, row.currency); }},
             {{"held", tr("on hold"), 104, right}, [](const Row& row) { return feed::amountText(row.held_minor, row.currency); }},
             {{"available", tr("available"), 143, right}, availableText},
-            {{"settings", tr("state and bounds"), 150, left, Tone::Muted}, settingsText},
+            {{"settings", tr("status and limits"), 150, left, Tone::Muted}, settingsText},
             {{"changed", tr("changed"), 102, right, Tone::MonoMuted}, changed}};
 }
 

@@ -152,8 +152,8 @@ void Bookings::take(const base::Result<client::AccountHistory>& page) {
 }
 
 QString Bookings::words() const {
-    if (!m_trouble.isEmpty()) return tr("older ones cannot be read: %1").arg(m_trouble);
-    return m_busy ? tr("reading older ones") : QString();
+    if (!m_trouble.isEmpty()) return tr("cannot load older postings: %1").arg(m_trouble);
+    return m_busy ? tr("loading older postings") : QString();
 }
 
 }  // namespace indoubt::console::money

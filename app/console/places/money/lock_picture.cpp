@@ -53,7 +53,7 @@ QFont moreFont() {
 LockPicture::LockPicture(QWidget* parent) : QAbstractScrollArea(parent), m_rest(new QTimer(this)) {
     constexpr int rest_ms = 8000;  // as long as a list stands still under a hand that does not move
     setObjectName(QStringLiteral("lockPicture"));
-    setAccessibleName(tr("Who is behind whose lock"));
+    setAccessibleName(tr("Lock queue"));
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -124,7 +124,7 @@ QRect LockPicture::moreRect(int chain) const {
     const LockChain asked = m_chains(chain);
     const auto hidden = asked.links - shown(asked).size();
     if (hidden <= 0) return {};
-    const int width = QFontMetrics(moreFont()).horizontalAdvance(tr("%1 more wait").arg(theme::groupedNumber(hidden)));
+    const int width = QFontMetrics(moreFont()).horizontalAdvance(tr("%1 more waiting").arg(theme::groupedNumber(hidden)));
     return {viewport()->width() - theme::grid::pad - width, lineRect(chain).top() + title_top, width, title_height};
 }
 
@@ -148,7 +148,8 @@ void LockPicture::paintChain(QPainter& painter, int index) const {
     if (!more.isNull()) {
         painter.setFont(moreFont());
         painter.setPen(tokens.accent);
-        painter.drawText(more, Qt::AlignLeft | Qt::AlignVCenter, tr("%1 more wait").arg(theme::groupedNumber(chain.links - links.size())));
+        painter.drawText(more, Qt::AlignLeft | Qt::AlignVCenter,
+                         tr("%1 more waiting").arg(theme::groupedNumber(chain.links - links.size())));
     }
     const QRect title(theme::grid::pad, lineRect(index).top() + title_top,
                       (more.isNull() ? viewport()->width() : more.left()) - 2 * theme::grid::pad, title_height);

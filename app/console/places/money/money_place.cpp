@@ -84,9 +84,9 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(co
 
 void MoneyPlace::makePages(QWidget* accounts) {
     auto* head = new widgets::PaneHead(tr("Money"), this);
-    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Parked"), tr("Positions")}, head);
+    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Scheduled"), tr("Positions")}, head);
     m_pages->setObjectName(QStringLiteral("moneyPages"));
-    m_pages->setAccessibleName(tr("Page of Money"));
+    m_pages->setAccessibleName(tr("Money tabs"));
     head->addLeft(m_pages);
     m_scheduled = new ScheduledPage(context(), this);
     m_stack = new QStackedWidget(this);
@@ -101,7 +101,7 @@ void MoneyPlace::makePages(QWidget* accounts) {
         m_stack->setCurrentIndex(page);
         activate();
     });
-    connect(m_scheduled, &ScheduledPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Scheduled, waiting == 0 ? tr("Parked") : tr("Parked %1").arg(feed::countText(waiting))); });
+    connect(m_scheduled, &ScheduledPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Scheduled, waiting == 0 ? tr("Scheduled") : tr("Scheduled %1").arg(feed::countText(waiting))); });
     const auto opener = [this](Page page) {
         return [this, page] {
             openPage(page);
@@ -109,9 +109,9 @@ void MoneyPlace::makePages(QWidget* accounts) {
             context().navigator->open(id());
         };
     };
-    context().commands->add(this, {QStringLiteral("money.parked"), tr("Payments that wait for their day"), tr("Money, Parked"), {}, theme::Glyph::Clock, opener(Scheduled), {}});
-    context().commands->add(this, {QStringLiteral("money.positions"), tr("What banks owe each other, and settling it"), tr("Money, Positions"), {}, theme::Glyph::Clock, opener(Positions), {}});
-    context().commands->add(this, {QStringLiteral("money.waits"), tr("Who waits behind whose lock"), tr("Money, Accounts"), {}, theme::Glyph::Lock, opener(Accounts), {}});
+    context().commands->add(this, {QStringLiteral("money.parked"), tr("Scheduled payments"), tr("Money, Scheduled"), {}, theme::Glyph::Clock, opener(Scheduled), {}});
+    context().commands->add(this, {QStringLiteral("money.positions"), tr("Interbank positions and settlement"), tr("Money, Positions"), {}, theme::Glyph::Clock, opener(Positions), {}});
+    context().commands->add(this, {QStringLiteral("money.waits"), tr("Lock waits"), tr("Money, Accounts"), {}, theme::Glyph::Lock, opener(Accounts), {}});
 }
 
 void MoneyPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
@@ -119,7 +119,7 @@ void MoneyPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
 QWidget* MoneyPlace::makeAccounts() {
     m_accounts = new AccountsModel(context(), this);
     m_accountsHead = new widgets::PaneHead(tr("Accounts"), this);
-    m_accountsHead->setRemark(tr("of every participant"));
+    m_accountsHead->setRemark(tr("all participants"));
     m_unmask = new QCheckBox(tr("Show names and accounts in full"), this);
     m_unmask->setObjectName(QStringLiteral("unmask"));
     m_unmask->setChecked(context().session->unmasked());
@@ -137,14 +137,14 @@ QWidget* MoneyPlace::makeAccounts() {
     line->addWidget(m_field);
     auto* save = widgets::secondaryButton(tr("Export..."), row, true);
     save->setObjectName(QStringLiteral("accounts.export"));
-    save->setToolTip(tr("All accounts that match, as a table for spreadsheets"));
+    save->setToolTip(tr("Export all matching accounts as CSV"));
     line->addWidget(save);
     auto* open = widgets::secondaryButton(tr("New account..."), row, true);
     open->setObjectName(QStringLiteral("accounts.open"));
     line->addWidget(open);
     const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
     connect(open, &QPushButton::clicked, this, openAccount);
-    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("for a customer, or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context()); }});
+    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context()); }});
     connect(save, &QPushButton::clicked, this, [this] {
         feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
     });
@@ -185,13 +185,13 @@ QWidget* MoneyPlace::makeSums() {
     m_sumsModel = new ListModel({{"currency", tr("currency"), 72},
                                   {"posted", tr("posted"), 143, Qt::AlignRight},
                                   {"held", tr("on hold"), 116, Qt::AlignRight},
-                                  {"under_way", tr("under way"), 116, Qt::AlignRight},
+                                  {"under_way", tr("in transit"), 116, Qt::AlignRight},
                                   {"difference", tr("difference"), 116, Qt::AlignRight},
                                   {"remark", {}, -1}},
                                  this);
-    m_sumsHead = new widgets::PaneHead(tr("Sums"), this);
+    m_sumsHead = new widgets::PaneHead(tr("Totals"), this);
     m_sumsHead->setRemark(tr("per currency, all participants"));
-    m_sumsTable = new widgets::DataTable("sumsTable", tr("Sums per currency"), m_sumsModel, this);
+    m_sumsTable = new widgets::DataTable("sumsTable", tr("Totals per currency"), m_sumsModel, this);
     m_sumsTable->setStretchMinimum(100);
     m_sumsTable->sortByHead();
     for (const int c : {1, 2, 3, 4}) m_sumsTable->setItemDelegateForColumn(c, new widgets::AmountDelegate(m_sumsTable, c == 1, c > 1));
@@ -203,13 +203,13 @@ QWidget* MoneyPlace::makeHolds() {
                                    {"account", tr("account"), 104},
                                    {"held_by", tr("held by"), 128},
                                    {"amount", tr("amount"), 124, Qt::AlignRight},
-                                   {"age", tr("for"), 78, Qt::AlignRight},
+                                   {"age", tr("duration"), 78, Qt::AlignRight},
                                    {"waiting", tr("waiting"), -1}},
                                   this);
     m_holdsHead = new widgets::PaneHead(tr("Holds and locks"), this);
     m_locks = new widgets::SegmentedControl({tr("Holds"), tr("Waits")}, m_holdsHead);
     m_locks->setObjectName(QStringLiteral("moneyLocks"));
-    m_locks->setAccessibleName(tr("Holds, or who waits for a lock"));
+    m_locks->setAccessibleName(tr("Holds or lock waits"));
     m_holdsHead->addLeft(m_locks);
     m_holdsTable = new widgets::DataTable("holdsTable", tr("Holds and locks"), m_holdsModel, this);
     m_holdsTable->setStretchMinimum(48);
@@ -248,16 +248,16 @@ QWidget* MoneyPlace::makeHolds() {
 QWidget* MoneyPlace::makeHistory() {
     m_historyModel = new ListModel({{"booked", tr("booked"), 102},
                                      {"reference", tr("reference"), -1},
-                                     {"with", tr("with"), 92},
+                                     {"counterparty", tr("counterparty"), 92},
                                      {"amount", tr("amount"), 108, Qt::AlignRight},
                                      {"balance", tr("balance"), 143, Qt::AlignRight}},
                                     this);
     m_historyHead = new widgets::PaneHead(tr("History"), this);
-    m_historyHead->setRemark(tr("of the chosen account"));
+    m_historyHead->setRemark(tr("selected account"));
     m_historyTable = new widgets::DataTable("accountHistoryTable", tr("Account history"), m_historyModel, this);
     m_historyTable->setStretchMinimum(66);
     m_historyTable->sortByHead();
-    m_historyTable->setGivingWay({m_historyTable->columnOf("with")});
+    m_historyTable->setGivingWay({m_historyTable->columnOf("counterparty")});
     m_historyTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_historyTable, false, false, true));
     m_historyTable->setItemDelegateForColumn(4, new widgets::AmountDelegate(m_historyTable));
     m_noHistory = new widgets::EmptyState(m_historyTable->viewport());
@@ -289,7 +289,7 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
     m_sumsTable->setColumnHidden(m_sumsTable->columnOf("remark"), small);  // the head says it
     m_holdsTable->setColumnHidden(m_holdsTable->columnOf("account"), small);
     m_holdsTable->setWidths({{"held_by", narrow ? 88 : 128}});
-    m_historyTable->setWidths(narrow ? Widths{{"booked", 74}, {"with", 78}, {"amount", 100}, {"balance", 134}} : wide ? Widths{{"with", 160}} : Widths());
+    m_historyTable->setWidths(narrow ? Widths{{"booked", 74}, {"counterparty", 78}, {"amount", 100}, {"balance", 134}} : wide ? Widths{{"counterparty", 160}} : Widths());
     nameZone();
 }
 
@@ -322,7 +322,7 @@ void MoneyPlace::refresh() {
 
 void MoneyPlace::showHeld() {
     const QString wait = feed().isFar() ? QStringLiteral("?") : QString::number(m_waiting);  // no log tells of waits
-    m_holdsHead->setRight(m_held == 0 && feed().partly() ? QString() : m_held > held_shown_most ? tr("%1 held, the oldest %2 shown; %3 wait").arg(m_held).arg(held_shown_most).arg(wait) : tr("%1 held, %2 wait").arg(m_held).arg(wait));
+    m_holdsHead->setRight(m_held == 0 && feed().partly() ? QString() : m_held > held_shown_most ? tr("%1 on hold (oldest %2 shown), %3 waiting").arg(m_held).arg(held_shown_most).arg(wait) : tr("%1 on hold, %2 waiting").arg(m_held).arg(wait));
 }
 
 void MoneyPlace::showHolds() {
@@ -355,7 +355,8 @@ void MoneyPlace::showHolds() {
     showHeld();
     m_noHolds->setVisible(lines.empty());
     if (feed().partly()) m_noHolds->setText(feed().notKnown(), {}, theme::Glyph::Undetermined);
-    else m_noHolds->setText(tr("Nothing is on hold."), tr("A payment holds its money from the vote to the decision: milliseconds, when all is well."));
+    else m_noHolds->setText(tr("No money is on hold."), tr("Money is on hold from a payment's vote until its decision, normally for "
+                                                          "milliseconds."));
     m_holdsModel->setLines(std::move(lines), m_holdsTable);
 }
 
@@ -365,7 +366,7 @@ void MoneyPlace::showSums() {
     QStringList absent;  // nobody has seen their accounts: what is left agrees with nothing
     for (const auto& node : feed().view().nodes())
         if (!node.coordinator && node.state == view::NodeState::down && node.incarnation == 0) absent << qs(node.node.name());
-    const QString without = tr("without %1, which did not start").arg(absent.join(QStringLiteral(", ")));
+    const QString without = tr("excluding %1, which did not start").arg(absent.join(QStringLiteral(", ")));
     std::vector<Line> lines;
     bool agree = true;
     for (const auto& [currency, posted] : sums.posted) {
@@ -379,19 +380,19 @@ void MoneyPlace::showSums() {
         };
         const base::WideSum off = value(sums.off), way = value(sums.underWay);
         agree = agree && off == 0 && !sums.unopened.contains(currency);
-        const QString offText = base::narrowed(off < 0 ? -off : off) ? feed::offByText(base::saturated(off), currency) : tr("sums do not agree");
+        const QString offText = base::narrowed(off < 0 ? -off : off) ? feed::offByText(base::saturated(off), currency) : tr("not balanced");
         Line line;
         line.cells = {{qs(currency.code()), Tone::Reference}, sumCell(posted), sumCell(value(sums.held)), sumCell(way), sumCell(off),
-                      {off != 0 ? offText : way ? tr("under way, not yet everywhere") : tr("sums agree"), off ? Tone::Strong : Tone::Text,
+                      {off != 0 ? offText : way ? tr("not yet posted at every bank") : tr("balanced"), off ? Tone::Strong : Tone::Text,
                        off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
-        if (sums.unopened.contains(currency)) line.cells.back() = {tr("not known: openings are lost"), Tone::Strong};
-        if (!absent.isEmpty()) line.cells.back() = {tr("not judged"), Tone::Muted};
+        if (sums.unopened.contains(currency)) line.cells.back() = {tr("unknown: opening records lost"), Tone::Strong};
+        if (!absent.isEmpty()) line.cells.back() = {tr("not checked"), Tone::Muted};
         lines.push_back(std::move(line));
     }
     m_sumsHead->setRemark(absent.isEmpty() ? tr("per currency, all participants") : without);
-    m_sumsHead->setRight(lines.empty() ? QString() : !absent.isEmpty() ? tr("not judged") : agree ? tr("sums agree") : tr("sums do not agree"));
-    const QString whose = !feed().actable() ? tr("of every participant, as of %1").arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : absent.isEmpty() ? tr("of every participant") : without;
-    m_accountsHead->setRemark(m_accounts->standsStill() ? tr("%1, standing still under your hand").arg(whose) : whose);
+    m_sumsHead->setRight(lines.empty() ? QString() : !absent.isEmpty() ? tr("not checked") : agree ? tr("balanced") : tr("not balanced"));
+    const QString whose = !feed().actable() ? tr("all participants, as of %1").arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : absent.isEmpty() ? tr("all participants") : without;
+    m_accountsHead->setRemark(m_accounts->standsStill() ? tr("%1; row order is paused").arg(whose) : whose);
     m_accountsHead->setRight(tr("%1 of %2").arg(feed::countText(static_cast<std::uint64_t>(m_accounts->rowCount())), feed::countText(sums.accounts)));
     m_sumsModel->setLines(std::move(lines));
 }
@@ -488,7 +489,7 @@ void MoneyPlace::showHistory() {
     m_noHistory->setVisible(true);
     if (!row) {
         m_historyHead->setRight({});
-        m_noHistory->setText(tr("No account is chosen."), tr("Choose one to see every booking with its running balance."));
+        m_noHistory->setText(tr("No account is selected."), tr("Select an account to see its postings and running balance."));
         m_historyModel->setLines({});
         return;
     }
@@ -528,12 +529,12 @@ void MoneyPlace::showHistory() {
     const std::int64_t before = postings.empty() ? row->posted_minor : postings[first].balance_minor - postings[first].amount_minor;
     Line opening;
     opening.tint = widgets::RowTint::Sum;
-    opening.cells = {{tr("before"), Tone::Muted},
+    opening.cells = {{tr("opening"), Tone::Muted},
                      {},
-                     {first > 0             ? tr("these bookings")
-                      : m_bookings->whole() ? tr("at opening")
-                      : postings.empty()    ? tr("none seen yet")
-                                            : tr("as first seen"),
+                     {first > 0             ? tr("before these postings")
+                      : m_bookings->whole() ? tr("when the account was opened")
+                      : postings.empty()    ? tr("no postings loaded")
+                                            : tr("earliest known balance"),
                       Tone::Muted},
                      {},
                      amountCell(before, row->currency)};
@@ -541,8 +542,8 @@ void MoneyPlace::showHistory() {
     // The name first, and the number short: the list has it whole, and here many bookings are counted beside it.
     m_historyHead->setRemark(QStringLiteral("%1  %2").arg(qs(row->holder), qs(events::mask_account(account))));
     // A number that depends on how much was read says so.
-    const QString count = m_bookings->whole() ? feed::counted(postings.size(), tr("1 booking"), tr("%1 bookings"))
-                                              : tr("the newest %1 bookings").arg(feed::countText(postings.size()));
+    const QString count = m_bookings->whole() ? feed::counted(postings.size(), tr("1 posting"), tr("%1 postings"))
+                                              : tr("latest %1 postings").arg(feed::countText(postings.size()));
     const QString words = m_bookings->words();
     m_historyHead->setRight(words.isEmpty() ? count : feed::listed({count, words}));
     m_noHistory->setVisible(false);
@@ -577,7 +578,7 @@ void MoneyPlace::setUnmasked(bool on) {
         [this, apply](const base::Result<client::OrderReply>& answer) {
             if (answer.ok()) return apply(true);
             m_unmask->setEnabled(true);
-            context().navigator->say(tr("Still masked: it could not be recorded. %1").arg(feed::errorText(answer.error())), true);
+            context().navigator->say(tr("Names stay masked because the audit entry could not be written. %1").arg(feed::errorText(answer.error())), true);
         });
 }
 

@@ -104,9 +104,9 @@ void NettingPicture::setScene(NettingScene scene) {
 QString NettingPicture::headline() const {
     const std::int64_t left = clearing::to_pay(m_scene.owes);
     const QString after = feed::amountText(left, m_scene.currency);
-    if (left == 0 && m_scene.flows.empty()) return tr("Nothing is left to be settled.");
-    if (m_scene.flows.empty() || clearing::total(m_scene.flows) == left) return tr("%1 are left to be paid.").arg(after);
-    return tr("%1 become %2").arg(feed::amountText(clearing::total(m_scene.flows), m_scene.currency), after);
+    if (left == 0 && m_scene.flows.empty()) return tr("Nothing is left to settle.");
+    if (m_scene.flows.empty() || clearing::total(m_scene.flows) == left) return tr("%1 remains to be paid.").arg(after);
+    return tr("Netting reduces %1 to %2").arg(feed::amountText(clearing::total(m_scene.flows), m_scene.currency), after);
 }
 
 QString NettingPicture::asText() const {
@@ -131,7 +131,7 @@ void NettingPicture::paintEvent(QPaintEvent*) {
     text({all.left(), all.top(), all.width(), 26}, Qt::AlignLeft | Qt::AlignVCenter, theme::TextRole::Title, tokens.text, headline());
     if (m_scene.example)
         text({all.left(), all.top() + 26, all.width(), 18}, Qt::AlignLeft | Qt::AlignVCenter, theme::TextRole::Small, tokens.muted,
-             tr("An example: three banks, one morning"));
+             tr("Example with three banks"));
     const std::int64_t left = clearing::to_pay(m_scene.owes);
     if (left == 0 && m_scene.flows.empty()) return;
 
@@ -157,7 +157,7 @@ void NettingPicture::paintEvent(QPaintEvent*) {
                        legible ? number(flow.minor, m_scene.currency) : QString(), 0.4);
         for (const base::NodeId bank : banks) paintPlate(painter, tokens, places.at(bank), feed::qs(bank.name()), false);
         text({before.left(), before.bottom(), before.width(), caption}, Qt::AlignCenter, theme::TextRole::Small, tokens.muted,
-             tr("what customers sent"));
+             tr("gross payments"));
     }
     const Places places = around(after, banks);
     const QPointF centre = places.at(base::NodeId());
@@ -170,7 +170,7 @@ void NettingPicture::paintEvent(QPaintEvent*) {
     for (const base::NodeId bank : banks) paintPlate(painter, tokens, places.at(bank), feed::qs(bank.name()), false);
     paintPlate(painter, tokens, centre, tr("at %1").arg(feed::qs(m_scene.agent.name())), true);
     text({after.left(), after.bottom(), after.width(), caption}, Qt::AlignCenter, theme::TextRole::Small, tokens.muted,
-         tr("what is left to pay"));
+         tr("net amounts to pay"));
 }
 
 }  // namespace indoubt::console::money

@@ -24,16 +24,16 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     setObjectName(QStringLiteral("openAccountDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
-    addWords(tr("It begins with nothing: money comes by payments, a deposit or a top-up."));
+    addWords(tr("The account opens with a zero balance. Fund it with a payment, a deposit or a top-up."));
     m_bank = new QComboBox(this);
     m_bank->setObjectName(QStringLiteral("open.bank"));
-    m_bank->setAccessibleName(tr("The bank that keeps it"));
+    m_bank->setAccessibleName(tr("Bank"));
     for (const auto& node : context.feed->newest().nodes())
         if (!node.coordinator) m_bank->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
     body()->addWidget(m_bank);
     m_kind = new widgets::SegmentedControl({tr("Current account"), tr("Wallet")}, this);
     m_kind->setObjectName(QStringLiteral("open.kind"));
-    m_kind->setAccessibleName(tr("Kind of account"));
+    m_kind->setAccessibleName(tr("Account type"));
     body()->addWidget(m_kind, 0, Qt::AlignLeft);
     beginRow();
     m_number = add(tr("Number"), "open.number");
@@ -43,13 +43,13 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     m_currency->setMaximumWidth(90);
     endRow();
     beginRow();
-    m_credit = add(tr("Credit line"), "open.credit", false);
-    m_ceiling = add(tr("Holds at most"), "open.ceiling", false);
-    m_dayLimit = add(tr("Pays at most a day"), "open.dayLimit", false);
+    m_credit = add(tr("Overdraft limit"), "open.credit", false);
+    m_ceiling = add(tr("Maximum balance"), "open.ceiling", false);
+    m_dayLimit = add(tr("Daily limit"), "open.dayLimit", false);
     endRow();
     for (auto* bound : {m_credit, m_ceiling, m_dayLimit}) bound->setPlaceholderText(tr("none"));
     setSafeButton(tr("Cancel"));
-    setActButton(tr("Open it"), false);
+    setActButton(tr("Open account"), false);
     actButton()->setObjectName(QStringLiteral("open.confirm"));
     connect(this, &DialogFrame::acted, this, &OpenAccountDialog::carryOut);
     review();
@@ -89,7 +89,7 @@ void OpenAccountDialog::carryOut() {
     const auto line = wanted();
     if (!line) return;
     const auto node = base::NodeId::of(m_bank->currentData().toString().toStdString());
-    setBusy(true, tr("Opening it..."));
+    setBusy(true, tr("Opening..."));
     m_context.executor->run(
         this, windowTitle(),
         [node, line = *line, actor = m_context.session->actor()](client::OperatorClient& c) {
@@ -99,7 +99,7 @@ void OpenAccountDialog::carryOut() {
             setBusy(false);
             if (!opened.ok()) return setBlockedWhy(feed::errorText(opened.error()));
             m_context.selection->selectAccount(node, feed::exact(line.name()));
-            m_context.navigator->say(tr("The account of %1 is open.").arg(qs(line.holder)));
+            m_context.navigator->say(tr("The account of %1 was opened.").arg(qs(line.holder)));
             accept();
         });
 }

@@ -65,7 +65,7 @@ DaySteps stepsOf(const view::View& view, base::Currency currency, const std::vec
 
 PositionSteps::PositionSteps(const feed::Session* session, QWidget* parent) : QWidget(parent), m_session(session) {
     setObjectName(QStringLiteral("positionSteps"));
-    setAccessibleName(tr("What each bank owed over the day"));
+    setAccessibleName(tr("Position of each bank during the day"));
 }
 
 QString PositionSteps::time(std::int64_t hlc) const { return feed::momentText(hlc, m_steps.to_hlc, m_session->zone()); }
@@ -77,7 +77,7 @@ void PositionSteps::setSteps(DaySteps steps) {
         const auto most =
             std::max_element(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.owes_minor < b.owes_minor; });
         if (most->owes_minor > 0)
-            parts << tr("%1 owed at most %2").arg(feed::qs(bank.name()), feed::amountText(most->owes_minor, m_steps.currency));
+            parts << tr("%1: peak debt %2").arg(feed::qs(bank.name()), feed::amountText(most->owes_minor, m_steps.currency));
     }
     setAccessibleDescription(feed::listed(parts));
     update();
@@ -102,7 +102,7 @@ void PositionSteps::paintEvent(QPaintEvent*) {
         theme::drawTabular(painter, box, flags | Qt::AlignVCenter, words);
     };
     if (m_steps.banks.empty())
-        return text({all.topLeft(), QSizeF(all.width(), line)}, Qt::AlignLeft, tr("No payment between banks yet."), tokens.muted,
+        return text({all.topLeft(), QSizeF(all.width(), line)}, Qt::AlignLeft, tr("No interbank payments yet."), tokens.muted,
                     theme::TextRole::Body);
 
     std::int64_t reach = 1;
@@ -124,7 +124,7 @@ void PositionSteps::paintEvent(QPaintEvent*) {
     text(below, Qt::AlignLeft, tr("is owed %1").arg(scale), tokens.muted);
     text(below.translated(0, line), Qt::AlignLeft, tr("since %1").arg(time(m_steps.from_hlc)), tokens.muted);
     text(below.translated(0, line), Qt::AlignRight, time(m_steps.to_hlc), tokens.muted);
-    if (!m_steps.closings.empty()) text(below, Qt::AlignRight, tr("dotted: a window closed"), tokens.muted);
+    if (!m_steps.closings.empty()) text(below, Qt::AlignRight, tr("dotted: window closed"), tokens.muted);
     if (capped) text(above, Qt::AlignRight, tr("dashed: cap of %1").arg(feed::qs(m_chosen.name())), tokens.muted);
 
     const auto level = [&](qreal at, const QPen& pen) {

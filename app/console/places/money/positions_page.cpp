@@ -90,7 +90,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     m_netting = new NettingPicture(right);
     m_steps = new PositionSteps(context.session, right);
     pictures->addWidget(m_netting, 1);
-    pictures->addWidget(new widgets::PaneHead(tr("Over the day"), right));
+    pictures->addWidget(new widgets::PaneHead(tr("Intraday positions"), right));
     pictures->addWidget(m_steps, 1);
 
     auto* left = new widgets::Surface(this);
@@ -99,7 +99,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     column->addWidget(makeFilterRow());
     column->addWidget(m_banksTable, 2);
     column->addWidget(makeBankBar());
-    column->addWidget(new widgets::PaneHead(tr("Windows"), left));
+    column->addWidget(new widgets::PaneHead(tr("Settlement windows"), left));
     column->addWidget(m_windowsTable, 2);
     auto* both = widgets::splitter(Qt::Horizontal, "positionsSplitter", {left, right}, {850, 490}, this);
     both->setStretchFactor(0, 3);
@@ -110,9 +110,9 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     words->setContentsMargins(theme::grid::pad, theme::grid::pad, theme::grid::pad, theme::grid::pad);
     m_none = new widgets::EmptyState(start);
     m_none->setText(
-        tr("Nobody counts yet what the banks owe each other."),
-        tr("When a customer of one bank pays a customer of another, the first bank owes the second that money. Clearing adds all of "
-           "it up and sets it off, so that little is left to be paid. For that, one bank keeps an account for each of the others."));
+        tr("Interbank settlement is not set up."),
+        tr("When a customer pays a customer of another bank, one bank owes the other that amount. Clearing nets these debts, so that only "
+           "the differences are paid. One bank, the settlement agent, keeps a settlement account for each of the others."));
     m_begin = m_none->setAction(tr("Set up settlement..."));
     m_begin->setObjectName(QStringLiteral("positions.begin"));
     connect(m_begin, &QPushButton::clicked, m_acts, &SettlementActs::setUp);
@@ -165,7 +165,7 @@ void PositionsPage::makeButtons() {
         return button;
     };
     m_guarantee = add(tr("Guarantee fund..."), "positions.guarantee", [this] { m_acts->guarantee(*m_shown.standing); });
-    m_close = add(tr("Close the window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
+    m_close = add(tr("Close window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
     m_settle = add(tr("Settle..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
 }
 
@@ -189,10 +189,10 @@ QWidget* PositionsPage::makeBankBar() {
         return button;
     };
     using Standing = const clearing::Standing&;
-    m_fund = add(tr("Bring in money..."), "positions.fund", [this](Standing now, base::NodeId bank) { m_acts->fund(now, bank); });
+    m_fund = add(tr("Add funds..."), "positions.fund", [this](Standing now, base::NodeId bank) { m_acts->fund(now, bank); });
     m_credit = add(tr("Credit line..."), "positions.credit", [this](Standing now, base::NodeId bank) { m_acts->credit(now, bank); });
     m_cap = add(tr("Cap..."), "positions.cap", [this](Standing now, base::NodeId bank) { m_acts->cap(now, bank, m_shown.caps[bank]); });
-    m_repay = add(tr("Repay the fund..."), "positions.repay", [this](Standing now, base::NodeId bank) { m_acts->repay(now, bank); });
+    m_repay = add(tr("Repay fund..."), "positions.repay", [this](Standing now, base::NodeId bank) { m_acts->repay(now, bank); });
     row->addStretch();
     lines->addWidget(m_bankHead);
     lines->addWidget(m_bankWords);
@@ -207,10 +207,10 @@ void PositionsPage::makeTables() {
                              {"position", tr("owes"), 108, Qt::AlignRight},
                              {"is_owed", tr("is owed"), 108, Qt::AlignRight},
                              {"due", tr("due now"), 132, Qt::AlignRight},
-                             {"money", tr("can pay"), 108, Qt::AlignRight},
-                             {"lacks", tr("lacks"), 108, Qt::AlignRight}},
+                             {"money", tr("available"), 108, Qt::AlignRight},
+                             {"shortfall", tr("shortfall"), 108, Qt::AlignRight}},
                             this);
-    m_banksTable = new widgets::DataTable("positionsTable", tr("What banks owe each other"), m_banks, this);
+    m_banksTable = new widgets::DataTable("positionsTable", tr("Interbank positions"), m_banks, this);
     m_banksTable->setStretchMinimum(120);
     m_banksTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_banksTable));
     m_bars = new PositionBarDelegate(m_banksTable, [this](int row) {
@@ -224,7 +224,7 @@ void PositionsPage::makeTables() {
     connect(m_banksTable, &widgets::DataTable::rowChosen, this, &PositionsPage::showActions);
 
     m_windows = new ListModel({{"number", tr("window"), 110},
-                               {"due", tr("fell due"), 124, Qt::AlignRight},
+                               {"due", tr("amount due"), 124, Qt::AlignRight},
                                {"closed", tr("closed"), 130},
                                {"settled", tr("settled"), -1}},
                               this);
@@ -299,18 +299,19 @@ void PositionsPage::showBanks() {
                       {},
                       amount(std::max<std::int64_t>(bank.owes_minor, 0)),
                       amount(std::max<std::int64_t>(-bank.owes_minor, 0)),
-                      bank.due_minor == 0 ? Cell() : Cell{(bank.due_minor > 0 ? tr("pays %1") : tr("gets %1")).arg(due)},
-                      bank.money_minor ? amountCell(bank.can_pay_minor(), standing.currency) : Cell{tr("not known"), Tone::Muted},
+                      bank.due_minor == 0 ? Cell() : Cell{(bank.due_minor > 0 ? tr("pays %1") : tr("receives %1")).arg(due)},
+                      bank.money_minor ? amountCell(bank.can_pay_minor(), standing.currency) : Cell{tr("unknown"), Tone::Muted},
                       amount(bank.lacks_minor())};
         lines.push_back(std::move(line));
     }
     m_field->setCountText(lines.size() == standing.banks.size() ? QString() : tr("%1 of %2").arg(lines.size()).arg(standing.banks.size()));
     m_banks->setLines(std::move(lines));
     const auto lacking = standing.short_of_money();
-    m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
+    m_banksTable->setColumnHidden(m_banksTable->columnOf("shortfall"), lacking.empty());
     m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
     // The words above tell the first, and the bar shows the others. Said anew, for the room has changed with those two columns.
-    m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
+    m_banksTable->setGivingWay(
+        {m_banksTable->columnOf("shortfall"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
     if (!chosenBank())  // whoever needs something
         m_banksTable->selectRow(lacking.empty() ? 0 : std::max(0, m_banks->rowWith(qs(lacking.front().name()))));
     m_state->setText(m_acts->stateText(standing));
@@ -344,12 +345,13 @@ void PositionsPage::showActions() {
     for (QPushButton* button : {m_guarantee, m_close, m_settle}) button->setVisible(there);
     feed::allow(m_begin, why);
     const QString noBank = chosenBank()               ? QString()
-                           : m_banks->rowCount() == 0 ? tr("No bank fits this filter")
-                                                      : tr("Choose a bank in the list");
-    feed::allow(m_fund, why.isEmpty() ? noBank : why, tr("Money from outside for the settlement account of the chosen bank"));
-    feed::allow(m_cap, why.isEmpty() ? noBank : why, tr("The most that the chosen bank may owe the others"));
-    feed::allow(m_credit, why.isEmpty() ? noBank : why, tr("Lets the chosen bank's settlement account go below zero, against collateral"));
-    feed::allow(m_guarantee, why, tr("It pays for a bank that cannot"));
+                           : m_banks->rowCount() == 0 ? tr("No bank matches this filter")
+                                                      : tr("Select a bank in the list");
+    feed::allow(m_fund, why.isEmpty() ? noBank : why, tr("Add external funds to the selected bank's settlement account"));
+    feed::allow(m_cap, why.isEmpty() ? noBank : why, tr("Limit how much the selected bank may owe the other banks"));
+    feed::allow(m_credit, why.isEmpty() ? noBank : why,
+                tr("Allow an overdraft on the selected bank's settlement account, against collateral"));
+    feed::allow(m_guarantee, why, tr("The fund covers a bank's shortfall at settlement"));
     if (!there) return;
     const auto* bank = chosenBank() ? m_shown.standing->bank(*chosenBank()) : nullptr;
     m_bankHead->setRemark(bank ? feed::nodeTitle(m_context.feed->view(), bank->bank) : QString());
@@ -357,9 +359,9 @@ void PositionsPage::showActions() {
     m_steps->setChosen(bank ? bank->bank : base::NodeId(), bank ? m_shown.caps[bank->bank] : 0);
     feed::allow(m_repay, !why.isEmpty()                      ? why
                          : bank && bank->owes_fund_minor > 0 ? QString()
-                                                             : tr("This bank owes the guarantee fund nothing"));
-    feed::allow(m_close, why.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("Nothing is owed that is not due already") : why);
-    feed::allow(m_settle, why.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due: close the window first") : why);
+                                                             : tr("This bank owes nothing to the guarantee fund"));
+    feed::allow(m_close, why.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("The current window has no debts") : why);
+    feed::allow(m_settle, why.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due. Close the window first.") : why);
 }
 
 QList<QWidget*> PositionsPage::regions() const {

@@ -7,7 +7,6 @@
 #include <QVBoxLayout>
 
 #include "feed/actions/may_order.h"
-#include "feed/filter/filter_language.h"
 #include "feed/text/days.h"
 #include "feed/text/wording.h"
 #include "places/money/scheduled_rows.h"
@@ -28,9 +27,9 @@ using feed::qs;
 ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_rows(new ScheduledRows(context, this)) {
     setObjectName(QStringLiteral("parkedPage"));
-    m_head = new widgets::PaneHead(tr("Parked"), this);
-    m_head->setRemark(tr("payments that wait for their day"));
-    m_withdraw = widgets::secondaryButton(tr("Withdraw..."), this, true);
+    m_head = new widgets::PaneHead(tr("Scheduled"), this);
+    m_head->setRemark(tr("payments with a future execution date"));
+    m_withdraw = widgets::secondaryButton(tr("Cancel payment..."), this, true);
     m_withdraw->setObjectName(QStringLiteral("parked.withdraw"));
     m_head->addRight(m_withdraw);
     connect(m_withdraw, &QPushButton::clicked, this, &ScheduledPage::withdraw);
@@ -42,7 +41,7 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     outer->addWidget(m_table, 1);
     connect(m_rows, &ScheduledRows::listed, this, &ScheduledPage::showList);
     context.commands->add(this, {QStringLiteral("parked.withdraw"),
-                                 tr("Withdraw the chosen payment before its day"),
+                                 tr("Cancel the selected payment before its execution date"),
                                  {},
                                  {},
                                  theme::Glyph::Close,
@@ -54,10 +53,9 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
 ScheduledPage::~ScheduledPage() = default;
 
 QWidget* ScheduledPage::makeFilterRow() {
-    m_language = feed::paymentFilterLanguage(m_context);
     m_field = new widgets::FilterField(this);
     m_field->setObjectName(QStringLiteral("parkedFilter"));
-    m_field->setAccessibleName(tr("Filter parked payments"));
+    m_field->setAccessibleName(tr("Filter scheduled payments"));
     m_field->setResults([this] { return m_table; });
     m_field->setFieldHint(QStringLiteral("state:waiting ref: party: account: amount: file:"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
@@ -69,7 +67,7 @@ QWidget* ScheduledPage::makeFilterRow() {
 }
 
 void ScheduledPage::makeTable() {
-    m_table = new widgets::DataTable("parkedTable", tr("Parked payments"), m_rows, this);
+    m_table = new widgets::DataTable("parkedTable", tr("Scheduled payments"), m_rows, this);
     m_table->setStretchMinimum(140);
     m_table->placeColumn(ScheduledRows::Day, 1);
     m_table->setColumnHidden(ScheduledRows::Day, true);  // the heads name it, while there are heads
@@ -111,19 +109,18 @@ void ScheduledPage::showList() {
     m_reading = m_context.feed->reading();
     if (const int row = m_rows->rowOf(m_chosen); row >= 0)
         m_table->selectionModel()->setCurrentIndex(m_rows->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    m_head->setRight(list.order.empty() ? QString() : feed::counted(list.waiting, tr("1 waits"), tr("%1 wait")));
+    m_head->setRight(list.order.empty() ? QString() : feed::counted(list.waiting, tr("1 waiting"), tr("%1 waiting")));
     m_empty->setVisible(list.order.empty());
     m_pay->hide();
     if (!list.problem.isEmpty())
-        m_empty->setText(tr("This filter cannot be read."), list.problem, theme::Glyph::Undetermined);
+        m_empty->setText(tr("The filter is not valid."), list.problem, theme::Glyph::Undetermined);
     else if (list.filtered)
-        m_empty->setText(tr("0 match."));
+        m_empty->setText(tr("No results."));
     else if (m_reading)
         m_empty->setText(m_context.feed->notKnown(), {}, theme::Glyph::Undetermined);
     else {
-        m_empty->setText(tr("Nothing waits for its day."),
-                         tr("A payment with a day ahead is kept here, paid on that day, and can be withdrawn before: choose the day when "
-                            "you pay, or open a file whose payments name it."));
+        m_empty->setText(tr("No payments are scheduled."), tr("To schedule a payment, give it a future execution date, or import a file "
+                                                              "with such dates. You can cancel it until that date."));
         m_pay->show();
     }
     showActions();
@@ -132,7 +129,7 @@ void ScheduledPage::showList() {
 QString ScheduledPage::whyNotWithdraw() const {
     const QString why = feed::whyNoOrder(m_context);
     const auto row = m_chosen.empty() ? std::nullopt : m_context.feed->view().scheduled(m_chosen);
-    return why.isEmpty() && (!row || row->over) ? tr("None that waits is chosen") : why;
+    return why.isEmpty() && (!row || row->over) ? tr("Select a payment that is still scheduled") : why;
 }
 
 void ScheduledPage::showActions() {
@@ -145,21 +142,22 @@ void ScheduledPage::withdraw() {
     if (!row || row->over) return;
     const auto& payment = *row->payment();
     auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(),
-                                            tr("Withdraw %1").arg(feed::referenceText(payment.refs)), window());
+                                            tr("Cancel %1").arg(feed::referenceText(payment.refs)), window());
     dialog->setObjectName(QStringLiteral("withdrawDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     const auto name = [this](const events::Party& party) {
         return party.name.empty() ? feed::accountText(party.account, *m_context.session) : qs(party.name);
     };
-    dialog->addWords(tr("%1 from %2 to %3 would be paid on %4. Withdrawn, it is not. Nothing is on hold for it.")
-                         .arg(feed::amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor),
-                              feed::dayText(row->due())));
+    dialog->addWords(
+        tr("The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.")
+            .arg(feed::amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor),
+                 feed::dayText(row->due())));
     dialog->beginRow();
     auto* reason = dialog->addField(tr("Reason"));
     auto* ticket = dialog->addField(tr("Ticket"), false);
     dialog->endRow();
-    dialog->setSafeButton(tr("Let it wait"));
-    dialog->setActButton(tr("Withdraw"), false);
+    dialog->setSafeButton(tr("Keep payment"));
+    dialog->setActButton(tr("Cancel payment"), false);
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, ticket, key = row->key()] {
         order(key, reason->text().trimmed(), ticket->text().trimmed());
         dialog->accept();
@@ -173,10 +171,11 @@ void ScheduledPage::order(const std::string& key, const QString& reason, const Q
     m_context.session->sign(order, reason.toStdString(), ticket.toStdString());
     m_table->letGo();  // the list shows what comes of it
     m_context.executor->run(
-        this, tr("withdraw the payment"), [order](client::OperatorClient& c) { return c.withdraw_scheduled(order); },
+        this, tr("cancel the payment"), [order](client::OperatorClient& c) { return c.withdraw_scheduled(order); },
         [this](const base::Result<client::ParkedPayment>& answer) {
-            if (!answer.ok()) return m_context.navigator->say(tr("It was not withdrawn. %1").arg(feed::errorText(answer.error())), true);
-            m_context.navigator->say(tr("%1 is withdrawn: it will not be paid.").arg(feed::referenceText(answer->payment->refs)));
+            if (!answer.ok())
+                return m_context.navigator->say(tr("The payment was not cancelled. %1").arg(feed::errorText(answer.error())), true);
+            m_context.navigator->say(tr("%1 was cancelled and will not be paid.").arg(feed::referenceText(answer->payment->refs)));
         });
 }
 

@@ -37,7 +37,6 @@ class ScheduledPage : public QWidget {
     void order(const std::string& key, const QString& reason, const QString& ticket);
     feed::Context m_context;
     ScheduledRows* m_rows;
-    std::unique_ptr<widgets::FilterLanguage> m_language;
     widgets::PaneHead* m_head;
     widgets::FilterField* m_field;
     widgets::DataTable* m_table;

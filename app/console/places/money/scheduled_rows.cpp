@@ -32,13 +32,13 @@ struct ScheduledLook {
 ScheduledLook lookOf(events::ParkedEnd end) {
     switch (end) {
         case events::ParkedEnd::none:
-            return {theme::Glyph::Clock, Scheduled::tr("waits")};
+            return {theme::Glyph::Clock, Scheduled::tr("scheduled")};
         case events::ParkedEnd::started:
-            return {theme::Glyph::Committed, Scheduled::tr("begun", "a payment that has waited for its day")};
+            return {theme::Glyph::Committed, Scheduled::tr("started", "a payment that has waited for its day")};
         case events::ParkedEnd::refused:
-            return {theme::Glyph::Aborted, Scheduled::tr("refused")};
+            return {theme::Glyph::Aborted, Scheduled::tr("rejected")};
         case events::ParkedEnd::withdrawn:
-            return {theme::Glyph::Close, Scheduled::tr("withdrawn")};
+            return {theme::Glyph::Close, Scheduled::tr("cancelled")};
         case events::ParkedEnd::expired:
             return {theme::Glyph::Undetermined, Scheduled::tr("expired")};
     }
@@ -224,18 +224,18 @@ ScheduledRows::Columns ScheduledRows::describe() const {
     };
     const auto remark = [](const Row& row) {
         if (!row.over) return qs(row.payment()->refs.file);
-        if (row.end() == events::ParkedEnd::started) return tr("begun on %1").arg(feed::dayText(row.due()));
+        if (row.end() == events::ParkedEnd::started) return tr("started on %1").arg(feed::dayText(row.due()));
         const QString who = qs(row.actor()), why = feed::localized(row.reason());
         return who.isEmpty() ? why : why.isEmpty() ? who : tr("%1: %2", "a person, and their reason").arg(who, why);
     };
     return {{{"state", tr("state"), 116}, [](const Row& row) { return lookOf(row.end()).word; }},
             {{"reference", tr("reference"), 148, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
-            {{"creditor_account", tr("creditor's account"), 190, left, Tone::MonoMuted}, account},
+            {{"creditor_account", tr("creditor account"), 190, left, Tone::MonoMuted}, account},
             {{"amount", tr("amount"), 128, Qt::AlignRight}, amount},
-            {{"taken", tr("taken"), 116, left, Tone::MonoMuted}, taken},
+            {{"accepted", tr("accepted"), 116, left, Tone::MonoMuted}, taken},
             {{"remark", tr("remark"), 260, left, Tone::Muted}, remark},
-            {{"day", tr("day"), 124, left, Tone::Muted}, [](const Row& row) { return feed::dayText(row.due()); }}};
+            {{"execution date", tr("execution date"), 124, left, Tone::Muted}, [](const Row& row) { return feed::dayText(row.due()); }}};
 }
 
 QVariant ScheduledRows::headerData(int section, Qt::Orientation orientation, int role) const {
@@ -248,7 +248,7 @@ QVariant ScheduledRows::headData(const ScheduledDay& day, int column, int role) 
     switch (role) {
         case Qt::DisplayRole:
         case widgets::GroupRole:
-            return day.due.empty() ? tr("Waits no more") : feed::dayText(day.due);
+            return day.due.empty() ? tr("No longer scheduled") : feed::dayText(day.due);
         case widgets::TailRole:
             return QStringLiteral("%1  ·  %2")
                 .arg(feed::counted(day.payments, tr("1 payment"), tr("%1 payments")), feed::amountsText(day.sums));

@@ -25,18 +25,18 @@ QString SettlementActs::title(base::NodeId bank) const { return feed::nodeTitle(
 QString SettlementActs::stateText(const clearing::Standing& standing) const {
     const auto amount = [&](std::int64_t minor) { return feed::amountText(minor, standing.currency); };
     QStringList lacking, words;
-    for (const auto& [bank, minor] : standing.lacking()) lacking << tr("%1 lacks %2").arg(title(bank), amount(minor));
+    for (const auto& [bank, minor] : standing.lacking()) lacking << tr("%1 is short of %2").arg(title(bank), amount(minor));
     const QString due = amount(clearing::to_pay(standing.due()));
     if (!lacking.empty())
-        words << tr("%1 are due, and %2. Until that is there nobody is paid. Bring in money, give a credit line, or settle with the "
+        words << tr("%1 is due, but %2. No bank is paid until the shortfall is covered. Add funds, grant a credit line, or use the "
                     "guarantee fund.")
                      .arg(due, feed::listed(lacking));
     else if (!standing.due().empty())
-        words << tr("%1 are due, and everybody can pay.").arg(due);
+        words << tr("%1 is due, and every bank can pay.").arg(due);
     else if (!standing.not_yet_due().empty())
-        words << tr("The window is open. It closes by itself at 10:00, 14:00 and 18:00; then what is owed is paid.");
+        words << tr("The window is open. Windows close automatically at 10:00, 14:00 and 18:00, and are then settled.");
     else
-        words << tr("All is settled.");
+        words << tr("Everything is settled.");
     for (const auto& bank : standing.banks)
         if (bank.money_minor && bank.owes_minor > std::max(bank.due_minor, bank.can_pay_minor()))
             words << tr("If the window closed now, %1 would be short of %2.")
@@ -50,20 +50,20 @@ QString SettlementActs::stateText(const clearing::Standing& standing) const {
 
 QString SettlementActs::capText(base::NodeId bank, std::int64_t cap_minor, base::Currency currency) const {
     const QString most = feed::amountText(cap_minor, currency);
-    if (cap_minor == 0) return tr("%1 may owe the others any amount.").arg(title(bank));
+    if (cap_minor == 0) return tr("%1 has no cap.").arg(title(bank));
     if (cap_minor == client::least_cap_minor)
-        return tr("%1 is stopped by the least cap, %2: it can be paid, and sends only what it is owed.").arg(title(bank), most);
-    return tr("%1 may owe the others %2 at most.").arg(title(bank), most);
+        return tr("%1 has the minimum cap of %2. It can receive payments, but can send only as much as it is owed.").arg(title(bank), most);
+    return tr("%1 may owe the other banks at most %2.").arg(title(bank), most);
 }
 
 QString SettlementActs::bankText(const clearing::Standing& standing, const clearing::BankStanding& bank, std::int64_t cap_minor) const {
     const auto amount = [&](std::int64_t minor) { return feed::amountText(minor, standing.currency); };
     QStringList words;
-    if (bank.money_minor) words << tr("Its settlement account stands at %1.").arg(amount(*bank.money_minor));
+    if (bank.money_minor) words << tr("Its settlement account has a balance of %1.").arg(amount(*bank.money_minor));
     if (bank.credit_minor > 0) words << tr("It has a credit line of %1.").arg(amount(bank.credit_minor));
     if (bank.owes_fund_minor > 0) words << tr("It owes the guarantee fund %1.").arg(amount(bank.owes_fund_minor));
     words << capText(bank.bank, cap_minor, standing.currency);
-    if (cap_minor > std::max(bank.can_pay_minor(), client::least_cap_minor)) words << tr("That is more than it can pay.");
+    if (cap_minor > std::max(bank.can_pay_minor(), client::least_cap_minor)) words << tr("The cap exceeds its available funds.");
     return words.join(u' ');
 }
 
@@ -71,23 +71,23 @@ widgets::DialogFrame* SettlementActs::dialog(const QString& heading, const char*
     auto* made = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), heading, m_parent->window());
     made->setObjectName(QLatin1String(name));
     made->setAttribute(Qt::WA_DeleteOnClose);
-    made->setSafeButton(tr("Leave it"));
+    made->setSafeButton(tr("Cancel"));
     return made;
 }
 
 void SettlementActs::setUp() {
     auto* box = dialog(tr("Set up settlement"), "settlementSetUp");
     box->addWords(
-        tr("One bank keeps an account for each of the others, from which they pay what they owe. It stays that bank. From now on each "
-           "payment between banks also counts what they owe each other; no customer's money moves by this."));
+        tr("Select the settlement agent: the bank that keeps a settlement account for each of the others. It cannot be changed later. From "
+           "then on, each interbank payment updates the banks' positions. This step moves no customer money."));
     auto* agent = new QComboBox(box);
     agent->setObjectName(QStringLiteral("settlementAgent"));
-    agent->setAccessibleName(tr("The bank that keeps the accounts"));
+    agent->setAccessibleName(tr("Settlement agent"));
     for (const auto& node : m_context.feed->view().nodes())
         if (!node.coordinator) agent->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
     agent->setCurrentIndex(agent->count() - 1);
     box->body()->addWidget(agent);
-    box->setActButton(tr("Set it up"), false);
+    box->setActButton(tr("Set up"), false);
     connect(box, &widgets::DialogFrame::acted, this, [this, box, agent] {
         client::SettleOrder wanted;
         wanted.action = SettleAction::agent;
@@ -124,7 +124,7 @@ void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& questi
         if (!minor)
             why = feed::localized(minor.error().message);
         else if (*minor < 0 || (*minor == 0 && !bound && !field->text().isEmpty()))
-            why = tr("Write an amount, such as 50000.00");
+            why = tr("Enter an amount, such as 50000.00");
         else if (question.most_minor != 0 && *minor > question.most_minor)
             why = tr("At most %1").arg(feed::amountText(question.most_minor, question.currency));
         if (consequence) consequence->setText(why.isEmpty() ? question.consequence(*minor) : QStringLiteral(" "));
@@ -149,10 +149,9 @@ void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& questi
 }
 
 void SettlementActs::fund(const clearing::Standing& standing, base::NodeId bank) {
-    auto* box = dialog(tr("Bring in money for %1").arg(title(bank)), "settlementFund");
-    box->addWords(tr("It comes from outside to the account that %1 has at %2, and %1 can pay with it what it owes.")
-                      .arg(title(bank), title(standing.agent)));
-    box->setActButton(tr("Bring it in"), false);
+    auto* box = dialog(tr("Add funds for %1").arg(title(bank)), "settlementFund");
+    box->addWords(tr("External funds are credited to the settlement account of %1 at %2.").arg(title(bank), title(standing.agent)));
+    box->setActButton(tr("Add funds"), false);
     const clearing::BankStanding& one = *standing.bank(bank);
     const std::int64_t lacks = one.due_minor - one.money_minor.value_or(0) - one.credit_minor;
     askAmount(box, {SettleAction::fund, bank, standing.currency, std::max<std::int64_t>(lacks, 0)});
@@ -160,26 +159,27 @@ void SettlementActs::fund(const clearing::Standing& standing, base::NodeId bank)
 
 void SettlementActs::credit(const clearing::Standing& standing, base::NodeId bank) {
     auto* box = dialog(tr("Credit line of %1").arg(title(bank)), "settlementCredit");
-    box->addWords(tr("%2 lets the settlement account of %1 go so far below zero. Name what %1 has pledged for it; the audit keeps that.")
+    box->addWords(tr("%2 allows the settlement account of %1 to be overdrawn by this amount. Enter the collateral that %1 has pledged. It "
+                     "is recorded in the audit trail.")
                       .arg(title(bank), title(standing.agent)));
-    box->setActButton(tr("Set the credit line"), false);
+    box->setActButton(tr("Set credit line"), false);
     const clearing::BankStanding one = *standing.bank(bank);
     const std::int64_t proposed = one.lacks_minor() > 0 ? one.due_minor - one.money_minor.value_or(0) : one.credit_minor;
     const auto consequence = [one, currency = standing.currency](std::int64_t minor) {
         clearing::BankStanding then = one;
         then.credit_minor = minor;
-        return then.lacks_minor() > 0 ? tr("It then still lacks %1.").arg(feed::amountText(then.lacks_minor(), currency))
-                                      : tr("It can then pay %1.").arg(feed::amountText(then.can_pay_minor(), currency));
+        return then.lacks_minor() > 0 ? tr("The remaining shortfall will be %1.").arg(feed::amountText(then.lacks_minor(), currency))
+                                      : tr("The bank will be able to pay %1.").arg(feed::amountText(then.can_pay_minor(), currency));
     };
     askAmount(box, {SettleAction::credit, bank, standing.currency, std::max<std::int64_t>(proposed, 0), 0, consequence});
 }
 
 void SettlementActs::guarantee(const clearing::Standing& standing) {
-    auto* box = dialog(tr("Bring money into the guarantee fund"), "settlementGuarantee");
-    box->addWords(tr("The fund pays for a bank that cannot, if you say so when you settle. That bank then owes it the money. It holds %1 "
-                     "at %2; what you bring comes from outside.")
+    auto* box = dialog(tr("Add to the guarantee fund"), "settlementGuarantee");
+    box->addWords(tr("At settlement, you can use the fund to cover a bank's shortfall. The bank then owes that amount to the fund. The "
+                     "fund holds %1 at %2. The amount that you add is external money.")
                       .arg(feed::amountText(standing.guarantee_minor, standing.currency), title(standing.agent)));
-    box->setActButton(tr("Bring it in"), false);
+    box->setActButton(tr("Add funds"), false);
     const std::int64_t lacks = clearing::to_pay(standing.lacking()) - standing.guarantee_minor;
     askAmount(box, {SettleAction::guarantee, {}, standing.currency, std::max<std::int64_t>(lacks, 0)});
 }
@@ -187,7 +187,7 @@ void SettlementActs::guarantee(const clearing::Standing& standing) {
 void SettlementActs::repay(const clearing::Standing& standing, base::NodeId bank) {
     const clearing::BankStanding& one = *standing.bank(bank);
     auto* box = dialog(tr("Repay the guarantee fund"), "settlementRepay");
-    box->addWords(tr("%1 owes the fund %2. It pays from its settlement account, which can give %3.")
+    box->addWords(tr("%1 owes the fund %2. It repays from its settlement account, where %3 is available.")
                       .arg(title(bank), feed::amountText(one.owes_fund_minor, standing.currency),
                            feed::amountText(one.can_pay_minor(), standing.currency)));
     box->setActButton(tr("Repay"), false);
@@ -196,19 +196,18 @@ void SettlementActs::repay(const clearing::Standing& standing, base::NodeId bank
 
 void SettlementActs::cap(const clearing::Standing& standing, base::NodeId bank, std::int64_t cap_minor) {
     auto* box = dialog(tr("Cap of %1").arg(title(bank)), "settlementCap");
-    box->addWords(tr("A payment by which %1 would owe the others more than this is refused. What it already owes stays. 0 stops the bank; "
-                     "an empty field takes the cap away.")
+    box->addWords(tr("A payment is aborted if it would make %1 owe the other banks more than this amount. Existing debts are not affected. "
+                     "Enter 0 to allow no further debt, or leave the field empty to remove the cap.")
                       .arg(title(bank)));
-    box->setActButton(tr("Set the cap"), false);
+    box->setActButton(tr("Set cap"), false);
     const auto consequence = [this, bank, currency = standing.currency](std::int64_t minor) { return capText(bank, minor, currency); };
     askAmount(box, {SettleAction::cap, bank, standing.currency, cap_minor, 0, consequence});
 }
 
 void SettlementActs::closeWindow(const clearing::Standing& standing) {
     auto* box = dialog(tr("Close the window"), "settlementClose");
-    box->addWords(
-        tr("What the banks owe each other now falls due: %1. What customers pay later belongs to the next window. No money moves by this.")
-            .arg(feed::amountText(clearing::to_pay(standing.not_yet_due()), standing.currency)));
+    box->addWords(tr("The current interbank debts of %1 become due. Later payments belong to the next window. This step moves no money.")
+                      .arg(feed::amountText(clearing::to_pay(standing.not_yet_due()), standing.currency)));
     box->setActButton(tr("Close the window"), false);
     connect(box, &widgets::DialogFrame::acted, this, [this, box] {
         client::SettleOrder wanted;
@@ -221,13 +220,12 @@ void SettlementActs::closeWindow(const clearing::Standing& standing) {
 
 void SettlementActs::settle(const clearing::Standing& standing) {
     auto* box = dialog(tr("Settle"), "settlementRun");
-    box->addWords(
-        tr("One payment over all banks, from and to their accounts at %1: all of it happens, or nothing.").arg(title(standing.agent)));
+    box->addWords(tr("Settlement is one atomic payment between the banks' accounts at %1.").arg(title(standing.agent)));
     for (const auto& [bank, minor] : standing.due()) {
         const std::int64_t lacks = standing.bank(bank)->lacks_minor();
         const QString amount = feed::amountText(std::abs(minor), standing.currency);
-        const QString what = minor < 0   ? tr("gets %1").arg(amount)
-                             : lacks > 0 ? tr("pays %1, and lacks %2").arg(amount, feed::amountText(lacks, standing.currency))
+        const QString what = minor < 0   ? tr("receives %1").arg(amount)
+                             : lacks > 0 ? tr("pays %1, shortfall %2").arg(amount, feed::amountText(lacks, standing.currency))
                                          : tr("pays %1").arg(amount);
         box->addConsequence(minor > 0 && lacks > 0 ? theme::Glyph::Damage : theme::Glyph::Check, title(bank), what);
     }
@@ -235,14 +233,14 @@ void SettlementActs::settle(const clearing::Standing& standing) {
     const QString holds = feed::amountText(standing.guarantee_minor, standing.currency);
     QCheckBox* cover = nullptr;
     if (lacks.minor > 0) {
-        const QString refused = tr("As it stands the payment will be refused, and nothing moves.");
+        const QString refused = tr("With this shortfall, the settlement will be aborted and no money will move.");
         if (standing.guarantee_minor >= lacks.minor) {
-            cover =
-                new QCheckBox(tr("The guarantee fund pays %1; it holds %2").arg(feed::amountText(lacks.minor, lacks.currency), holds), box);
+            cover = new QCheckBox(
+                tr("Cover %1 from the guarantee fund, which holds %2").arg(feed::amountText(lacks.minor, lacks.currency), holds), box);
             cover->setObjectName(QStringLiteral("settlementCover"));
             box->body()->addWidget(cover);
             connect(cover, &QCheckBox::toggled, box, [words = box->addWords(refused), refused](bool on) {
-                words->setText(on ? tr("Everybody is paid. Whoever lacked money owes it to the fund.") : refused);
+                words->setText(on ? tr("Every bank is paid. A bank with a shortfall will owe it to the fund.") : refused);
             });
         } else {
             box->addWords(refused + u' ' + tr("The guarantee fund holds only %1.").arg(holds));
@@ -277,28 +275,28 @@ void SettlementActs::tell(const client::SettleOrder& wanted, const client::Settl
     for (const auto& payment : result.payments) {
         const QString amount = feed::amountText(payment.amount.minor, payment.amount.currency);
         if (payment.outcome == events::Outcome::none) {
-            m_context.navigator->say(tr("%1 are not decided yet. The Timeline shows where the payment stands.").arg(amount), true);
+            m_context.navigator->say(tr("The payment of %1 is not decided yet. See the Timeline for its state.").arg(amount), true);
         } else if (payment.outcome == events::Outcome::abort) {
             QStringList who;
             for (const auto& bank : payment.lacking) who << title(bank.bank);
             m_context.navigator->say(who.isEmpty() || payment.covers
-                                         ? tr("Nothing moved: %1").arg(feed::ended(feed::localized(payment.text)))
-                                         : tr("Nothing moved, for %1 cannot pay.").arg(who.join(QStringLiteral(", "))),
+                                         ? tr("No money was moved: %1").arg(feed::ended(feed::localized(payment.text)))
+                                         : tr("No money was moved, because %1 cannot pay.").arg(who.join(QStringLiteral(", "))),
                                      true);
         } else if (payment.covers) {
             continue;  // the settlement follows, and the page says who owes the fund
         } else if (wanted.action == SettleAction::repay) {
-            m_context.navigator->say(tr("The guarantee fund has got %1 back.").arg(amount));
+            m_context.navigator->say(tr("%1 was repaid to the guarantee fund.").arg(amount));
         } else if (wanted.action == SettleAction::close_window) {
-            m_context.navigator->say(tr("Window %1 is closed: %2 are due.").arg(qs(payment.window), amount));
+            m_context.navigator->say(tr("Window %1 is closed, and %2 is due.").arg(qs(payment.window), amount));
         } else if (wanted.action == SettleAction::settle) {
-            m_context.navigator->say(tr("Settled: %1 are paid.").arg(amount));
+            m_context.navigator->say(tr("Settled: %1 was paid.").arg(amount));
         } else {
-            m_context.navigator->say(tr("%1 have come in.").arg(amount));
+            m_context.navigator->say(tr("%1 was added.").arg(amount));
         }
         m_context.selection->selectPayment(payment.xid);
     }
-    if (wanted.action == SettleAction::agent) m_context.navigator->say(tr("From now on it is counted what the banks owe each other."));
+    if (wanted.action == SettleAction::agent) m_context.navigator->say(tr("Interbank settlement is set up."));
     if (wanted.action == SettleAction::cap) m_context.navigator->say(tr("The cap is set."));
     if (wanted.action == SettleAction::credit) m_context.navigator->say(tr("The credit line is set."));
 }

@@ -56,11 +56,11 @@ theme::Glyph signOf(Why why) {
 QString whyKept(Why why) {
     switch (why) {
         case Why::slow:
-            return WaitsModel::tr("is voting");
+            return WaitsModel::tr("voting");
         case Why::in_doubt:
             return WaitsModel::tr("in doubt");
         case Why::waits:
-            return WaitsModel::tr("waits for another lock");
+            return WaitsModel::tr("waiting for another lock");
         case Why::stuck:
             return WaitsModel::tr("stuck");
     }
@@ -162,20 +162,20 @@ int WaitsModel::rowCount(const QModelIndex& parent) const { return parent.isVali
 WaitsModel::Columns WaitsModel::describe() const {
     const auto node = [this](const WaitRow& row) { return feed::nodeTitle(m_context.feed->view(), row.node); };
     const auto account = [](const WaitRow& row) { return qs(events::mask_account(row.account)); };
-    const auto place = [](const WaitRow& row) { return row.place == 0 ? tr("has it") : QString::number(row.place); };
+    const auto place = [](const WaitRow& row) { return row.place == 0 ? tr("holder") : QString::number(row.place); };
     const auto reference = [this](const WaitRow& row) { return referenceOf(row.xid); };
     const auto since = [](const WaitRow& row) { return row.sinceHlc == 0 ? QString() : feed::ageText(row.seenHlc - row.sinceHlc); };
     const auto remark = [this](const WaitRow& row) {
-        if (row.place > 0) return row.behind.empty() ? tr("let go this moment") : tr("behind %1").arg(referenceOf(row.behind));
-        const QString wait = feed::counted(row.waiters, tr("1 waits"), tr("%1 wait"));
+        if (row.place > 0) return row.behind.empty() ? tr("just released") : tr("behind %1").arg(referenceOf(row.behind));
+        const QString wait = feed::counted(row.waiters, tr("1 waiting"), tr("%1 waiting"));
         return tr("%1; %2", "why a payment keeps a lock; how many wait for it").arg(whyKept(row.why), wait);
     };
     return {{{"node", {}, 32}, node},
             {{"account", tr("account"), 104, Qt::AlignLeft, Tone::Mono}, account},
-            {{"place", tr("in line"), 58, Qt::AlignRight}, place},
+            {{"place", tr("position"), 58, Qt::AlignRight}, place},
             {{"reference", tr("payment"), 108, Qt::AlignLeft, Tone::Reference}, reference},
-            {{"age", tr("for"), 70, Qt::AlignRight, Tone::Muted}, since},
-            {{"remark", tr("why"), -1}, remark}};
+            {{"age", tr("duration"), 70, Qt::AlignRight, Tone::Muted}, since},
+            {{"remark", tr("cause"), -1}, remark}};
 }
 
 QVariant WaitsModel::headerData(int section, Qt::Orientation orientation, int role) const {

@@ -20,7 +20,7 @@ using feed::qs;
 
 WaitsPane::WaitsPane(const feed::Context& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_model(new WaitsModel(context, this)) {
-    m_table = new widgets::DataTable("waitsTable", tr("Who waits for a lock"), m_model, this);
+    m_table = new widgets::DataTable("waitsTable", tr("Lock waits"), m_model, this);
     m_table->setStretchMinimum(96);
     m_table->setGivingWay({WaitsModel::Account, WaitsModel::Since});
     m_table->setItemDelegateForColumn(WaitsModel::Node, new widgets::PlateDelegate(m_table));
@@ -85,12 +85,14 @@ void WaitsPane::showEmpty() {
     const feed::Feed& feed = *m_context.feed;
     m_empty->setVisible(m_model->rowCount() == 0);
     if (!m_model->canBeKnown())
-        m_empty->setText(tr("Who waited then is not known."), tr("No log keeps who waits for a lock."), theme::Glyph::Undetermined);
+        m_empty->setText(tr("Lock waits at that time are unknown."), tr("Lock waits are not recorded in the logs."),
+                         theme::Glyph::Undetermined);
     else if (feed.partly())
         m_empty->setText(feed.notKnown(), {}, theme::Glyph::Undetermined);
     else
-        m_empty->setText(tr("Nobody waits for a lock."),
-                         tr("A payment waits while others have on hold what it needs, and is refused if that takes too long."));
+        m_empty->setText(
+            tr("No payment is waiting for a lock."),
+            tr("A payment waits if other payments have the funds that it needs on hold. It is aborted if the wait times out."));
 }
 
 void WaitsPane::showPicture() {
@@ -139,7 +141,7 @@ ChainLink WaitsPane::linkIn(const view::LockQueue& queue, int link) const {
     const view::LockHolder* head = queue.head();
     if (!head || link > 0) {
         const view::LockWaiter& waiter = queue.waiters[static_cast<std::size_t>(head ? link - 1 : link)];
-        return {m_model->referenceOf(waiter.xid), tr("waits %1").arg(age(waiter.since_hlc)), theme::Glyph::None};
+        return {m_model->referenceOf(waiter.xid), tr("waiting for %1").arg(age(waiter.since_hlc)), theme::Glyph::None};
     }
     // Who has this lock may wait for another one: there the chain goes on.
     const auto ahead = m_pictured->heads.find(head->xid);

@@ -16,7 +16,7 @@ WhoseAccounts::WhoseAccounts(AccountsModel* accounts, widgets::DataTable* table,
       m_elsewhere(new widgets::EmptyState(table->viewport())),
       m_other(m_elsewhere->setAction(tr("Show them"))) {
     setObjectName(QStringLiteral("accounts.whose"));
-    setAccessibleName(tr("Accounts of customers, or the banks' own"));
+    setAccessibleName(tr("Customer accounts or the banks' own accounts"));
     setToolTip(tr("Banks keep accounts of their own for fees, cards, clearing and settlement"));
     m_elsewhere->followParent(8, 120);
     m_elsewhere->hide();
@@ -41,9 +41,9 @@ void WhoseAccounts::count() {
     m_elsewhere->setVisible(m_accounts->rowCount() == 0 && m_accounts->sums().accounts > 0);
     m_other->setVisible(others > 0);
     if (others == 0) return m_elsewhere->setText(tr("No account matches."), {});
-    m_elsewhere->setText(banks ? tr("None of the banks' own accounts matches.") : tr("No customer's account matches."),
-                         (banks ? tr("Found among the customers' accounts: %1.") : tr("Found among the banks' own accounts: %1."))
-                             .arg(feed::countText(others)));
+    m_elsewhere->setText(
+        banks ? tr("None of the banks' own accounts matches.") : tr("No customer account matches."),
+        (banks ? tr("Matching customer accounts: %1.") : tr("Matching accounts of the banks: %1.")).arg(feed::countText(others)));
 }
 
 }  // namespace indoubt::console::money
