@@ -24,8 +24,8 @@ base::Result<> notify_desktop(const Message& message) {
     const int error = sd_bus_open_user(&opened);
     const std::unique_ptr<sd_bus, CloseBus> bus(opened);
     if (error < 0)
-        return base::failed_precondition(msg(
-            "desktop: there is no session bus (%1); the cluster has to run in the session of whoever is to see it", std::strerror(-error)));
+        return base::failed_precondition(
+            msg("desktop: no session bus (%1); run the cluster in the recipient's desktop session", std::strerror(-error)));
     sd_bus_message* made = nullptr;
     sd_bus_error said = SD_BUS_ERROR_NULL;
     int done = sd_bus_message_new_method_call(bus.get(), &made, "org.freedesktop.Notifications", "/org/freedesktop/Notifications",
@@ -39,7 +39,7 @@ base::Result<> notify_desktop(const Message& message) {
     if (done >= 0) done = sd_bus_call(bus.get(), made, desktop_most_us, &said, nullptr);
     const std::string why = said.message ? said.message : done < 0 ? std::strerror(-done) : "";
     sd_bus_error_free(&said);
-    if (done < 0) return base::unavailable(msg("desktop: nobody shows notifications (%1)", why));
+    if (done < 0) return base::unavailable(msg("desktop: no notification service is available (%1)", why));
     return base::Ok{};
 }
 

@@ -77,8 +77,7 @@ bool write_all(int socket, std::string_view text, MailClock::time_point until, c
 base::Result<> mail(const std::vector<std::string>& to, const Message& message, const std::atomic<bool>& stop) {
     const std::string program = find_sendmail();
     if (program.empty())
-        return base::failed_precondition(
-            msg("mail: this system has no program sendmail; install a mail server, such as the package msmtp-mta"));
+        return base::failed_precondition(msg("mail: sendmail not found; install a mail transfer agent, such as the package msmtp-mta"));
     int ends[2];
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return base::unavailable(msg("mail: %1", std::strerror(errno)));
     const pid_t child = start(program, ends[1]);
@@ -86,21 +85,21 @@ base::Result<> mail(const std::vector<std::string>& to, const Message& message, 
     const auto until = MailClock::now() + std::chrono::seconds(answer_most_s);
     const bool written = child > 0 && write_all(ends[0], as_mail(message, to), until, stop);
     ::close(ends[0]);
-    if (child <= 0) return base::unavailable(msg("mail: %1 cannot be started", program));
+    if (child <= 0) return base::unavailable(msg("mail: cannot start %1", program));
     int status = 0;
     while (::waitpid(child, &status, WNOHANG) == 0) {
         if (stop || MailClock::now() > until) {
             ::kill(child, SIGKILL);
             ::waitpid(child, &status, 0);
             if (stop) return base::unavailable(msg("mail: the cluster is stopping"));
-            return base::unavailable(msg("mail: %1 had not taken it after %2 seconds", program, answer_most_s));
+            return base::unavailable(msg("mail: %1 timed out after %2 seconds", program, answer_most_s));
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
-        return base::unavailable(WIFEXITED(status) ? msg("mail: %1 refused it with exit code %2", program, WEXITSTATUS(status))
-                                                   : msg("mail: %1 was ended by a signal", program));
-    if (!written) return base::unavailable(msg("mail: %1 did not read it whole", program));
+        return base::unavailable(WIFEXITED(status) ? msg("mail: %1 failed with exit code %2", program, WEXITSTATUS(status))
+                                                   : msg("mail: %1 was terminated by a signal", program));
+    if (!written) return base::unavailable(msg("mail: %1 did not read the complete message", program));
     return base::Ok{};
 }
 

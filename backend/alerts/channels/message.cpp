@@ -46,14 +46,14 @@ std::string header(std::string_view text) {
 }  // namespace
 
 std::string title(const Message& message) {
-    if (message.test) return "Indoubt: a test";
-    return "Indoubt: " + message.alert.rule + (message.alert.firing ? "" : " is over");
+    if (message.test) return "Indoubt: test notification";
+    return "Indoubt: " + message.alert.rule + (message.alert.firing ? "" : " (resolved)");
 }
 
 std::string body(const Message& message) {
     if (message.test) return message.alert.text.english() + "\nCluster: " + message.cluster + "\n";
     std::string text =
-        message.alert.text.english() + "\n" + (message.alert.firing ? "Since: " : "It had begun: ") + utc(message.alert.since_ns) + "\n";
+        message.alert.text.english() + "\n" + (message.alert.firing ? "Since: " : "Started: ") + utc(message.alert.since_ns) + "\n";
     if (!message.alert.filter.empty()) text += "Payments: " + message.alert.filter + "\n";
     return text + "Cluster: " + message.cluster + "\n";
 }

@@ -30,10 +30,10 @@ base::Result<Place> place_of(const std::string& listen) {
             place.port = -1;
     }
     if (place.port < 0 || place.port > 65535)
-        return base::invalid_argument(base::verbatim("metrics: \"" + listen + "\" is no address; write 127.0.0.1:PORT"));
+        return base::invalid_argument(base::verbatim("metrics: \"" + listen + "\" is not a valid address; use 127.0.0.1:PORT"));
     if (place.host != "127.0.0.1" && place.host != "localhost" && place.host != "[::1]")
         return base::invalid_argument(
-            base::verbatim("metrics: only loopback is served (127.0.0.1, localhost or [::1]), not " + place.host));
+            base::verbatim("metrics: the host must be a loopback address (127.0.0.1, localhost or [::1]), not " + place.host));
     if (place.host == "[::1]") place.host = "::1";
     return place;
 }
@@ -73,7 +73,7 @@ base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::str
         if (is_token(request.get_header_value("Authorization"), token)) return httplib::Server::HandlerResponse::Unhandled;
         response.status = 401;
         response.set_header("WWW-Authenticate", "Bearer");
-        response.set_content("this needs the header Authorization: Bearer TOKEN, with the token of the cluster\n", "text/plain");
+        response.set_content("authentication required: send the cluster's token in the header Authorization: Bearer TOKEN\n", "text/plain");
         return httplib::Server::HandlerResponse::Handled;
     });
     server.Get("/metrics", [render = std::move(render)](const httplib::Request&, httplib::Response& response) {
@@ -82,7 +82,7 @@ base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::str
     int port = place->port;
     const bool bound =
         port == 0 ? (port = server.bind_to_any_port(place->host.c_str())) > 0 : server.bind_to_port(place->host.c_str(), port);
-    if (!bound) return base::failed_precondition(base::verbatim("metrics: " + listen + " cannot be listened on; it may be in use"));
+    if (!bound) return base::failed_precondition(base::verbatim("metrics: cannot listen on " + listen + "; the address may be in use"));
     made->m_parts->address = listen.substr(0, listen.rfind(':') + 1) + std::to_string(port);
     made->m_parts->thread = std::thread([&server] { server.listen_after_bind(); });
     while (!server.is_running()) std::this_thread::yield();  // an earlier stop() would have no effect

@@ -54,11 +54,11 @@ base::Result<> Notifier::send(rules::ChannelKind channel, const Message& message
             return notify_desktop(message);
         case rules::ChannelKind::webhook:
             if (settings.webhook.empty())
-                return base::failed_precondition(msg("webhook: no address is set; `indoubtctl channel set --webhook` sets one"));
+                return base::failed_precondition(msg("webhook: no URL is configured; set one with `indoubtctl channel set --webhook`"));
             return post(settings.webhook, message, m_stopping);
         case rules::ChannelKind::mail:
             if (settings.mail.empty())
-                return base::failed_precondition(msg("mail: no address is set; `indoubtctl channel set --mail` sets some"));
+                return base::failed_precondition(msg("mail: no recipient is configured; set one with `indoubtctl channel set --mail`"));
             return mail(settings.mail, message, m_stopping);
     }
     return base::Ok{};
@@ -72,17 +72,18 @@ base::Result<Text> Notifier::test(rules::ChannelKind channel, const Message& mes
     }
     if (settings.off && channel != rules::ChannelKind::window)
         return base::failed_precondition(
-            msg("this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out"));
+            msg("notifications are disabled because this cluster was restored from a backup; enable them with `indoubtctl channel set "
+                "--enable`"));
     if (auto sent = send(channel, message, settings); !sent) return sent.error();
     switch (channel) {
         case rules::ChannelKind::window:
-            return msg("it stands in every window now, and in `indoubtctl alerts`, for some seconds");
+            return msg("the test alert is shown for a few seconds in every console and in `indoubtctl alerts`");
         case rules::ChannelKind::desktop:
-            return msg("the desktop has shown it");
+            return msg("the desktop notification was shown");
         case rules::ChannelKind::webhook:
-            return msg("the server at the webhook's address has taken it");
+            return msg("the webhook accepted the notification");
         case rules::ChannelKind::mail:
-            return msg("this system's mail program has taken it; whether it arrives shows the mailbox");
+            return msg("sendmail accepted the message; check the mailbox to confirm delivery");
     }
     return Text();
 }
@@ -115,7 +116,7 @@ void Notifier::send_due(rules::ChannelKind channel) {
 
 void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool settings_changed) {
     const std::string& rule = job.message.alert.rule;
-    m_trouble[channel] = sent ? Text() : msg("\"%1\" did not reach anybody. %2", rule, sent.error().message);
+    m_trouble[channel] = sent ? Text() : msg("The notification for \"%1\" was not delivered. %2", rule, sent.error().message);
     Jobs& jobs = m_waiting[channel];
     const auto known = jobs.find(rule);
     const bool newest = known != jobs.end() && known->second.number == job.number;  // false if a newer message has replaced it

@@ -35,7 +35,7 @@ base::Result<> post(const std::string& address, const Message& message, const st
     static std::once_flag once;
     std::call_once(once, [] { curl_global_init(CURL_GLOBAL_DEFAULT); });
     const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(), &curl_easy_cleanup);
-    if (!curl) return base::Error{base::ErrorCode::internal, msg("webhook: the library for HTTP does not start")};
+    if (!curl) return base::Error{base::ErrorCode::internal, msg("webhook: cannot initialise the HTTP library")};
     const std::string json = as_json(message);
     const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(curl_slist_append(nullptr, "Content-Type: application/json"),
                                                                               &curl_slist_free_all);
@@ -59,7 +59,7 @@ base::Result<> post(const std::string& address, const Message& message, const st
         return base::unavailable(msg("webhook: %1", curl_easy_strerror(done)));  // without the address: it may hold a secret
     long status = 0;
     curl_easy_getinfo(curl.get(), CURLINFO_RESPONSE_CODE, &status);
-    if (status < 200 || status > 299) return base::unavailable(msg("webhook: the server answered %1, which is no success", status));
+    if (status < 200 || status > 299) return base::unavailable(msg("webhook: the server returned HTTP status %1", status));
     return base::Ok{};
 }
 

@@ -15,7 +15,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 constexpr const char* off_key = "ways_off";
 
-base::Error damaged(const Text& why) { return base::data_loss(msg("%1 cannot be read: %2", book_file, why)); }
+base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %1: %2", book_file, why)); }
 
 Json to_json(const Rule& rule) {
     Json notify_via = Json::array();
@@ -38,8 +38,8 @@ base::Result<Book> book_of(const Json& json) {
     const int format = json.at("format").get<int>();
     if (format > book_format)
         return base::failed_precondition(
-            msg("%1 was written by a newer version of Indoubt (format %2; this one reads %3); start that version", book_file, format,
-                book_format),
+            msg("%1 was written by a newer version of Indoubt (format %2; this version reads format %3); use the newer version", book_file,
+                format, book_format),
             base::ReasonCode::data_too_new);
     Book book;
     for (const auto& one : json.at("rules")) {
@@ -91,7 +91,7 @@ base::Result<> set(Book& book, Rule rule) {
         return base::Ok{};
     }
     if (book.rules.size() >= rules_max)
-        return base::Error{base::ErrorCode::resource_exhausted, msg("there are %1 rules already; remove one first", rules_max)};
+        return base::Error{base::ErrorCode::resource_exhausted, msg("the limit of %1 alert rules is reached; remove one first", rules_max)};
     book.rules.insert(place, std::move(rule));
     return base::Ok{};
 }

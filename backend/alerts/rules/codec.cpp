@@ -17,7 +17,7 @@ base::Result<Rule> from_message(const v1::AlertRule& message) {
     Rule rule{message.name(), message.filter(), message.when(), message.within_s(), {}};
     for (const auto& name : message.ring()) {
         const auto channel = channel_of(name);
-        if (!channel) return base::invalid_argument(msg("ring: %1", channel.error().message));
+        if (!channel) return base::invalid_argument(msg("notify: %1", channel.error().message));
         rule.notify_via.push_back(*channel);
     }
     return rule;
@@ -54,7 +54,7 @@ base::Result<ChannelsChange> channels_change(const v1::SetRuleRequest& request) 
         else if (field == "off")
             change.off = channels.off;
         else
-            return base::invalid_argument(msg("changes: \"%1\" is none of webhook, mail and off", field));
+            return base::invalid_argument(msg("changes: \"%1\" is not one of webhook, mail and off", field));
     }
     return change;
 }

@@ -43,7 +43,7 @@ void Gauge::Sums::add(const Sums& other, int sign) {
 Gauge::Gauge(const Rule& rule, std::int64_t from_ns)
     : m_rule(rule), m_limit(read_limit(rule.when).value()), m_from(from_ns / ns_of_second), m_judged(m_from - 1) {
     auto filter = view::Filter::parse(rule.filter);
-    INDOUBT_CHECK(filter.ok(), "a rule that was not looked at");
+    INDOUBT_CHECK(filter.ok(), "the alert rule was not validated");
     m_filter = std::move(filter).value();
 }
 
@@ -166,29 +166,29 @@ Text Gauge::reading() const {
     const bool none = m_span.payments == 0;
     switch (m_limit.measure) {
         case Measure::refused:
-            if (none) return msg("no payment ended within %1", span);
-            return m_span.away == 0 ? msg("%1 % of %2 payments were refused within %3", share, payments, span)
-                                    : msg("%1 % of %2 payments were refused within %3, %4 of them before they began", share, payments, span,
-                                          count_text(m_span.away));
+            if (none) return msg("no payments finished within %1", span);
+            return m_span.away == 0 ? msg("%1 % of %2 payments were aborted within %3", share, payments, span)
+                                    : msg("%1 % of %2 payments were aborted or rejected within %3 (%4 rejected on submission)", share,
+                                          payments, span, count_text(m_span.away));
         case Measure::took:
-            if (none) return msg("nothing was paid within %1", span);
+            if (none) return msg("no payments committed within %1", span);
             return msg("%1 % of %2 payments took longer than %3 within %4", share, payments, more_than_text(m_limit), span);
         case Measure::age: {
-            if (m_open.empty()) return msg("no payment is open");
+            if (m_open.empty()) return msg("no open payments");
             const Text age = base::duration_text((m_judged + 1 - m_open.begin()->first / ns_of_second) * ns_of_second);
-            return msg("the oldest open payment began %1 ago", age);
+            return msg("the oldest open payment started %1 ago", age);
         }
         case Measure::amount:
             return msg("%1 in %2 payments within %3", base::wide_sum_text(m_span.money, m_limit.currency), payments, span);
         case Measure::count:
-            return msg("%1 payments ended within %2", payments, span);
+            return msg("%1 payments finished within %2", payments, span);
     }
     return {};
 }
 
 // This text is logged and is shown for as long as the alert fires, so it contains no age, which would be wrong a second later.
 Text Gauge::firing_reason() const {
-    return m_limit.measure == Measure::age ? msg("a payment is open for longer than %1", more_than_text(m_limit)) : reading();
+    return m_limit.measure == Measure::age ? msg("a payment has been open for more than %1", more_than_text(m_limit)) : reading();
 }
 
 void Gauge::judge(std::int64_t now, const Tell& tell) {

@@ -75,7 +75,7 @@ std::string_view word(ChannelKind channel) { return channels[static_cast<std::si
 base::Result<ChannelKind> channel_of(std::string_view text) {
     const auto* found = std::find(std::begin(channels), std::end(channels), trimmed(text));
     if (found == std::end(channels))
-        return base::invalid_argument(msg("\"%1\" is no way to ring; there are window, desktop, webhook and mail", text));
+        return base::invalid_argument(msg("unknown notification channel \"%1\"; use window, desktop, webhook or mail", text));
     return static_cast<ChannelKind>(found - std::begin(channels));
 }
 
@@ -100,26 +100,26 @@ base::Result<Limit> read_limit(std::string_view text) {
     const std::string_view name = trimmed(text.substr(0, sign));
     const auto* measure = std::find(std::begin(measures), std::end(measures), name);
     if (sign == text.npos || measure == std::end(measures))
-        return wrong_limit(text, msg("is no limit; write refused>20%, took>2s, age>10m, amount>100000 EUR or count>1000"));
+        return wrong_limit(text, msg("is not a valid condition; examples: refused>20%, took>2s, age>10m, amount>100000 EUR, count>1000"));
     const std::string_view value = trimmed(text.substr(sign + 1));
     Limit limit{static_cast<Measure>(measure - std::begin(measures)), 0, {}};
     switch (limit.measure) {
         case Measure::refused: {
             const auto share = value.ends_with('%') ? read_hundredths(trimmed(value.substr(0, value.size() - 1))) : std::nullopt;
-            if (!share || *share >= 100 * percent) return wrong_limit(text, msg("needs a share below 100 %: refused>20%"));
+            if (!share || *share >= 100 * percent) return wrong_limit(text, msg("requires a percentage below 100, such as refused>20%"));
             limit.more_than = *share;
             return limit;
         }
         case Measure::took:
         case Measure::age: {
             const auto ns = view::written_duration_ns(value);
-            if (!ns || *ns < 1'000'000) return wrong_limit(text, msg("needs a time with its unit: 500ms, 2s, 10m or 1h"));
+            if (!ns || *ns < 1'000'000) return wrong_limit(text, msg("requires a duration with a unit, such as 500ms, 2s, 10m or 1h"));
             limit.more_than = *ns / 1'000'000 * 1'000'000;
             return limit;
         }
         case Measure::amount: {
             const auto amount = view::written_money(value);
-            if (!amount) return wrong_limit(text, msg("needs an amount of money: %1", amount.error().message));
+            if (!amount) return wrong_limit(text, msg("requires an amount: %1", amount.error().message));
             limit.more_than = amount->minor;
             limit.currency = amount->currency;
             return limit;
@@ -129,32 +129,32 @@ base::Result<Limit> read_limit(std::string_view text) {
     }
     const auto read = std::from_chars(value.data(), value.data() + value.size(), limit.more_than);
     if (read.ec != std::errc() || read.ptr != value.data() + value.size() || limit.more_than < 0)
-        return wrong_limit(text, msg("needs a whole number: count>1000"));
+        return wrong_limit(text, msg("requires an integer, such as count>1000"));
     return limit;
 }
 
 base::Result<Rule> valid(Rule rule) {
     rule.name = trimmed(rule.name);
-    if (rule.name.empty()) return base::invalid_argument(msg("name: a rule needs one, such as \"many refusals\""));
+    if (rule.name.empty()) return base::invalid_argument(msg("name: a name is required, such as \"High abort rate\""));
     if (rule.name.size() > name_bytes_max)
-        return base::invalid_argument(msg("name: has %1 bytes, at most %2 are allowed", rule.name.size(), name_bytes_max));
-    if (!one_line(rule.name)) return base::invalid_argument(msg("name: has to be one line of text"));
+        return base::invalid_argument(msg("name: too long (%1 bytes, maximum %2)", rule.name.size(), name_bytes_max));
+    if (!one_line(rule.name)) return base::invalid_argument(msg("name: must be a single line"));
     view::Filter filter;
     view::FilterError error;
     if (!view::Filter::parse(rule.filter, filter, error)) return base::invalid_argument(msg("filter: %1", error.message));
-    if (filter.needs_events()) return base::invalid_argument(msg("filter: asks for events, and a rule counts payments"));
+    if (filter.needs_events()) return base::invalid_argument(msg("filter: an alert rule matches payments, so event terms are not allowed"));
     if (const std::string term = view::passing_term(filter); !term.empty())
         return base::invalid_argument(
-            msg("filter: \"%1\" depends on when or by whom it is asked; for how long is what a limit says: age>10m", term));
+            msg("filter: \"%1\" depends on the current time or user; to alert on a duration, use a condition such as age>10m", term));
     rule.filter = filter.to_text();
-    if (rule.filter.size() > filter_bytes_max) return base::invalid_argument(msg("filter: has more than %1 bytes", filter_bytes_max));
-    if (!one_line(rule.filter)) return base::invalid_argument(msg("filter: has to be one line of text"));
+    if (rule.filter.size() > filter_bytes_max) return base::invalid_argument(msg("filter: too long (maximum %1 bytes)", filter_bytes_max));
+    if (!one_line(rule.filter)) return base::invalid_argument(msg("filter: must be a single line"));
     auto limit = read_limit(rule.when);
     if (!limit) return limit.error();
     rule.when = limit->text();
     if (rule.within_s == 0) rule.within_s = Rule{}.within_s;
     if (rule.within_s < within_s_least || rule.within_s > within_s_most)
-        return base::invalid_argument(msg("within: a rule looks at 10 seconds to 24 hours, not at %1 seconds", rule.within_s));
+        return base::invalid_argument(msg("within: must be between 10 seconds and 24 hours, not %1 seconds", rule.within_s));
     std::sort(rule.notify_via.begin(), rule.notify_via.end());
     rule.notify_via.erase(std::unique(rule.notify_via.begin(), rule.notify_via.end()), rule.notify_via.end());
     std::erase(rule.notify_via, ChannelKind::window);
@@ -182,14 +182,14 @@ base::Result<ChannelSettings> valid(ChannelSettings settings) {
     const bool http = settings.webhook.starts_with("http://") || settings.webhook.starts_with("https://");
     const bool clean = std::all_of(settings.webhook.begin(), settings.webhook.end(), [](char c) { return c > 0x20 && c < 0x7f; });
     if (!settings.webhook.empty() && (!http || !clean || settings.webhook.size() > 2000))
-        return base::invalid_argument(msg("webhook: needs an address that begins with http:// or https://, without blanks"));
+        return base::invalid_argument(msg("webhook: the URL must start with http:// or https:// and contain no spaces"));
     for (std::string& address : settings.mail) {
         address = trimmed(address);
         if (!is_mail_address(address))
-            return base::invalid_argument(msg("mail: \"%1\" is no address; write one like ops@example.org", address));
+            return base::invalid_argument(msg("mail: \"%1\" is not a valid address; example: ops@example.org", address));
     }
     if (settings.mail.size() > 20)
-        return base::invalid_argument(msg("mail: at most 20 addresses are kept; use a list at your mail server"));
+        return base::invalid_argument(msg("mail: at most 20 recipients are allowed; use a mailing list for more"));
     return settings;
 }
 

@@ -17,8 +17,8 @@ bool stands_for(const Rule& kept, const Rule& offered) {
 }  // namespace
 
 std::vector<Rule> suggested() {
-    return {{translatable("Many refusals"), {}, "refused>20%", 300, {}},
-            {translatable("Open for long"), {}, "age>2m", 300, {}},  // in doubt, not delivered or waiting
+    return {{translatable("High abort rate"), {}, "refused>20%", 300, {}},
+            {translatable("Long-running payment"), {}, "age>2m", 300, {}},  // in doubt, not delivered or waiting
             {translatable("Slow payments"), {}, "took>2s", 300, {}}};
 }
 
