@@ -245,11 +245,14 @@ class FeedInvariantsTest : public QObject {
         tests::Surroundings around;
         QWidget window;
         feed::InvariantsBadge badge(around.context(), &told, &window);
-        QCOMPARE(badge.accessibleName(), QStringLiteral("4 invariants hold, 3 as far as traced, 12 not exercised"));
+        const QString summary = QStringLiteral("No violations (7 checks apply, 3 of them partly traced)");
+        QCOMPARE(badge.text(), QStringLiteral("No violations"));
+        QCOMPARE(badge.accessibleName(), summary);
+        QCOMPARE(feed::noViolationsText({}), QStringLiteral("Invariants not checked"));
         badge.openSheet();
         QStringList said;
         for (const auto* label : window.findChild<feed::InvariantsSheet*>()->findChildren<QLabel*>()) said << label->text();
-        QVERIFY2(said.contains(QStringLiteral("4 of 25 invariants hold, 3 as far as traced, 12 not exercised")), qPrintable(said.join(u'|')));
+        QVERIFY2(said.contains(summary), qPrintable(said.join(u'|')));
     }
 
     void every_payment_is_judged_or_counted_though_old_events_are_folded_away() {

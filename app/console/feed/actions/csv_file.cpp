@@ -31,7 +31,7 @@ struct Saved {
 
 Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClient* client, Saving& saving) {
     QSaveFile file(path);
-    const auto unwritten = [&] { return Saved{CsvFile::tr("%1 could not be written: %2").arg(path, file.errorString()), {}}; };
+    const auto unwritten = [&] { return Saved{CsvFile::tr("Cannot write %1: %2").arg(path, file.errorString()), {}}; };
     if (!file.open(QIODevice::WriteOnly)) return unwritten();
     bool written = true;
     const auto line = [&](const view::CsvCells& cells) {
@@ -46,7 +46,7 @@ Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClien
         ++saving.rows;
     });
     if (!written) return unwritten();
-    if (saving.stop.stop_requested()) return {CsvFile::tr("Stopped: nothing was saved."), {}};
+    if (saving.stop.stop_requested()) return {CsvFile::tr("Export cancelled. No file was saved."), {}};
     if (!missing) return {CsvFile::tr("Not saved. %1").arg(errorText(missing.error())), {}};
     if (!file.commit()) return unwritten();
     return {{}, *missing};
@@ -57,7 +57,7 @@ QProgressDialog* showSaving(QWidget* parent, const std::shared_ptr<Saving>& savi
     const auto words = [saving] { return counted(saving->rows.load(), CsvFile::tr("1 row written"), CsvFile::tr("%1 rows written")); };
     auto* window = new QProgressDialog(words(), CsvFile::tr("Stop"), 0, 0, parent);
     window->setObjectName(QStringLiteral("savingCsv"));
-    window->setWindowTitle(widgets::titleText(CsvFile::tr("Saving the table")));
+    window->setWindowTitle(widgets::titleText(CsvFile::tr("Exporting")));
     QObject::connect(window, &QProgressDialog::canceled, window, [saving] { saving->stop.request_stop(); });
     QObject::connect(window, &QObject::destroyed, [saving] { saving->stop.request_stop(); });  // the window it belongs to goes
     auto* again = new QTimer(window);
@@ -104,7 +104,7 @@ void saveCsv(const Context& context, QWidget* parent, const QString& path, const
 
 void askToSaveCsv(const Context& context, QWidget* parent, const QString& title, const QString& name,
                   const std::function<CsvTable()>& table) {
-    auto* dialog = new widgets::ExportDialog(title, name, {{CsvFile::tr("Table for spreadsheets, CSV"), QStringLiteral("csv")}}, parent);
+    auto* dialog = new widgets::ExportDialog(title, name, {{CsvFile::tr("CSV file"), QStringLiteral("csv")}}, parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(dialog, &widgets::ExportDialog::chosen, parent,
                      [context, parent, table](const QString& path) { saveCsv(context, parent, path, table()); });

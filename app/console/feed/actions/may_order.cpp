@@ -16,12 +16,12 @@ struct Orders {
 }  // namespace
 
 QString whyNoAnswer(const Context& context) {
-    if (!context.executor->hasClient()) return Orders::tr("No cluster answers");
-    return context.feed->outOfTouch() ? Orders::tr("No contact with the cluster") : QString();
+    if (!context.executor->hasClient()) return Orders::tr("Not connected to a cluster");
+    return context.feed->outOfTouch() ? Orders::tr("The cluster is not responding") : QString();
 }
 
 QString whyNoOrder(const Context& context, Right right) {
-    if (context.feed->isPast()) return Orders::tr("This is the past, read only");
+    if (context.feed->isPast()) return Orders::tr("History is read-only");
     const QString silent = whyNoAnswer(context);
     return silent.isEmpty() ? context.session->whyNot(right) : silent;
 }

@@ -70,8 +70,8 @@ QString listedElsewhere(const Context& context, const QString& filter) {
     if (also.payments == 0) return {};
     QStringList causes;
     for (const std::string& place : also.listed) causes << term + qs(place);
-    return counted(also.payments, CauseFilter::tr("1 payment waits for it, too. It is listed under what else keeps it: %1."),
-                   CauseFilter::tr("%1 payments wait for it, too. They are listed under what else keeps them: %2."))
+    return counted(also.payments, CauseFilter::tr("1 payment is also waiting for it, and is listed under another cause: %1."),
+                   CauseFilter::tr("%1 payments are also waiting for it, and are listed under other causes: %2."))
         .arg(causes.join(QStringLiteral(", ")));
 }
 

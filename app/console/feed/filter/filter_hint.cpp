@@ -64,7 +64,7 @@ void FilterHint::countEvents(const view::Filter& filter) {
 
 void FilterHint::take(const view::FilterRemoval& most) {
     if (most.matches == 0) return;
-    m_words = QCoreApplication::translate("Filter", "%1 removes most: without it %2 match.").arg(qs(most.term), countText(most.matches));
+    m_words = QCoreApplication::translate("Filter", "Remove %1 to get the most matches (%2).").arg(qs(most.term), countText(most.matches));
     emit changed();
 }
 

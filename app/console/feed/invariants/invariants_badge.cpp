@@ -9,12 +9,13 @@
 
 namespace indoubt::console::feed {
 
-QString restText(const checks::Summary& summary) {
-    QStringList parts;
-    if (summary.in_part > 0) parts << InvariantsBadge::tr("%1 as far as traced").arg(summary.in_part);
-    if (summary.not_traced > 0) parts << InvariantsBadge::tr("%1 not traced").arg(summary.not_traced);
-    if (summary.not_exercised > 0) parts << InvariantsBadge::tr("%1 not exercised").arg(summary.not_exercised);
-    return listed(parts);
+QString noViolationsText(const checks::Summary& summary) {
+    const int applied = summary.holds + summary.in_part;
+    if (applied == 0) return InvariantsBadge::tr("Invariants not checked");
+    QStringList parts{counted(static_cast<std::uint64_t>(applied), InvariantsBadge::tr("1 check applies"), InvariantsBadge::tr("%1 checks apply"))};
+    if (summary.in_part > 0) parts << InvariantsBadge::tr("%1 of them partly traced").arg(summary.in_part);
+    if (summary.not_traced > 0) parts << InvariantsBadge::tr("%1 more not traced").arg(summary.not_traced);
+    return InvariantsBadge::tr("No violations (%1)").arg(listed(parts));
 }
 
 InvariantsBadge::InvariantsBadge(const Context& context, Invariants* invariants, QWidget* parent)
@@ -44,23 +45,20 @@ void InvariantsBadge::tell() {
     if (verdict.broken()) {
         const QString name = invariantName(summary.first.name);
         setGlyph(theme::Glyph::Blocked);
-        setText(dated(tr("Broken: %1").arg(name)));
+        setText(dated(tr("Violated: %1").arg(name)));
         setTail(summary.broken > 1 && !m_short ? tr("and %1 more").arg(summary.broken - 1) : QString());
         const QString why = localized(summary.first.why);
-        setToolTip(why + u'\n' + (summary.first.event ? tr("Press to see the event that broke it.") : tr("Press for the list.")));
-        setAccessibleName(dated(tr("Invariant broken: %1. %2").arg(name, why)));
+        setToolTip(why + u'\n' + (summary.first.event ? tr("Click to show the event that violated it.") : tr("Click to list all invariants.")));
+        setAccessibleName(dated(tr("Invariant violated: %1. %2").arg(name, why)));
         return;
     }
-    const int held = summary.holds;
-    const auto hold = static_cast<std::uint64_t>(held);
-    setGlyph(held > 0 ? theme::Glyph::Check : theme::Glyph::None);
-    const QString words = counted(hold, tr("1 invariant holds"), tr("%1 invariants hold"));
-    setText(dated(held == 0 ? tr("Invariants") : m_short ? counted(hold, tr("1 invariant"), tr("%1 invariants")) : words));  // the tick says the rest
-    const QString rest = restText(summary);
-    setTail(m_short && held > 0 ? QString() : rest);
-    const QString whole = held > 0 ? (rest.isEmpty() ? words : listed({words, rest})) : tr("Invariants: %1").arg(rest);
-    const QString except = summary.except.empty() ? QString() : u'\n' + tr("But %1.").arg(localized(summary.except));
-    setToolTip(whole + except + u'\n' + tr("Press for the list."));
+    const bool checked = summary.holds + summary.in_part > 0;
+    const QString whole = noViolationsText(summary);
+    setGlyph(checked ? theme::Glyph::Check : theme::Glyph::None);
+    setText(dated(checked ? tr("No violations") : whole));
+    setTail({});
+    const QString except = summary.except.empty() ? QString() : u'\n' + tr("Exception: %1.").arg(localized(summary.except));
+    setToolTip(whole + except + u'\n' + tr("Click to list all invariants."));
     setAccessibleName(dated(whole + except));
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "10 invariants hold, 9 not exercised", or the first one that is broken, by name. Pressed it opens the event that broke it, else the list of
+// "No violations", or the first violated invariant, by name. Pressed it opens the event that broke it, else the list of
 // all of them with what was judged.
 #pragma once
 #include "feed/invariants/invariants.h"
@@ -13,7 +13,7 @@ class InvariantsBadge : public widgets::Chip {
     InvariantsBadge(const Context& context, Invariants* invariants, QWidget* parent = nullptr);
     bool isBroken() const { return m_invariants->verdict().broken(); }
     bool known() const { return m_invariants->verdict().known(); }  // else there is nothing to show
-    void setShort(bool isShort);  // without what was not judged, where there is no room
+    void setShort(bool isShort);  // omits the number of further violations
     void setOfNow(bool ofNow);    // beside what is past: says that it tells of now
     void openSheet();  // the list, also where one is broken
 
@@ -32,8 +32,8 @@ class InvariantsBadge : public widgets::Chip {
     bool m_short = false, m_ofNow = false;
 };
 
-// What is not said to hold, and why: "3 as far as traced, 9 not exercised".
-QString restText(const checks::Summary& summary);
+// Summarises a verdict without violations: "No violations (7 checks apply, 3 of them partly traced)".
+QString noViolationsText(const checks::Summary& summary);
 // The name of an invariant, as the checkers or the explorer call it; what it demands; and what was found, in words.
 QString invariantName(const std::string& name);
 QString invariantRule(const std::string& name);

@@ -46,7 +46,7 @@ view::FilterContext PaymentSource::filterContext() const {
 base::Result<std::vector<view::TransactionPtr>> PaymentSource::selectLocally(const std::string& from) const {
     const auto filter = view::Filter::parse(m_filter);
     if (!filter) return filter.error();
-    if (!m_view) return base::unavailable(msg("no cluster is connected"));
+    if (!m_view) return base::unavailable(msg("not connected to a cluster"));
     std::vector<view::TransactionPtr> payments;
     payments.reserve(m_view->size());
     for (std::size_t i = 0; i < m_view->size(); ++i) payments.push_back(m_view->find(m_view->at(i).xid));

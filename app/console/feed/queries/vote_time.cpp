@@ -24,8 +24,8 @@ std::int64_t voteTimeMs(const Session& session) { return session.property(vote_t
 
 QString givesUpText(const Session& session) {
     const std::int64_t ms = voteTimeMs(session);
-    if (ms == 0) return VoteTime::tr("The coordinator gives up by itself when its time for votes runs out, and aborts.");
-    return VoteTime::tr("The coordinator gives up by itself %1 after a payment began, and aborts it.").arg(ageText(ms * 1'000'000));
+    if (ms == 0) return VoteTime::tr("The coordinator aborts automatically when the vote timeout expires.");
+    return VoteTime::tr("The coordinator aborts a payment automatically %1 after it started.").arg(ageText(ms * 1'000'000));
 }
 
 }  // namespace indoubt::console::feed

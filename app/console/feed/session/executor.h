@@ -41,7 +41,7 @@ class Executor : public QObject {
     void run(QObject* context, const QString& what, Call call, Done done) {
         using Answer = std::invoke_result_t<Call, client::OperatorClient&>;
         if (m_client) return background(context, what, [client = m_client, call] { return call(*client); }, std::move(done));
-        deliver(context, what, [done] { done(Answer(base::unavailable(msg("no cluster is connected")))); });
+        deliver(context, what, [done] { done(Answer(base::unavailable(msg("not connected to a cluster")))); });
     }
     // Any other slow work (reading a file, counting; empty `what`: not announced): `work()` on a worker, `done(result)` on the GUI thread.
     template <class Work, class Done>

@@ -42,7 +42,7 @@ Session::Session(QObject* parent) : QObject(parent), m_person(sandboxPerson()), 
 QString Session::roleWord() const {
     if (!m_users.owner) {  // with a token of one's own, what that allows most
         const view::Person& you = m_users.you;
-        return you.administer ? tr("administrator") : you.approve ? tr("may approve") : you.act ? tr("may act") : tr("may look");
+        return you.administer ? tr("administrator") : you.approve ? tr("approver") : you.act ? tr("operator") : tr("read-only");
     }
     switch (m_role) {
         case Role::Owner: return tr("owner");
@@ -102,8 +102,8 @@ QString Session::whyNot(bool view::Person::*right) const {
     for (const view::Person& person : m_users.people)
         if (person.*right) names << QString::fromStdString(person.name);
     const QString word = right == &view::Person::act ? tr("act") : right == &view::Person::approve ? tr("approve") : tr("administer");
-    return names.isEmpty() ? tr("You do not have the right to %1; the owner of the cluster gives it").arg(word)
-                           : tr("You do not have the right to %1; %2 and the owner of the cluster do").arg(word, names.join(QStringLiteral(", ")));
+    return names.isEmpty() ? tr("Permission denied: the %1 permission is required; the cluster owner can grant it").arg(word)
+                           : tr("Permission denied: the %1 permission is required; %2 and the cluster owner have it").arg(word, names.join(QStringLiteral(", ")));
 }
 
 void Session::setZone(Zone zone) {

@@ -146,9 +146,9 @@ void Feed::drain() {
 }
 
 QString Feed::notKnown() const {
-    if (outOfTouch()) return tr("Not known: no contact.");
-    if (reading()) return tr("Not known yet: still reading.");
-    return lookAtServers(newest(), liveHlc()) ? tr("The servers are being asked.") : QString();
+    if (outOfTouch()) return tr("Unknown: connection lost.");
+    if (reading()) return tr("Loading events…");
+    return lookAtServers(newest(), liveHlc()) ? tr("Querying the servers…") : QString();
 }
 
 std::int64_t Feed::liveHlc() const {

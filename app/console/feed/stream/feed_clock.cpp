@@ -75,7 +75,7 @@ void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::i
         m_rejectedPayments = true;
         contact(m_stream.isEmpty() ? localized(clock.error().message) : m_stream);
     } else if (clock.error().code == base::ErrorCode::deadline_exceeded && m_connection.isEmpty() && m_lastHlcAtNs < askedAtNs) {
-        contact(tr("The cluster does not answer."));
+        contact(tr("The cluster is not responding."));
     }
     m_behind = connected() && lagNs() > (m_behind ? behind_until_ns : behind_from_ns);
 }

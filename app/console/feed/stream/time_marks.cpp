@@ -21,7 +21,7 @@ std::optional<TimeBarMark> markOf(const events::Event& event, std::vector<base::
             return mark(Kind::Crash, Feed::tr("%1 crashed").arg(id));
         case events::EventKind::restart:
             if (std::erase(down, event.node) == 0) return std::nullopt;
-            return mark(Kind::Restart, Feed::tr("%1 back").arg(id));
+            return mark(Kind::Restart, Feed::tr("%1 up again").arg(id));
         case events::EventKind::suspend:
             return mark(Kind::Suspend, Feed::tr("%1 suspended").arg(id));
         case events::EventKind::fault_on:

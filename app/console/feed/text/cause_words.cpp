@@ -47,24 +47,24 @@ QString prospectsText(const batch::Prospects& all) {
     if (all.undetermined) parts << Causes::tr("%1 undetermined").arg(countText(all.undetermined));
     if (all.safe_after_one_step) parts << Causes::tr("%1 safe after one step").arg(countText(all.safe_after_one_step));
     if (all.safe) parts << Causes::tr("%1 safe").arg(countText(all.safe));
-    if (all.out_of_reach) parts << Causes::tr("%1 out of reach").arg(countText(all.out_of_reach));
+    if (all.out_of_reach) parts << Causes::tr("%1 unreachable").arg(countText(all.out_of_reach));
     if (all.claimed) parts << Causes::tr("%1 claimed").arg(countText(all.claimed));
-    if (all.one_by_one) parts << Causes::tr("%1 one by one").arg(countText(all.one_by_one));
-    if (all.over) parts << Causes::tr("%1 over").arg(countText(all.over));
+    if (all.one_by_one) parts << Causes::tr("%1 to review individually").arg(countText(all.one_by_one));
+    if (all.over) parts << Causes::tr("%1 finished").arg(countText(all.over));
     return listed(parts);
 }
 
 // What the best next step leaves: nothing needs forcing only where an answer will tell how each payment ends. Then it is empty.
 QString remarkOn(const batch::Prospects& all) {
-    if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 was forced, and may turn out to be damage."), Causes::tr("%1 were forced, and may turn out to be damage."));
+    if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 has a forced outcome and risks heuristic damage."), Causes::tr("%1 have forced outcomes and risk heuristic damage."));
     const auto claimed = [](std::size_t count, std::size_t of) -> QString {
         if (count == 0) return {};
-        return u' ' + (of == 1 ? Causes::tr("Somebody else has claimed it.") : Causes::tr("Others have claimed %1 of them.").arg(countText(count)));
+        return u' ' + (of == 1 ? Causes::tr("Another user has claimed it.") : Causes::tr("Other users have claimed %1 of them.").arg(countText(count)));
     };
     if (const std::size_t count = all.for_a_person + all.claimed_for_a_person)
-        return counted(count, Causes::tr("1 is undetermined: a person may have to decide it."), Causes::tr("%1 are undetermined: a person may have to decide them.")) + claimed(all.claimed_for_a_person, count);
+        return counted(count, Causes::tr("1 is undetermined and may need an operator's decision."), Causes::tr("%1 are undetermined and may need an operator's decision.")) + claimed(all.claimed_for_a_person, count);
     if (const std::size_t count = all.undetermined + all.claimed_undetermined)
-        return counted(count, Causes::tr("Until then 1 is undetermined."), Causes::tr("Until then %1 are undetermined.")) + claimed(all.claimed_undetermined, count);
+        return counted(count, Causes::tr("Until then, 1 is undetermined."), Causes::tr("Until then, %1 are undetermined.")) + claimed(all.claimed_undetermined, count);
     return {};
 }
 
@@ -77,19 +77,19 @@ QString tooFewManagers(const view::View& view) {
     for (const auto node : managers) down += view.node(node) && view.node(node)->state == view::NodeState::down;
     const std::size_t spare = (managers.size() - 1) / 2;
     if (managers.size() == 1 || down <= spare) return {};
-    const QString so = Causes::tr("%1 of %2 managers are down").arg(down).arg(managers.size());
-    return down - spare == 1 ? Causes::tr("%1: any one of them back is enough.").arg(so) : Causes::tr("%1: any %2 of them back are enough.").arg(so).arg(down - spare);
+    const QString so = Causes::tr("%1 of %2 coordinator nodes are down").arg(down).arg(managers.size());
+    return down - spare == 1 ? Causes::tr("%1: restart any one to restore the quorum.").arg(so) : Causes::tr("%1: restart any %2 to restore the quorum.").arg(so).arg(down - spare);
 }
 
 void fillDown(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id) {
     const view::NodeRow* row = view.node(cause.node);
-    words.best = Causes::tr("Best next step: bring %1 back.").arg(id);
+    words.best = Causes::tr("Next step: restart %1.").arg(id);
     const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
     if (!quorum.isEmpty()) words.setRemark(quorum);
-    if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("It did not start: %1.").arg(localized(row->why_not_started)));
+    if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("Start failed: %1.").arg(localized(row->why_not_started)));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
     if (!view.shape() || !view::has_databases(*view.shape())) return;
-    words.best = Causes::tr("Best next step: bring that server back.");  // it is asked again every second
+    words.best = Causes::tr("Next step: bring the server back online.");  // it is asked again every second
     if (row) words.setRemark(localized(row->why_down));
     words.steps.clear();
 }
@@ -97,23 +97,23 @@ void fillDown(CauseDraft& words, const view::View& view, const view::Cause& caus
 // One vote was lost on its way. Nobody is silent, and nothing decided is there to be passed on.
 void fillLost(CauseDraft& words, const view::Cause& cause, const QString& id, const QString& since) {
     const QString coordinator = qs(cause.payments.front().coordinator.name());
-    words.title = id == coordinator ? Causes::tr("Votes not received by %1 since %2").arg(id, since) : Causes::tr("Votes of %1 lost since %2").arg(id, since);
-    words.best = Causes::tr("They end when %1's time for votes runs out.").arg(coordinator);
-    words.setRemark(Causes::tr("Or abort at the coordinator while it still collects."));
-    words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};
+    words.title = id == coordinator ? Causes::tr("Votes not received by %1 since %2").arg(id, since) : Causes::tr("Votes from %1 lost since %2").arg(id, since);
+    words.best = Causes::tr("They finish when the vote timeout expires at %1.").arg(coordinator);
+    words.setRemark(Causes::tr("Or abort at the coordinator while it is collecting votes."));
+    words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};
 }
 
 // What is sent again gets lost again, and new payments get stuck, for as long as the fault is on. Who is away has to come back, too.
 void fillFault(CauseDraft& words, const view::FaultRow& fault, bool away) {
     const QString rule = qs(fault.rule), sentence = faultText(rule);
-    const QString on = Causes::tr("A fault is on: %1.").arg(sentence.isEmpty() ? rule : sentence);
-    const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
+    const QString on = Causes::tr("Active fault: %1.").arg(sentence.isEmpty() ? rule : sentence);
+    const SafeStep heal{Causes::tr("Remove faults"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
     if (away) {
         words.setRemark(words.nothingToForce() ? on : words.remark + u' ' + on);
         words.steps << heal;
         return;
     }
-    words.best = Causes::tr("Best next step: heal all.");
+    words.best = Causes::tr("Next step: remove all faults.");
     words.setRemark(on);
     words.steps = {heal};
 }
@@ -124,18 +124,18 @@ void fillWhole(CauseDraft& words, const view::View& view, const view::Cause& cau
     if (votes == 0) return;
     const QString id = qs(cause.payments.front().coordinator.name());
     const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
-    const QString end = aborts ? counted(votes, Causes::tr("1 is aborted when %1's time for votes runs out."), Causes::tr("%1 are aborted when %2's time for votes runs out."))
-                               : counted(votes, Causes::tr("1 is decided when %1's time for votes runs out."), Causes::tr("%1 are decided when %2's time for votes runs out."));
+    const QString end = aborts ? counted(votes, Causes::tr("1 will abort when the vote timeout expires at %1."), Causes::tr("%1 will abort when the vote timeout expires at %2."))
+                               : counted(votes, Causes::tr("1 will be decided when the vote timeout expires at %1."), Causes::tr("%1 will be decided when the vote timeout expires at %2."));
     words.best = end.arg(id);
-    if (delivered > 0) words.setRemark(counted(delivered, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds.")));
-    else words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
+    if (delivered > 0) words.setRemark(counted(delivered, Causes::tr("1 is decided; delivery is retried within seconds."), Causes::tr("%1 are decided; delivery is retried within seconds.")));
+    else words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
 }
 
 // Whoever settles these stops the subscription for good: nothing here leads there.
 void fillSubscription(CauseDraft& words, const QString& since) {
-    words.title = Causes::tr("A PostgreSQL subscription has prepared these since %1").arg(since);
-    words.best = Causes::tr("Leave them alone: it ends them by itself.");
-    words.setRemark(Causes::tr("If they stay for long, look whether the publisher answers."));
+    words.title = Causes::tr("Prepared by a PostgreSQL subscription since %1").arg(since);
+    words.best = Causes::tr("No action needed: the subscription resolves them.");
+    words.setRemark(Causes::tr("If they persist, check that the publisher is responding."));
     words.detail.clear();
     words.steps.clear();
 }
@@ -144,11 +144,11 @@ void fillSubscription(CauseDraft& words, const QString& since) {
 void fillOver(CauseDraft& words, const view::Cause& cause, const QString& id, const QString& since, const QString& leaves) {
     using Kind = view::Cause::Kind;
     words.glyph = theme::Glyph::Check;
-    words.title = cause.kind == Kind::lock_wait ? Causes::tr("No wait behind a lock since %1").arg(since)
-                  : cause.in_time               ? Causes::tr("%1 in time again since %2").arg(id, since)
-                                                : Causes::tr("Over since %1: nothing waits for %2").arg(since, id);
-    words.best = Causes::tr("Nothing is to be done.");
-    words.setRemark(Causes::tr("This goes from the list at %1.").arg(leaves));
+    words.title = cause.kind == Kind::lock_wait ? Causes::tr("No lock waits since %1").arg(since)
+                  : cause.in_time               ? Causes::tr("%1 responsive again since %2").arg(id, since)
+                                                : Causes::tr("Resolved at %1: no payments waiting for %2").arg(since, id);
+    words.best = Causes::tr("No action needed.");
+    words.setRemark(Causes::tr("This entry will be removed at %1.").arg(leaves));
     words.steps.clear();
 }
 
@@ -173,14 +173,14 @@ Advice adviceOf(const view::View& view, const view::Transaction& t, const std::s
 QString adviceWord(Advice advice) {
     switch (advice) {
         case Advice::None: return {};
-        case Advice::Settling: return Causes::tr("over", "a payment");
+        case Advice::Settling: return Causes::tr("finished", "a payment");
         case Advice::SafeToCommit: return Causes::tr("safe to commit");
         case Advice::SafeToRollBack: return Causes::tr("safe to roll back");
         case Advice::SafeAfterOneStep: return Causes::tr("safe after one step");
         case Advice::Undetermined: return Causes::tr("undetermined");
-        case Advice::OutOfReach: return Causes::tr("out of reach");
+        case Advice::OutOfReach: return Causes::tr("unreachable");
         case Advice::Claimed: return Causes::tr("claimed");
-        case Advice::OneByOne: return Causes::tr("one by one");
+        case Advice::OneByOne: return Causes::tr("review individually");
     }
     return {};
 }
@@ -188,7 +188,7 @@ QString adviceWord(Advice advice) {
 QString adviceWord(const view::View& view, const view::Transaction& transaction, const std::string& actor) {
     const auto advice = adviceOf(view, transaction, actor);
     if (advice == Advice::None || advice::forced_against(view, transaction).branches.empty()) return adviceWord(advice);
-    return Causes::tr("damage: force against decision");
+    return Causes::tr("damage: forced outcome contradicts decision");
 }
 
 // Forced outcomes at a node are one cause for as long as any is listed. Its id tells since when the first of them is, and changes when somebody
@@ -207,22 +207,22 @@ static std::unordered_set<base::Xid, base::IdHash> paymentsIn(const std::vector<
 std::size_t heldUp(const std::vector<view::Cause>& causes) { return paymentsIn(causes).size(); }
 
 QString stuckText(const view::View& view, const std::vector<view::Cause>& causes, std::int64_t nowHlc) {
-    if (view.shape() && view::has_databases(*view.shape())) return Causes::tr("prepared, not ended");  // they do not get on by themselves
+    if (view.shape() && view::has_databases(*view.shape())) return Causes::tr("prepared, unresolved");  // they do not get on by themselves
     const auto held = paymentsIn(causes);
     std::size_t getOn = 0;
     for (const auto& xid : view.open_transactions())
         if (!held.contains(xid) && view.find(xid)->stuck(nowHlc)) ++getOn;
     if (getOn == 0) return Causes::tr("in doubt > 2 s");
-    return getOn == 1 ? Causes::tr("in doubt > 2 s, 1 gets on") : Causes::tr("in doubt > 2 s, %1 get on").arg(countText(getOn));
+    return getOn == 1 ? Causes::tr("in doubt > 2 s, 1 finishing") : Causes::tr("in doubt > 2 s, %1 finishing").arg(countText(getOn));
 }
 
 QString countedText(const std::vector<view::Cause>& causes) {
     const auto lasting = std::count_if(causes.begin(), causes.end(), [](const view::Cause& cause) { return !cause.over(); });
-    if (lasting == 0) return Causes::tr("over", "all causes that are listed");
+    if (lasting == 0) return Causes::tr("resolved", "all causes that are listed");
     const QString number = counted(static_cast<std::uint64_t>(lasting), Causes::tr("1 cause"), Causes::tr("%1 causes"));
     const std::size_t all = causes.size() > 1 ? heldUp(causes) : 0;
     if (all == 0) return number;
-    return Causes::tr("%1, %2", "payments in all, causes").arg(counted(all, Causes::tr("1 payment in all"), Causes::tr("%1 payments in all")), number);
+    return Causes::tr("%1, %2", "payments in all, causes").arg(counted(all, Causes::tr("1 payment"), Causes::tr("%1 payments")), number);
 }
 
 QString beginText(view::CauseBegin begin, const QString& time) {
@@ -249,27 +249,27 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         for (QString* text : {&words.age, &words.longestAge}) *text += u'+';
     if (begin == view::CauseBegin::not_known) words.age = words.longestAge = QStringLiteral("?");
     const bool besides = view::waited_for_besides(view, cause, nowHlc);
-    words.size = besides ? Causes::tr("nothing waits for it alone")
-                 : cause.payments.empty() ? Causes::tr("nothing waits")
-                 : cause.kind == Kind::damage && !cause.held_minor.empty() ? Causes::tr("%1, %2 at stake").arg(payments(cause.payments.size()), amountsText(cause.held_minor))
+    words.size = besides ? Causes::tr("affected payments are listed under other causes")
+                 : cause.payments.empty() ? Causes::tr("no payments waiting")
+                 : cause.kind == Kind::damage && !cause.held_minor.empty() ? Causes::tr("%1, %2 at risk").arg(payments(cause.payments.size()), amountsText(cause.held_minor))
                  : cause.kind == Kind::heuristic && cause.held_minor.empty() ? payments(cause.payments.size())  // over: it waits for a person
-                 : cause.held_minor.empty() ? (cause.payments.size() == 1 ? Causes::tr("1 payment waits") : Causes::tr("%1 wait").arg(payments(cause.payments.size())))
+                 : cause.held_minor.empty() ? (cause.payments.size() == 1 ? Causes::tr("1 payment waiting") : Causes::tr("%1 waiting").arg(payments(cause.payments.size())))
                                             : Causes::tr("%1, %2 on hold").arg(payments(cause.payments.size()), amountsText(cause.held_minor));
     const bool turnsAway = view::turns_payments_away(view, cause);
-    if (turnsAway && !besides && cause.payments.empty()) words.size = Causes::tr("new payments are turned away");
-    else if (turnsAway) words.allSize = Causes::tr("%1; new ones are turned away", "how many payments wait").arg(words.size);
+    if (turnsAway && !besides && cause.payments.empty()) words.size = Causes::tr("new payments are rejected");
+    else if (turnsAway) words.allSize = Causes::tr("%1; new payments are rejected", "how many payments wait").arg(words.size);
     if (words.allSize.isEmpty()) words.allSize = words.size;
-    if (cause.first_due_ns) words.due = Causes::tr("first due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
+    if (cause.first_due_ns) words.due = Causes::tr("earliest due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
     // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
     const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(localized(cause.said), since);
     QString sentence = cause.kind == Kind::rule ? ruleTitle(cause.rule) + QStringLiteral(": ") + read : localized(view::text(view, cause));
     if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
-    words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("not known since when") : words.age);
+    words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("start time unknown") : words.age);
     words.detail = prospectsText(prospects);
     words.setRemark(remarkOn(prospects), CauseDraft::Remark::Prospects);
-    if (words.remark.isEmpty()) words.setRemark(Causes::tr("Nothing needs forcing."), CauseDraft::Remark::NothingToForce);
-    const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};
-    const SafeStep deliver{Causes::tr("Deliver again"), QStringLiteral("cause.deliver")};
+    if (words.remark.isEmpty()) words.setRemark(Causes::tr("No forced outcome is needed."), CauseDraft::Remark::NothingToForce);
+    const SafeStep heal{Causes::tr("Remove faults"), QStringLiteral("fault.clear")};
+    const SafeStep deliver{Causes::tr("Retry delivery"), QStringLiteral("cause.deliver")};
     const auto settle = [](const QString& label) { return QList<SafeStep>{{label, QString::fromLatin1(settle_at_desk)}}; };
     const auto retry = [](const QString& label) { return SafeStep{label, QStringLiteral("cause.retry")}; };
     switch (cause.kind) {
@@ -281,14 +281,14 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::node_suspended:
             words.glyph = theme::Glyph::Suspended;
             words.title = Causes::tr("%1 suspended since %2").arg(id, since);
-            words.best = Causes::tr("Best next step: resume %1.").arg(id);
+            words.best = Causes::tr("Next step: resume %1.").arg(id);
             words.steps = {{Causes::tr("Resume %1").arg(id), QStringLiteral("node.resume.") + id}};
             break;
         case Kind::no_answer:
             words.glyph = theme::Glyph::Undetermined;
-            words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("No answer from %1 since %2").arg(id, since);
-            words.best = cause.late ? Causes::tr("Best next step: see what keeps %1 busy.").arg(id) : Causes::tr("Best next step: ask %1 again.").arg(id);
-            words.steps = {retry(Causes::tr("Ask %1 again").arg(id))};
+            words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("%1 not responding since %2").arg(id, since);
+            words.best = cause.late ? Causes::tr("Next step: check the load on %1.").arg(id) : Causes::tr("Next step: query %1 again.").arg(id);
+            words.steps = {retry(Causes::tr("Query %1 again").arg(id))};
             if (cause.said.empty() || !cause.payments.empty()) break;
             words.size = words.allSize = localized(cause.said);  // nobody is stuck, and each payment takes long
             words.setRemark({});
@@ -297,94 +297,95 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::held_message:
             words.glyph = theme::Glyph::HeldBack;
             words.title = Causes::tr("Message held since %1").arg(since);
-            words.best = Causes::tr("Best next step: release it.");
+            words.best = Causes::tr("Next step: release the message.");
             // Of a payment that is as good as decided, the coordinator collects no votes any more.
-            if (prospects.safe < cause.payments.size()) words.setRemark(Causes::tr("Or abort at the coordinator while it still collects."));
+            if (prospects.safe < cause.payments.size()) words.setRemark(Causes::tr("Or abort at the coordinator while it is collecting "
+                                                                                   "votes."));
             words.steps = {heal};
             break;
         case Kind::cut_link:
             words.glyph = theme::Glyph::Partition;
             words.title = (cause.bidirectional ? Causes::tr("Link %1 - %2 cut since %3") : Causes::tr("Link %1 → %2 cut since %3")).arg(id, peer, since);
-            words.best = Causes::tr("Best next step: heal the link.");
+            words.best = Causes::tr("Next step: restore the link.");
             words.steps = {heal};
             if (!prospects.deliver_first()) {
                 // Some can be ended at once, others need another step: the selection has a button for each.
-                if (prospects.deliverable > 0) words.steps << settle(Causes::tr("Settle"));
+                if (prospects.deliverable > 0) words.steps << settle(Causes::tr("Resolve"));
                 break;
             }
-            words.best = Causes::tr("Best next step: deliver what is decided.");
-            words.setRemark(Causes::tr("An order needs no link. Then heal it."));
+            words.best = Causes::tr("Next step: deliver the logged decisions.");
+            words.setRemark(Causes::tr("This works without the link. Then restore it."));
             words.steps = {{Causes::tr("Deliver"), deliver.command}, heal};
             break;
         case Kind::lock_wait:
             words.glyph = theme::Glyph::Lock;
-            words.title = Causes::tr("Waiting behind a lock since %1").arg(since);
-            words.best = Causes::tr("Best next step: settle the payment that holds it.");
+            words.title = Causes::tr("Waiting for a lock since %1").arg(since);
+            words.best = Causes::tr("Next step: resolve the payment that holds the lock.");
             words.setRemark({});
             break;
         case Kind::not_delivered:
             words.glyph = theme::Glyph::Committing;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("Not delivered to %1 since %2").arg(id, since);
-            words.best = Causes::tr("Best next step: deliver it again.");
-            words.setRemark(Causes::tr("Passing it on is not forcing."));
+            words.best = Causes::tr("Next step: retry the delivery.");
+            words.setRemark(Causes::tr("This does not force an outcome."));
             words.steps = {deliver};
             if (!cause.late && view::lacks_votes(view, cause)) fillLost(words, cause, id, since);
             break;
         case Kind::heuristic:
             words.glyph = theme::Glyph::Heuristic;
             words.title = Causes::tr("Forced outcomes since %1").arg(since);
-            words.best = Causes::tr("Best next step: compare with the coordinator, then forget.");
+            words.best = Causes::tr("Next step: compare with the coordinator's decision, then forget.");
             words.setRemark({});
             words.detail.clear();  // each is looked at by itself
             words.steps = settle(Causes::tr("Compare"));
             break;
         case Kind::damage:
             words.glyph = theme::Glyph::Damage;
-            words.title = Causes::tr("Damage since %1").arg(since);
-            words.best = Causes::tr("Best next step: compensate.");
+            words.title = Causes::tr("Heuristic damage since %1").arg(since);
+            words.best = Causes::tr("Next step: compensate.");
             words.setRemark({});
             words.detail.clear();
             words.steps = settle(Causes::tr("Compensate"));
             break;
         case Kind::lost_records:
             words.glyph = theme::Glyph::Undetermined;
-            words.title = Causes::tr("Records of %1 lost").arg(id);
-            words.best = Causes::tr("Best next step: settle each payment on the Desk.");
+            words.title = Causes::tr("Log records lost at %1").arg(id);
+            words.best = Causes::tr("Next step: resolve each payment on the Desk.");
             words.setRemark({});
-            words.steps = settle(Causes::tr("Settle"));
+            words.steps = settle(Causes::tr("Resolve"));
             break;
         case Kind::not_known:
             words.glyph = theme::Glyph::Undetermined;
-            words.title = (cause.said.empty() ? Causes::tr("Cause not known since %1") : Causes::tr("Payments slow since %1")).arg(since);
-            words.best = cause.said.empty() ? Causes::tr("Best next step: see how each payment stands now.")
-                                            : Causes::tr("Best next step: see in the timeline of a payment where its time goes.");
+            words.title = (cause.said.empty() ? Causes::tr("Unknown cause since %1") : Causes::tr("Payments slow since %1")).arg(since);
+            words.best = cause.said.empty() ? Causes::tr("Next step: check the current state of each payment.")
+                                            : Causes::tr("Next step: open a payment's timeline to find the delay.");
             words.setRemark({});
             break;
         case Kind::rule:
             words.glyph = theme::Glyph::Bell;
-            words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it began to ring").arg(ruleTitle(cause.rule), since);
+            words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it started firing").arg(ruleTitle(cause.rule), since);
             words.size = read;
-            words.best = Causes::tr("Best next step: look at the payments that it counts.");
+            words.best = Causes::tr("Next step: review the matching payments.");
             words.setRemark({});
-            words.steps = {SafeStep{Causes::tr("Single payments"), {}}, SafeStep{Causes::tr("The rule"), QStringLiteral("watch.rules")}};
+            words.steps = {SafeStep{Causes::tr("List payments"), {}}, SafeStep{Causes::tr("Open rule"), QStringLiteral("watch.rules")}};
             break;
     }
     if (foreign) {
-        words.title = Causes::tr("%1 has not ended these since %2").arg(id, since);
-        words.best = Causes::tr("Best next step: find out how each was to end.");
+        words.title = Causes::tr("Left prepared by %1 since %2").arg(id, since);
+        words.best = Causes::tr("Next step: determine the intended outcome of each.");
         words.setRemark({});
-        words.steps = settle(Causes::tr("Settle"));
+        words.steps = settle(Causes::tr("Resolve"));
     }
     if (foreign && view::settles_itself(cause.node)) fillSubscription(words, since);
     if (cause.kind == Kind::damage && view.shape() && view::has_databases(*view.shape())) {
-        words.title = Causes::tr("Ended both ways since %1").arg(since);
-        words.best = Causes::tr("Best next step: put the data right there by hand.");
-        words.steps = settle(Causes::tr("Settle"));
+        words.title = Causes::tr("Mixed outcomes since %1").arg(since);
+        words.best = Causes::tr("Next step: repair the data on that server manually.");
+        words.steps = settle(Causes::tr("Resolve"));
     }
     if (cause.node == view::own_node) {
-        words.title = Causes::tr("Decided, not carried out since %1").arg(since);
-        words.best = Causes::tr("Best next step: deliver it to the servers.");
-        words.setRemark(Causes::tr("Passing it on is not forcing."));
+        words.title = Causes::tr("Decided, not applied since %1").arg(since);
+        words.best = Causes::tr("Next step: deliver the decision to the servers.");
+        words.setRemark(Causes::tr("This does not force an outcome."));
         words.steps = {deliver};
     }
     const auto fault = view::fault_behind(view, cause);
@@ -392,10 +393,10 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
     } else if (cause.repaired_hlc) {
         words.glyph = theme::Glyph::Restart;
-        words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 whole since %3").arg(id, peer, since) : Causes::tr("%1 back since %2").arg(id, since);
-        words.best = Causes::tr("They are tried again by themselves within seconds.");
+        words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 restored at %3").arg(id, peer, since) : Causes::tr("%1 up again since %2").arg(id, since);
+        words.best = Causes::tr("They are retried automatically within seconds.");
         words.setRemark({});
-        words.steps = {retry(Causes::tr("Try again now"))};
+        words.steps = {retry(Causes::tr("Retry now"))};
         fillWhole(words, view, cause);
     }
     if (fault) fillFault(words, *fault, !cause.repaired_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
@@ -404,19 +405,19 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
                 const auto payment = view.find(xid);
                 return payment && payment->to_approve();
             }))
-            words.setRemark(counted(static_cast<std::uint64_t>(asked), Causes::tr("1 request to force an outcome waits for approval."),
-                                    Causes::tr("%1 requests to force an outcome wait for approval.")));
+            words.setRemark(counted(static_cast<std::uint64_t>(asked), Causes::tr("1 request to force an outcome is awaiting approval."),
+                                    Causes::tr("%1 requests to force an outcome are awaiting approval.")));
     const auto others = view::waits_besides(view, cause);
     if (others.payments > 0) {
         QStringList names;
         for (const auto& name : others.names) names << qs(name);
         const QString all = names.join(QStringLiteral(", "));
-        const QString too = others.payments == 1 ? Causes::tr("1 also waits for %1.").arg(all)
-                                                 : Causes::tr("%1 also wait for %2.").arg(countText(others.payments), all);
+        const QString too = others.payments == 1 ? Causes::tr("1 also depends on %1.").arg(all)
+                                                 : Causes::tr("%1 also depend on %2.").arg(countText(others.payments), all);
         const bool usual = words.remark.isEmpty() || words.nothingToForce();
         words.setRemark(usual ? too : words.remark + u' ' + too);
     }
-    if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("Payments") : Causes::tr("Single payments"), {}};  // three have to fit
+    if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("List") : Causes::tr("List payments"), {}};  // three have to fit
     words.spare = !fault && others.payments == 0 && (words.nothingToForce() || (cause.kind != Kind::node_down && words.remarkKind == CauseDraft::Remark::Specific));
     return words;
 }

@@ -17,13 +17,13 @@ class FaultWords {
         const bool after = rule.captured(QStringLiteral("when")) == QLatin1String("after");
         const QString point = rule.captured(QStringLiteral("point"));
         if (point == QLatin1String("force"))
-            return (after ? tr("%1 crashes once %2 is on disk") : tr("%1 crashes before %2 is on disk")).arg(node, what);
+            return (after ? tr("%1 crashes after writing %2 to disk") : tr("%1 crashes before writing %2 to disk")).arg(node, what);
         if (point == QLatin1String("receive"))
-            return (after ? tr("%1 crashes after it received %2") : tr("%1 crashes when %2 arrives")).arg(node, what);
+            return (after ? tr("%1 crashes after receiving %2") : tr("%1 crashes when %2 arrives")).arg(node, what);
         if (!index.isEmpty())
-            return (after ? tr("%1 crashes after it sent %2 number %3") : tr("%1 crashes before it sends %2 number %3"))
+            return (after ? tr("%1 crashes after sending %2 number %3") : tr("%1 crashes before sending %2 number %3"))
                 .arg(node, what, index);
-        return (after ? tr("%1 crashes after it sent %2") : tr("%1 crashes before it sends %2")).arg(node, what);
+        return (after ? tr("%1 crashes after sending %2") : tr("%1 crashes before sending %2")).arg(node, what);
     }
 
     static QString cut(const QRegularExpressionMatch& rule) {
@@ -35,11 +35,11 @@ class FaultWords {
 
     static QString message(const QRegularExpressionMatch& rule) {
         const QString act = rule.captured(QStringLiteral("act")), which = messages(rule);
-        if (act == QLatin1String("drop")) return tr("%1 gets lost").arg(which);
-        if (act == QLatin1String("hold")) return tr("%1 is held back").arg(which);
-        if (act == QLatin1String("duplicate")) return tr("%1 arrives twice").arg(which);
+        if (act == QLatin1String("drop")) return tr("%1 is dropped").arg(which);
+        if (act == QLatin1String("hold")) return tr("%1 is held").arg(which);
+        if (act == QLatin1String("duplicate")) return tr("%1 is duplicated").arg(which);
         const QString unit = rule.captured(QStringLiteral("unit")), count = rule.captured(QStringLiteral("delay"));
-        return (unit == QLatin1String("s") ? tr("%1 arrives %2 s late") : tr("%1 arrives %2 ms late")).arg(which, count);
+        return (unit == QLatin1String("s") ? tr("%1 is delayed by %2 s") : tr("%1 is delayed by %2 ms")).arg(which, count);
     }
 
     static QString ofPayment(const QString& sentence, const QString& xid) {

@@ -18,11 +18,11 @@ QString reasonText(std::string_view reason) { return events::is_fixed_reason(rea
 
 QString actorText(const events::NoteFacts& facts, std::string_view actor) {
     if (facts.kind == events::NoteKind::expiry) return localized(base::term(events::phrase::the_cluster));
-    return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "rule %1").arg(qs(facts.alert.rule)) : qs(actor);
+    return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "alert rule %1").arg(qs(facts.alert.rule)) : qs(actor);
 }
 
 QString orderText(const Text& action) {
-    return localized(action, {{"pause node %1", translatable("suspend node %1")}, {"refused: %1", translatable("refused: %1")}});
+    return localized(action, {{"pause node %1", translatable("suspend node %1")}, {"refused: %1", translatable("rejected: %1")}});
 }
 
 // The number of the start identifies the fact, but means nothing to a reader.

@@ -157,7 +157,7 @@ QString endText(const view::Transaction& t, std::int64_t nowHlc) {
     }
     const QString age = ageText(t.age_ns(nowHlc));
     // It became heuristic when somebody forced it, long before all branches had ended.
-    return stateOf(t) == theme::PaymentState::Heuristic ? Wording::tr("ended after %1").arg(age) : Wording::tr("after %1").arg(age);
+    return stateOf(t) == theme::PaymentState::Heuristic ? Wording::tr("finished after %1").arg(age) : Wording::tr("after %1").arg(age);
 }
 
 QString countText(std::uint64_t count) { return QLocale(QLocale::English).toString(static_cast<qulonglong>(count)); }
@@ -217,7 +217,7 @@ QString stateWord(const view::Transaction& t) {
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
     if (t.damage) return Wording::tr("damage");
     if (const auto outcomes = view::forced_outcomes(t); !outcomes.empty())  // not Transaction::heuristic: nobody can force "mixed"
-        return outcomes.size() > 1                                  ? Wording::tr("forced both ways")
+        return outcomes.size() > 1                                  ? Wording::tr("forced, mixed")
                : outcomes.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
                                                                  : Wording::tr("forced ROLLBACK");
     if (waitsForSomebody(t)) return Wording::tr("decided");
@@ -241,7 +241,7 @@ QString accountText(std::string_view account, const Session& session) {
 }
 
 QString partiesText(const view::Transaction& t) {
-    if (!t.payment) return Wording::tr("not seen yet");
+    if (!t.payment) return Wording::tr("not yet seen");
     if (t.payment->legs.empty() && t.payment->creditor == events::Party{}) return localized(advice::made_by(t));  // it pays nobody: who has made it
     return partiesText(t.payment->debtor, t.payment->creditor);
 }
