@@ -125,12 +125,12 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     auto* factLines = new QVBoxLayout(facts);
     factLines->setContentsMargins(16, 14, 16, 8);
     factLines->setSpacing(8);
-    m_rests = new FactsList(tr("RESTS ON"), facts);
+    m_rests = new FactsList(tr("BASED ON"), facts);
     m_rests->setObjectName(QStringLiteral("restsOn"));
     m_why = widgets::wrappedLabel("adviceWhy", TextRole::Small, Ink::Muted, facts);
     m_why->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_why->setFocusPolicy(Qt::TabFocus);
-    m_why->setAccessibleName(tr("Why this verdict"));
+    m_why->setAccessibleName(tr("Explanation of the verdict"));
     connect(m_why, &QLabel::linkActivated, this, [this] {
         m_explained = !m_explained;
         refresh();
@@ -219,13 +219,13 @@ QWidget* AdvicePane::makeCustomer() {
     lines->setContentsMargins(14, 12, 14, 14);
     lines->setSpacing(8);
     auto* head = new QHBoxLayout;
-    m_customerHead = new TextLabel(tr("TELL THE CUSTOMER"), TextRole::Caps, Ink::Muted, box);
+    m_customerHead = new TextLabel(tr("CUSTOMER MESSAGE"), TextRole::Caps, Ink::Muted, box);
     m_customerHead->setObjectName(QStringLiteral("customerHead"));
     head->addWidget(m_customerHead);
     head->addStretch();
     auto* copy = widgets::secondaryButton(tr("Copy"), box, true);
     copy->setObjectName(QStringLiteral("copyCustomer"));
-    copy->setAccessibleName(tr("Copy the words for the customer"));
+    copy->setAccessibleName(tr("Copy the customer message"));
     m_copyCustomer = copy;
     head->addWidget(copy);
     lines->addLayout(head);
@@ -235,7 +235,7 @@ QWidget* AdvicePane::makeCustomer() {
     lines->addWidget(m_informed);
     m_beside = widgets::wrappedLabel("alsoOpen", TextRole::Small, Ink::Muted, box);
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
-    m_beside->setAccessibleName(tr("What else is open for this customer"));
+    m_beside->setAccessibleName(tr("This customer's other open payments"));
     lines->addWidget(m_beside);
     connect(m_beside, &QLabel::linkActivated, this, [this](const QString& target) {
         if (const auto xid = base::Xid::parse(target.toStdString()); xid.ok()) m_context.selection->selectPayment(*xid);
@@ -262,9 +262,9 @@ void AdvicePane::resizeEvent(QResizeEvent* event) {
 
 QString AdvicePane::whyOff() const {
     const QString at = feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds);
-    if (m_context.feed->isPast()) return tr("The past, as of %1: read only. Nothing here can be acted on.").arg(at);
-    if (!m_context.executor->hasClient()) return tr("As of %1; no cluster is connected, nothing here can be acted on.").arg(at);
-    if (m_context.feed->outOfTouch()) return tr("As of %1; the cluster does not answer, nothing here can be acted on.").arg(at);
+    if (m_context.feed->isPast()) return tr("As of %1. Past states are read-only.").arg(at);
+    if (!m_context.executor->hasClient()) return tr("As of %1. Read-only: no cluster is connected.").arg(at);
+    if (m_context.feed->outOfTouch()) return tr("As of %1. Read-only: the cluster is not responding.").arg(at);
     return {};
 }
 
@@ -273,7 +273,8 @@ void AdvicePane::refresh() {
     const auto& view = m_context.feed->view();
     const bool reading = m_context.feed->partly();  // half of what happened proves nothing
     const auto transaction = m_xid.empty() || reading ? nullptr : view.find(m_xid);
-    m_nothing->setText(reading ? m_context.feed->notKnown() : tr("Select a payment: its evidence, what may safely be done, and what to tell the customer stand here."));
+    m_nothing->setText(reading ? m_context.feed->notKnown() : tr("Select a payment to see its evidence, the safe actions and a "
+                                                                 "suggested customer message."));
     m_nothing->setVisible(!transaction);
     m_case->setVisible(transaction != nullptr);
     m_head->setRemark(transaction ? feed::referenceText(*transaction) : QString());  // whoever looks at the queue reads here whom it is about
@@ -287,10 +288,10 @@ void AdvicePane::refresh() {
     const QString off = untouchable.isEmpty() ? m_context.session->whyNot(&view::Person::act) : untouchable;
     // What could have been said then is not what holds now: it is not told and not copied.
     const bool past = !m_context.feed->actable();
-    m_customerHead->setText(past ? tr("TO TELL THEN") : tr("TELL THE CUSTOMER"));
+    m_customerHead->setText(past ? tr("MESSAGE AT THE TIME") : tr("CUSTOMER MESSAGE"));
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());
-    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : m_context.session->databases() ? QString() : tr("read %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
+    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : m_context.session->databases() ? QString() : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
     const auto advice = advice::advise(view, *transaction);
     const auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
     const auto put = [](TextLabel* label, const QString& text) {
@@ -307,7 +308,7 @@ void AdvicePane::refresh() {
     };
     mark(m_reason, words.reason);
     const QString muted = theme::tokensOf(this).muted.name();
-    mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Would settle it:</span> %2"), muted, words.settles));
+    mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Needed to resolve:</span> %2"), muted, words.settles));
     m_customer->setProperty("plain", words.customer);
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>\"%1\"</span>"), words.customer));
     m_informed->show(*transaction);
@@ -325,7 +326,7 @@ void AdvicePane::refresh() {
     // Else it would hand the focus on to what comes next, and the pane scroll there.
     if (!can && window()->focusWidget() == m_force) restingPlace()->setFocus(Qt::OtherFocusReason);
     m_force->setEnabled(can);
-    m_force->setToolTip(can ? tr("Decide for one branch without the coordinator") : !off.isEmpty() ? off : whyNot);
+    m_force->setToolTip(can ? tr("Commit or roll back one branch without the coordinator's decision") : !off.isEmpty() ? off : whyNot);
     put(m_forceWhy, off.isEmpty() && !view::is_other_program(view, m_xid.coordinator) ? whyNot : QString());  // to be read without a mouse
 }
 
@@ -345,8 +346,8 @@ void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWor
                       reading.reached || !node || node->since_hlc == 0 ? rows[i].cells[5].text : wholeAgeText(now - node->since_hlc)});
     }
     m_rests->setFacts(facts);
-    Markup why = tr("Not used: ages, retries, trace.");
-    why.add(Markup::link(QStringLiteral("why"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
+    Markup why = tr("Wait times, retries and traces are not evidence.");
+    why.add(Markup::link(QStringLiteral("reason"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
     if (m_explained) why += u'\n' + words.rule;
     m_why->setMarkup(why);
     const auto next = past ? QList<QPair<QString, QString>>{} : nextSteps(view, transaction, now, *m_context.session);  // what came next is on record
@@ -385,7 +386,7 @@ void AdvicePane::showResult(theme::Glyph glyph, const QString& text, const QStri
     m_resultStays = m_resultForces = false;
     m_resultGlyph->setGlyph(glyph);
     Markup words = text;
-    if (!logFilter.isEmpty()) words.add(Markup::link(logFilter, tr("Show its events"), theme::tokensOf(this).text));
+    if (!logFilter.isEmpty()) words.add(Markup::link(logFilter, tr("Show events"), theme::tokensOf(this).text));
     m_result->setMarkup(words);
     if (const auto t = m_context.feed->view().find(m_xid)) m_resultAt = standingOf(*t);  // it holds until the payment moves on
     m_resultBox->show();
@@ -432,7 +433,7 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
         button->setProperty("node", qs(action.node.name()));  // what may be done at several
         button->setEnabled(action.act != Act::None && (!off || action.act == Act::ShowRecord) && action.whyNot.isEmpty() && !(action.act == Act::TellMe && m_watching));
         button->setToolTip(action.whyNot);
-        if (action.act == Act::TellMe && m_watching) button->setText(tr("You will be told"));
+        if (action.act == Act::TellMe && m_watching) button->setText(tr("You will be notified"));
         connect(button, &QPushButton::clicked, this, [this, action] { act(action); });
         m_actions->addWidget(button);
         button->show();  // the layout would do so later, and what is hidden takes no focus
@@ -576,7 +577,7 @@ void AdvicePane::settle(events::Outcome outcome) {
     const bool commits = outcome == events::Outcome::commit;
     connect(dialog, &SettleDialog::confirmed, this, [this, xid = m_xid, commits](const QString& reason, const QString& ticket) {
         send(xid, commits ? client::Action::force_commit : client::Action::force_rollback, std::nullopt, reason,
-             commits ? tr("Commit it") : tr("Roll it back"), ticket);
+             commits ? tr("Commit") : tr("Roll back"), ticket);
     });
     dialog->open();
 }
@@ -620,8 +621,8 @@ void AdvicePane::answerRequest(const base::Xid& xid, std::int64_t askedHlc, clie
 // A proved outcome is delivered, never forced: forcing could only repeat it or contradict it.
 QString AdvicePane::whyNotForce(const view::Transaction& transaction, commit::Verdict verdict) const {
     if (verdict == commit::Verdict::safe_to_commit || verdict == commit::Verdict::safe_to_roll_back)
-        return tr("The outcome is proved: deliver it");
-    return forceable(m_context.feed->view(), transaction).empty() ? tr("No branch within reach is prepared") : QString();
+        return tr("The decision is known: deliver it instead");
+    return forceable(m_context.feed->view(), transaction).empty() ? tr("No reachable branch is prepared") : QString();
 }
 
 // From any place, for the selected payment. They open what the buttons open: nothing is decided here.
@@ -647,7 +648,7 @@ void AdvicePane::addCommands() {
             const auto transaction = view.find(m_context.selection->xid());
             if (!transaction) return tr("no payment is selected");
             if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-            if (!transaction->open()) return tr("its outcome is known");
+            if (!transaction->open()) return tr("the payment has finished");
             if (QString off = feed::whyNotNow(m_context); !off.isEmpty()) return off;
             return feed::insideSentence(whyNotForce(*transaction, advice::advise(view, *transaction).verdict));
         });
@@ -717,12 +718,12 @@ void AdvicePane::readLog(const AdviceAction& action) {
             const QString filter = QStringLiteral("node:%1 xid:%2").arg(T, qs(xid.text()));
             if (!found.ok())
                 return showResult(theme::Glyph::Crash,
-                                  tr("%1's log cannot be read now: %2. What is on its disk nobody can tell until then.")
+                                  tr("Cannot read %1's log: %2. Whether it contains a decision is unknown.")
                                       .arg(T, feed::localized(found.error().message)),
                                   filter);
             const QString read = tr("%1's log, read up to record %2: ").arg(T, feed::countText(found->last));
             if (found->outcome == events::Outcome::none)
-                return showResult(theme::Glyph::Undetermined, read + tr("it holds no decision about this payment."), filter);
+                return showResult(theme::Glyph::Undetermined, read + tr("no decision found for this payment."), filter);
             showResult(theme::Glyph::Check,
                        read + tr("record %1 is %2.")
                                   .arg(feed::countText(found->lsn), found->outcome == events::Outcome::commit ? tr("COMMIT") : tr("ABORT")),

@@ -46,37 +46,40 @@ void offerAsking(AdviceWords& words, const view::View& view, const view::Transac
         words.actions << AdviceAction{Act::AskCoordinator, tr("Ask %1 now").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
 }
 
-Markup atStake(const events::Sums& stake) { return stake.empty() ? Markup() : Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake)); }
+Markup atStake(const events::Sums& stake) { return stake.empty() ? Markup() : Markup::of(tr(" <b>%1 at risk.</b>"), feed::amountsText(stake)); }
 
 AdviceAction askAgain(const view::Transaction& t) { return {Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator}; }
-AdviceAction tellWhenSettled(const view::Transaction& t) { return {Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator}; }
+AdviceAction tellWhenSettled(const view::Transaction& t) { return {Act::TellMe, tr("Notify me when resolved"), t.xid.coordinator}; }
 
 // Others keep the decision too, and too few of them can be reached: one more of them would do, whichever it is.
 void fillOutOfReach(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << askAgain(t) << tellWhenSettled(t);
-    words.rule = tr("With this protocol %1 does not decide alone: a majority does. Those out of reach may be one, and may have ended it either way.").arg(qs(t.xid.coordinator.name()));
+    words.rule = tr("In this protocol a majority decides, not %1 alone. The unreachable nodes may form a majority and may have decided "
+                    "either way.").arg(qs(t.xid.coordinator.name()));
 }
 
 // Waiting helps only where a branch is away that may know.
 void fillLost(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
-    if (advice.would_settle.empty()) words.settles = feed::ended(tr("a person's decision, the same at every branch"));
+    if (advice.would_settle.empty()) words.settles = feed::ended(tr("an operator's decision, applied to every branch"));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << tellWhenSettled(t);
-    words.rule = tr("A coordinator without a record proves an abort only if its log is whole. What its customer was told may say how it was decided.");
+    words.rule = tr("A missing record proves an abort only if the coordinator's log is intact. The reply that the client received may "
+                    "show the decision.");
 }
 
 // No decision will ever come, and money does not add up.
 void fillApart(AdviceWords& words, const view::View& view, const view::Transaction& t) {
     words.glyph = theme::Glyph::Damage;
-    words.title = tr("Forced both ways");
+    words.title = tr("Conflicting forced outcomes");
     for (const auto& branch : t.branches) {
         if (!t.payment || branch.heuristic == events::Heuristic::none) continue;
         const bool commits = branch.heuristic == events::Heuristic::commit;
-        words.reason.add((commits ? tr("%1 has booked %2.") : tr("%1 has not booked %2.")).arg(nodeTitle(view, branch.node), feed::amountsText(events::stake_of(*t.payment, branch.node))));
+        words.reason.add((commits ? tr("%1 has posted %2.") : tr("%1 has not posted %2.")).arg(nodeTitle(view, branch.node), feed::amountsText(events::stake_of(*t.payment, branch.node))));
     }
-    words.settles = feed::ended(tr("a person's decision, the same at every branch"));
-    words.rule = tr("Whoever decides what stands says so in a terminal, for each branch that did the other: indoubtctl tx resolve. What it did is damage then, and can be compensated here.");
+    words.settles = feed::ended(tr("an operator's decision, applied to every branch"));
+    words.rule = tr("Choose the outcome, then run indoubtctl tx resolve for each branch that contradicts it. Those branches are then "
+                    "marked as heuristic damage and can be compensated here.");
 }
 
 // "Mara Lindholm has 120.00 EUR too much."
@@ -93,11 +96,11 @@ QString wrongAccounts(const view::View& view, const std::vector<events::Leg>& le
 // Some committed, others did not, and nobody was forced. No order can change what they did.
 void fillBroken(AdviceWords& words, const view::View& view, const view::Transaction& t) {
     words.glyph = theme::Glyph::Damage;
-    words.title = tr("Ended both ways");
-    for (const auto& [stands, heading] : {std::pair{events::Outcome::commit, tr("If COMMIT is to stand:")}, {events::Outcome::abort, tr("If ROLLBACK is to stand:")}})
+    words.title = tr("Mixed outcome");
+    for (const auto& [stands, heading] : {std::pair{events::Outcome::commit, tr("If COMMIT is correct:")}, {events::Outcome::abort, tr("If ROLLBACK is correct:")}})
         if (const QString wrong = wrongAccounts(view, view::wrong_if(t, stands)); !wrong.isEmpty()) words.reason.add(heading + u' ' + wrong);
-    words.settles = feed::ended(tr("a person's decision, the same at every branch"));
-    words.rule = tr("A branch that has ended takes no order: whoever keeps the accounts has to put them right.");
+    words.settles = feed::ended(tr("an operator's decision, applied to every branch"));
+    words.rule = tr("A finished branch cannot be changed. The accounts must be corrected manually.");
 }
 
 // There is a step that ends it, and it can make wrong what was forced: it is said, and no button takes it.
@@ -108,10 +111,10 @@ void fillAgainst(AdviceWords& words, const view::View& view, const view::Transac
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
         words.actions << askAgain(t);
     } else if (!advice::reached(view, T)) {
-        words.reason.add(tr("If %1 comes back without a decision, it rolls back as well.").arg(qs(T.name())));
+        words.reason.add(tr("If %1 recovers without a decision, it also aborts the payment.").arg(qs(T.name())));
         offerStart(words, view, {T}, faultsAllowed);
     }
-    words.rule = tr("What was forced is an operator's choice, no knowledge of the decision. ") + tr("No step is safe that can end the payment the other way.");
+    words.rule = tr("A forced outcome is an operator's choice, not evidence of the decision. ") + tr("Any action that could lead to the opposite outcome is unsafe.");
 }
 
 // Whoever comes back may bring either outcome, and one of them makes damage of what was forced. Waiting stands first then.
@@ -119,7 +122,7 @@ void warnOfForced(AdviceWords& words, const view::Transaction& t, const commit::
     const auto forced = advice::forced_at_risk(t, advice);
     if (forced.empty()) return;
     if (advice.against.empty()) {  // else its reason says so
-        words.reason.add(tr("What was forced at %1 is damage if it was decided the other way.").arg(namesOf(forced).join(tr(" and "))));
+        words.reason.add(tr("If the decision differs, the outcome forced at %1 is heuristic damage.").arg(namesOf(forced).join(tr(" and "))));
         words.reason += atStake(advice::at_stake(t, advice));
     }
     for (auto& action : words.actions) action.mayHarm = action.act == Act::Restart || action.act == Act::AskCoordinator;
@@ -132,27 +135,30 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
     if (advice.ground == Ground::records_lost) return fillLost(words, view, t, advice, faultsAllowed);
     if (advice.ground == Ground::forced_apart) return fillApart(words, view, t);
     if (advice.ground == Ground::ended_apart) return fillBroken(words, view, t);
-    words.reason.add(Markup::of(tr("Both endings are possible. <b>How long it has waited is not evidence.</b>")));
+    words.reason.add(Markup::of(tr("Either outcome is possible. <b>Elapsed time is not evidence.</b>")));
     if (advice.ground == Ground::quorum_out_of_reach) return fillOutOfReach(words, view, t, advice, faultsAllowed);
     const QString T = qs(t.xid.coordinator.name());
-    words.reason = Markup::of(tr("Nobody we can reach knows, and both endings are possible. Every branch that answers said YES; only %1 may have decided. <b>How long it has waited is not evidence.</b>"), T);
+    words.reason = Markup::of(tr("Either outcome is possible. Every reachable branch voted YES, and only %1 may know the decision. "
+                                 "<b>Elapsed time is not evidence.</b>"), T);
     auto start = advice::all_to_start(view, advice);
     if (start.empty() && !advice::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
     offerStart(words, view, start, faultsAllowed);
     offerAsking(words, view, t);
     if (advice::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::ReadLog, tr("Read %1's log").arg(T), t.xid.coordinator};
-    words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(T), t.xid.coordinator};
+    words.actions << AdviceAction{Act::TellMe, tr("Notify me when %1 responds").arg(T), t.xid.coordinator};
     const bool forced = std::any_of(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
-    words.rule = (forced ? tr("What was forced is an operator's choice, no knowledge of the decision. ") : tr("Every branch in reach is prepared: it may neither commit nor roll back alone. ")) +
-                 tr("%1 decides COMMIT only after all YES, so it may have; it may as well have gone down before. No record in reach excludes either.").arg(T);
+    words.rule = (forced ? tr("A forced outcome is an operator's choice, not evidence of the decision. ") : tr("Every reachable branch is prepared and must not commit or roll back on its own. ")) +
+                 tr("%1 may have decided COMMIT after receiving every YES vote, or it may have crashed first. No available record rules "
+                    "out either.").arg(T);
 }
 
 // Forced against what is proved: the amount is said now, not only once the branch has heard the decision.
 Markup damageAhead(const view::View& view, const advice::ForcedAgainst& against) {
     const QString forced = against.proved == events::Outcome::commit ? tr("ROLLBACK") : tr("COMMIT");
-    Markup text = tr("%1 was forced at %2 against it: damage, recorded as soon as the decision reaches it.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
+    Markup text = tr("%1 was forced at %2, contradicting the decision. Heuristic damage is recorded when the decision is delivered "
+                     "there.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
     text += atStake(against.stake);
-    return text.add(tr("It cannot be undone, only compensated, once the decision is there."));
+    return text.add(tr("It cannot be undone, but it can then be compensated."));
 }
 
 // "By Ana: customer waits, OPS-7.", of everybody who has forgotten or compensated a branch.
@@ -169,12 +175,13 @@ QString orderedText(const view::Transaction& t, events::OrderKind order) {
 
 // Damage that its branch has on record: whose account is wrong by how much, and the way to put it right. That waits for no other branch.
 QString damageOnRecord(AdviceWords& words, const view::View& view, const view::Transaction& t) {
-    const QString text = tr("A forced outcome contradicts the decision. %1 at stake.").arg(feed::amountsText(t.damages())) + u' ';
-    if (!t.damage_open()) return text + tr("It was forgotten and can no longer be compensated here. Whether it was made good elsewhere is not known here.") + orderedText(t, events::OrderKind::forget);
+    const QString text = tr("A forced outcome contradicts the decision. %1 at risk.").arg(feed::amountsText(t.damages())) + u' ';
+    if (!t.damage_open()) return text + tr("The branch was forgotten and can no longer be compensated here. Whether it was compensated "
+                                           "elsewhere is unknown.") + orderedText(t, events::OrderKind::forget);
     for (const auto& branch : t.branches)
         if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
-    return text + wrongAccounts(view, view::owed(t)) + u' ' + tr("It cannot be undone, only compensated: by booking there what was decided.") + u' ' +
-           tr("If an account has already spent that money, first grant it an overdraft or pay money in.");
+    return text + wrongAccounts(view, view::owed(t)) + u' ' + tr("It cannot be undone. Compensate it to post the correcting entries.") + u' ' +
+           tr("If the money has already been spent, first raise the account's overdraft limit or deposit funds.");
 }
 
 // Everything that was forced against what is proved: on record already, or as soon as its branch hears the decision.
@@ -199,19 +206,20 @@ void fillSafe(AdviceWords& words, const view::View& view, const view::Transactio
     words.glyph = theme::Glyph::Check;
     const auto against = advice::forced_against(view, t);
     if (!against.branches.empty()) {
-        words.reason.add(damageText(words, view, t, against)).add(tr("The other branches cannot end any other way: passing it on to them is not forcing."));
+        words.reason.add(damageText(words, view, t, against)).add(tr("The decision can be delivered to the other branches without "
+                                                                     "forcing anything."));
     } else {
-        words.reason.add(Markup::of(tr("This payment cannot end any other way. <b>Passing it on is not forcing.</b>")));
+        words.reason.add(Markup::of(tr("No other outcome is possible. <b>Delivering the decision is not a heuristic action.</b>")));
     }
-    words.rule = commits ? tr("A decision on disk is never taken back. Whoever asks the coordinator will be told the same.") : tr("Without a decision on disk, or with a refusal there, the coordinator can only answer ABORT: presumed abort.");
+    words.rule = commits ? tr("A logged decision is final. The coordinator gives the same answer to every inquiry.") : tr("With no logged decision, or with a logged NO vote, the coordinator can only answer ABORT (presumed abort).");
     // A delivery names one record that proves it; what only several prove together they tell themselves.
     AdviceAction tell = advice.ground == Ground::quorum_chose ? askAgain(t) : deliver(advice, commits);
     const auto start = advice::start_first(view, advice);
-    if (!start.empty()) tell.whyNot = (isSuspended(view, start) ? tr("Resume %1 first: no branch that waits for this can hear it.") : tr("Start %1 first: no branch that waits for this is up.")).arg(qs(start.name()));
+    if (!start.empty()) tell.whyNot = (isSuspended(view, start) ? tr("Resume %1 first: none of the waiting branches is reachable.") : tr("Start %1 first: none of the waiting branches is up.")).arg(qs(start.name()));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << tell;
-    if (advice.lsn) words.actions << AdviceAction{Act::ShowRecord, tr("Show the record"), advice.node, {}, advice.lsn};
-    if (!advice::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
+    if (advice.lsn) words.actions << AdviceAction{Act::ShowRecord, tr("Show log record"), advice.node, {}, advice.lsn};
+    if (!advice::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::TellMe, tr("Notify me when %1 responds").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
 }
 
 void fillFence(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
@@ -219,7 +227,8 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
     words.title = tr("Safe after one step");
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
         words.actions << askAgain(t) << tellWhenSettled(t);
-        words.rule = tr("With this protocol a majority decides, also without %1. Two majorities always share a member, so they never end it differently.").arg(qs(t.xid.coordinator.name()));
+        words.rule = tr("In this protocol a majority can decide without %1. Any two majorities overlap, so they cannot reach different "
+                        "decisions.").arg(qs(t.xid.coordinator.name()));
         return;
     }
     if (advice.ground == Ground::abort_at_coordinator) {
@@ -228,58 +237,62 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
     } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
         const auto* away = view.node(advice.node);
         const QString reason = away && away->state == view::NodeState::suspended
-                                   ? tr("%1 was suspended before this payment began. So it has not voted, and without its YES nobody commits. "
-                                        "It can be ended as soon as %2 is back.")
-                                   : tr("%1 was down before this payment began. So it has not voted, and without its YES nobody commits. It can be ended as soon as %2 is back.");
+                                   ? tr("%1 was suspended before this payment began and has not voted, so the payment cannot commit. It "
+                                        "can be resolved as soon as %2 is up again.")
+                                   : tr("%1 went down before this payment began and has not voted, so the payment cannot commit. It can "
+                                        "be resolved as soon as %2 is up again.");
         words.reason = reason.arg(nodeTitle(view, advice.node), qs(start.name()));
         offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
         words.actions << tellWhenSettled(t);
     } else {
-        words.reason.add(tr("If it has voted in the meantime, nothing changes."));
-        words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to refuse").arg(qs(advice.node.name())), advice.node};
+        words.reason.add(tr("If it has voted in the meantime, the request has no effect."));
+        words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to vote NO").arg(qs(advice.node.name())), advice.node};
         offerAsking(words, view, t);
     }
-    words.rule = tr("As long as one vote is missing and its branch refuses first, COMMIT can never be decided: it needs every YES.");
+    words.rule = tr("COMMIT requires a YES vote from every branch. Once one branch has voted NO, the payment can only abort.");
 }
 
 void fillSettled(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
-    words.rule = tr("The decision and every branch agree; readings of different times may be put together, for durable facts do not change.");
+    words.rule = tr("Every branch agrees with the decision. Logged records never change, so they can be compared even if read at "
+                    "different times.");
     words.glyph = theme::Glyph::Check;
     const bool commits = t.decision == events::Outcome::commit || t.state == view::PaymentState::committed;
     const auto against = advice::forced_against(view, t);
     if (t.damage || !against.branches.empty())
-        words.rule = tr("The decision is on disk and so is what was forced against it: neither is ever taken back. What one branch did is not what the others did.");
+        words.rule = tr("The decision and the forced outcome that contradicts it are both logged and final. The branches have different "
+                        "outcomes.");
     if (view::compensated(t) && against.branches.empty()) {
         words.title = tr("Damage compensated");
-        words.reason = tr("What was forced contradicted the decision, with %1 at stake. Every account now says what was decided.").arg(feed::amountsText(t.damages())) + orderedText(t, events::OrderKind::compensate);
+        words.reason = tr("A forced outcome contradicted the decision, with %1 at risk. All accounts now match the decision.").arg(feed::amountsText(t.damages())) + orderedText(t, events::OrderKind::compensate);
     } else if (t.damage || !against.branches.empty()) {
-        words.title = tr("Damage");
+        words.title = tr("Heuristic damage");
         words.reason = tr("The decision is %1.").arg(commits ? tr("COMMIT") : tr("ABORT"));
         words.reason.add(damageText(words, view, t, against));
     } else {
-        words.title = commits ? tr("Committed") : tr("Rolled back");
+        words.title = commits ? tr("Committed") : tr("Aborted");
         const auto forced = std::count_if(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
         if (advice.ground == Ground::forced_for_good) {
-            words.rule = tr("What was forced is all that there is. Forgetting it takes it off the lists; the log keeps it.");
-        } else if (forced) words.reason = tr("What was forced agrees with the decision: no damage. %1").arg(t.forced_open() ? tr("Forget it when it has been compared.") : QString());
-        else words.reason = commits ? tr("Every branch says committed. Nothing is left to do.") : tr("No branch has booked anything. Nothing is on hold for this payment.");
+            words.rule = tr("No decision exists other than the forced outcome. Forgetting it removes it from the queues; it stays in "
+                            "the log.");
+        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
+        else words.reason = commits ? tr("Every branch has committed. No action is needed.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
     for (const auto& branch : t.branches) {
         if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;
         const QString id = qs(branch.node.name());
         words.actions << AdviceAction{Act::Forget, tr("Forget the forced branch at %1").arg(id), branch.node,
-                                      branch.heard || advice.ground == Ground::forced_for_good ? QString() : tr("%1 has not heard the decision of %2 yet: forgetting now could hide damage.").arg(id, qs(t.xid.coordinator.name()))};
+                                      branch.heard || advice.ground == Ground::forced_for_good ? QString() : tr("%1 has not received the decision from %2 yet. Forgetting now could hide heuristic damage.").arg(id, qs(t.xid.coordinator.name()))};
     }
 }
 
 // Some servers committed and others did not, and a person has put the data right since. Who still has to hear of the decision does.
 void fillPutRight(AdviceWords& words, const view::Transaction& t) {
     words.glyph = theme::Glyph::Check;
-    words.title = tr("Ended both ways, put right");
+    words.title = tr("Mixed outcome, repaired");
     const QString against = namesOf(view::branches_where(t, [](const view::Branch& branch) { return branch.damage; })).join(tr(" and "));
     words.reason = (t.decision == events::Outcome::commit ? tr("The decision is COMMIT, and %1 had rolled back.") : tr("The decision is ROLLBACK, and %1 had committed.")).arg(against);
-    words.reason.add(tr("Its data is right again.") + orderedText(t, events::OrderKind::forget));
+    words.reason.add(tr("The data has been repaired.") + orderedText(t, events::OrderKind::forget));
 }
 
 }  // namespace
@@ -307,13 +320,13 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
         last = std::max(last, branch.asked_hlc);
     }
     if (!who.isEmpty()) {
-        steps.append({tr("%1 ask %2 again by themselves").arg(feed::listed(who), T), {}});
-        if (who.size() == 1) steps.last().first = tr("%1 asks %2 again by itself").arg(who.first(), T);
-        if (asks && last) steps.append({tr("asked %1 so far, last").arg(feed::counted(asks, tr("once"), tr("%1 times"))), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
+        steps.append({tr("%1 keep asking %2").arg(feed::listed(who), T), {}});
+        if (who.size() == 1) steps.last().first = tr("%1 keeps asking %2").arg(who.first(), T);
+        if (asks && last) steps.append({tr("asked %1, most recently").arg(feed::counted(asks, tr("once"), tr("%1 times"))), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
     }
-    if (t.decision != events::Outcome::none && !advice::reached(view, t.xid.coordinator)) steps.append({tr("%1 tells all as soon as it is back").arg(T), {}});
+    if (t.decision != events::Outcome::none && !advice::reached(view, t.xid.coordinator)) steps.append({tr("%1 delivers the decision on recovery").arg(T), {}});
     if (const std::int64_t ms = feed::voteTimeMs(session); ms > 0 && advice::coordinator_fact(view, t) == commit::Fact::preparing)
-        steps.append({tr("%1 gives up by itself, and aborts").arg(T),
+        steps.append({tr("%1 times out and aborts").arg(T),
                       tr("in %1").arg(wholeAgeText(std::max<std::int64_t>(t.begun_hlc + ms * 1'000'000 - nowHlc, 0)))});
     if (t.payment && t.payment->due_at_ns) steps.append({tr("due"), feed::dueText(t.payment->due_at_ns, nowHlc, session.zone())});
     return steps;

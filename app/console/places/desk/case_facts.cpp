@@ -56,9 +56,9 @@ CellRow foreignRow(const view::Transaction& t) {
                           : decided                               ? Cell{QStringLiteral("ROLLBACK"), Tone::Text, Glyph::Aborted}
                                                                   : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
         const QString means = decided ? tr("proves the decision") : tr("most likely ROLLBACK");
-        return {{plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("its log"), Tone::Muted)}};
+        return {{plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("from log"), Tone::Muted)}};
     }
-    return {{plate(node), text(qs(node.name())), Cell{tr("cannot be asked"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("not known") : kept, Tone::Muted), text(tr("its log decides"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)}};
+    return {{plate(node), text(qs(node.name())), Cell{tr("cannot be queried"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("unknown") : kept, Tone::Muted), text(tr("see its log"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)}};
 }
 
 CellRow managerRow(const view::View& view, const view::Transaction& t, const commit::Reading& reading, const feed::Session& session) {
@@ -71,7 +71,7 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
         case commit::Fact::committed:
             says = {tr("COMMIT"), Tone::Text, Glyph::Committed};
             record = recordText(tr("COMMIT"), t.decision_lsn);
-            means = tr("cannot end any other way");
+            means = tr("final");
             break;
         case commit::Fact::aborted:
             says = {tr("ABORT"), Tone::Text, Glyph::Aborted};
@@ -79,21 +79,21 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
             means = tr("every branch rolls back");
             break;
         case commit::Fact::preparing:
-            says = {tr("collects votes"), Tone::Text, Glyph::Preparing};
+            says = {tr("collecting votes"), Tone::Text, Glyph::Preparing};
             record = tr("no decision");
-            means = tr("may still decide either way");
+            means = tr("may decide either way");
             break;
         case commit::Fact::nothing:
-            says = {tr("has ended it"), Tone::Text, Glyph::Check};
+            says = {tr("finished"), Tone::Text, Glyph::Check};
             record = tr("END");
-            means = tr("every branch knows");
+            means = tr("decision delivered");
             break;
         default:
-            says = within ? Cell{tr("cannot tell"), Tone::Text, Glyph::Undetermined} : Cell{tr("no answer"), Tone::Text, Glyph::Crash};
-            record = within ? tr("no decision") : tr("not readable now");
+            says = within ? Cell{tr("outcome unknown"), Tone::Text, Glyph::Undetermined} : Cell{tr("not responding"), Tone::Text, Glyph::Crash};
+            record = within ? tr("no decision") : tr("unavailable");
             if (reading.lost) says.text = tr("records lost");
             else if (within && reading.leans != Outcome::none) says.text = feed::localized(base::term(commit::word(reading)));
-            means = reading.lost ? tr("will never know") : within || !t.decided_at.empty() ? tr("does not decide alone") : tr("may have decided");
+            means = reading.lost ? tr("decision unrecoverable") : within || !t.decided_at.empty() ? tr("cannot decide alone") : tr("may have decided");
     }
     const bool muted = !within;
     return {{plate(node), text(feed::nodeTitle(view, node)), says, text(record, muted ? Tone::Muted : Tone::Text), text(means, Tone::Muted), text(readText(view, node, session), Tone::Muted)}};
@@ -108,7 +108,7 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
         case commit::Fact::forced_commit:
         case commit::Fact::forced_rollback: {
             const bool commits = branch.heuristic == Heuristic::commit;
-            says = {branch.damage ? tr("damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
+            says = {branch.damage ? tr("heuristic damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
             record = recordText(tr("HEURISTIC"), branch.decided_lsn);
             means = branch.damage || against ? feed::localized(base::term(view::meaning::contradicts)) : branch.phase == BranchPhase::forgotten ? feed::localized(base::term(view::meaning::forgotten)) : feed::localized(base::term(view::meaning::no_evidence));
             break;
@@ -129,28 +129,28 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             means = tr("proves the decision");
             break;
         case commit::Fact::refused:
-            says = {tr("refused"), Tone::Text, Glyph::VoteNo};
+            says = {tr("voted NO"), Tone::Text, Glyph::VoteNo};
             record = branch.reason.empty() ? tr("REFUSED") : tr("REFUSED: %1").arg(feed::localized(branch.reason));
-            means = tr("no commit is possible");
+            means = tr("cannot commit");
             break;
         case commit::Fact::refusing:
-            says = {tr("refused"), Tone::Text, Glyph::VoteNo};
+            says = {tr("voted NO"), Tone::Text, Glyph::VoteNo};
             record = tr("REFUSED, not on disk yet");
-            means = within ? tr("settles it once it is on disk") : tr("may be lost with the node");
+            means = within ? tr("final once on disk") : tr("may be lost in a crash");
             break;
         case commit::Fact::read_only:
             says = {tr("read-only"), Tone::Text, Glyph::VoteReadOnly};
             record = tr("none needed");
-            means = tr("out of it");
+            means = tr("not affected");
             break;
         case commit::Fact::nothing:
-            says = {branch.waiting ? tr("waits for a lock") : tr("has not voted"), Tone::Text, branch.waiting ? Glyph::Lock : Glyph::VotePending};
+            says = {branch.waiting ? tr("waiting for a lock") : tr("has not voted"), Tone::Text, branch.waiting ? Glyph::Lock : Glyph::VotePending};
             record = tr("none");
             if (t.open()) means = feed::localized(base::term(view::meaning::not_voted));
             break;
         default:
-            says = {tr("no answer"), Tone::Text, Glyph::Crash};
-            record = tr("not readable now");
+            says = {tr("not responding"), Tone::Text, Glyph::Crash};
+            record = tr("unavailable");
             means = feed::localized(base::term(view::meaning::out_of_reach));
     }
     row.cells = {plate(branch.node), text(feed::nodeTitle(view, branch.node)), says, text(record, within ? Tone::Text : Tone::Muted), text(means, Tone::Muted),
@@ -198,8 +198,8 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
         CellRow row;
         Cell name = text(account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, session));
         name.tail = feed::nodeTitle(view, leg.node);
-        row.cells = {name, text(feed::localized(base::term(events::word(leg.kind))), Tone::Muted), passed ? text(tr("not booked"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
-                     account ? money(account->posted_minor, account->currency) : text(tr("not known"), Tone::Muted),
+        row.cells = {name, text(feed::localized(base::term(events::word(leg.kind))), Tone::Muted), passed ? text(tr("not posted"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
+                     account ? money(account->posted_minor, account->currency) : text(tr("unknown"), Tone::Muted),
                      account ? money(account->held_minor, account->currency, account->held_minor ? Tone::Text : Tone::Muted) : text({})};
         sum += passed ? 0 : leg.signed_minor();
         moves = moves || !passed;
@@ -207,7 +207,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
     }
     CellRow total;
     total.tint = widgets::RowTint::Sum;
-    total.cells = {text(moves ? tr("Sum of the legs") : tr("Nothing moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})};
+    total.cells = {text(moves ? tr("Sum of the legs") : tr("No funds moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})};
     rows << total;
     return rows;
 }
@@ -218,9 +218,9 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
         if (!value.isEmpty()) rows << CellRow{{text(what, Tone::Muted), text(value, tone)}};
     };
     if (t.payment && session.databases()) {
-        add(tr("its manager's name for it"), qs(t.payment->refs.reference), Tone::Reference);
-        add(tr("made by"), feed::localized(advice::made_by(t)));
-        add(tr("its decision is kept"), feed::localized(advice::kept_where(t)));
+        add(tr("global transaction ID"), qs(t.payment->refs.reference), Tone::Reference);
+        add(tr("created by"), feed::localized(advice::made_by(t)));
+        add(tr("decision log"), feed::localized(advice::kept_where(t)));
         add(tr("xid"), qs(t.xid.text()), Tone::Mono);
         return rows;
     }
@@ -236,7 +236,7 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     add(tr("reason code"), timeline::reasonCodeText(p.reason_code));
     add(tr("remark"), feed::localized(p.remark));
     add(tr("idempotency key"), qs(p.idempotency_key), Tone::Mono);
-    add(tr("made by"), qs(p.by));
+    add(tr("created by"), qs(p.by));
     return rows;
 }
 
@@ -261,7 +261,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
     bool invalidated = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
     const auto addExpiry = [&] {
         rows << CellRow{{text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
-                     text(tr("the request has lapsed")), text(feed::factsText(request->changed), Tone::Muted)}};
+                     text(tr("request expired")), text(feed::factsText(request->changed), Tone::Muted)}};
         invalidated = false;
     };
     for (const auto& event : events) {
@@ -277,8 +277,8 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         if (invalidated && event.hlc > request->changed_hlc) addExpiry();
         CellRow row;
         row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
-                     text(refused ? tr("refused: %1").arg(feed::localized(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
-                          (order->look_again_ns > 0 ? u' ' + tr("Look again %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
+                     text(refused ? tr("rejected: %1").arg(feed::localized(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+                          (order->look_again_ns > 0 ? u' ' + tr("Reminder: %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }
     if (invalidated) addExpiry();
@@ -307,10 +307,10 @@ WaitingHead waitingHead(const view::View& view, const view::Transaction& t, cons
         if (lock.holder != t.xid || lock.waiters().empty()) continue;
         const auto account = view.account(lock.node, lock.account);
         const QString name = (account && !account->holder.empty() ? qs(account->holder) + u' ' : QString()) + qs(events::mask_account(lock.account));
-        return {count == 1 ? tr("1 payment wants the lock on %1").arg(name) : tr("%1 payments want the lock on %2").arg(feed::countText(count), name),
-                tr("lock since %1").arg(feed::timeText(lock.since_hlc, session.zone()))};
+        return {count == 1 ? tr("1 payment is waiting for the lock on %1").arg(name) : tr("%1 payments are waiting for the lock on %2").arg(feed::countText(count), name),
+                tr("locked since %1").arg(feed::timeText(lock.since_hlc, session.zone()))};
     }
-    return {feed::counted(count, tr("1 payment waits"), tr("%1 payments wait")), {}};
+    return {feed::counted(count, tr("1 payment is waiting"), tr("%1 payments are waiting")), {}};
 }
 
 QString accountsLine(const view::View& view, const view::Transaction& t, bool banks) {

@@ -58,7 +58,8 @@ CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(pare
     setObjectName(QStringLiteral("casePane"));
     auto* outer = theme::tight<QVBoxLayout>(this);
     auto* nothing = new widgets::EmptyState(this);
-    nothing->setText(tr("No payment is selected."), tr("Choose one from a queue at the left, or press Ctrl+K and type the customer's reference, the tail of an IBAN or the amount."));
+    nothing->setText(tr("No payment is selected."), tr("Select one from the list, or press Ctrl+K and enter a reference, the last "
+                                                       "digits of an IBAN or an amount."));
     m_nothing = nothing;
     outer->addWidget(m_nothing, 1);
     m_case = new QWidget(this);
@@ -133,13 +134,13 @@ QWidget* CasePane::makeHead() {
     connect(m_claim, &QPushButton::clicked, this, &CasePane::handOver);
     m_note = widgets::secondaryButton(tr("Note"), head, true);
     m_note->setObjectName(QStringLiteral("note"));
-    m_note->setAccessibleName(tr("Write a note on this payment"));
+    m_note->setAccessibleName(tr("Add a note to this payment"));
     buttons->addWidget(m_note);
     connect(m_note, &QPushButton::clicked, this, &CasePane::writeNote);
     auto* report = widgets::secondaryButton(tr("Report"), head, true);
     report->setObjectName(QStringLiteral("report"));
-    report->setAccessibleName(tr("Report of this payment"));
-    report->setToolTip(tr("All that a colleague needs to go on with it: to read, print, save or send"));
+    report->setAccessibleName(tr("Report on this payment"));
+    report->setToolTip(tr("Open a report on this payment to read, print or save"));
     buttons->addWidget(report);
     connect(report, &QPushButton::clicked, this, [this] { m_context.navigator->report(m_xid); });
     auto* ticket = widgets::iconButton(theme::Glyph::Copy, tr("Copy ticket text"), head);
@@ -194,7 +195,7 @@ QWidget* CasePane::makeWhatIf() {
     lines->addWidget(m_consequence);
     auto* pane = new widgets::Pane(tr("What if"), body, m_case);
     m_whatIfHead = pane->head();
-    m_whatIfHead->setRemark(tr("a preview, nothing is sent"));
+    m_whatIfHead->setRemark(tr("preview only"));
     m_whatIfPane = pane;
     return pane;
 }
@@ -285,13 +286,13 @@ void CasePane::chooseBranch(const view::Transaction& transaction) {
 
 void CasePane::readAgain() {
     m_context.feed->wantTrace(m_xid);
-    m_context.executor->run(this, tr("read again"), [xid = m_xid](client::OperatorClient& c) { return c.show(xid); }, [this, xid = m_xid](const base::Result<view::TransactionPtr>& answer) {
+    m_context.executor->run(this, tr("refresh"), [xid = m_xid](client::OperatorClient& c) { return c.show(xid); }, [this, xid = m_xid](const base::Result<view::TransactionPtr>& answer) {
         if (!answer.ok()) return m_context.navigator->say(named(xid, feed::errorText(answer.error())), true);
         const auto shown = m_context.feed->newest().find(xid);
         const bool same = shown && *answer && shown->state == (*answer)->state && shown->decision == (*answer)->decision;
         // What waits for it there, and what it costs, changes while its state stays.
-        const QString still = m_context.session->databases() && *answer ? tr("Read again: still %1.").arg(feed::stateWord(**answer)) : tr("Read again: unchanged.");
-        m_context.navigator->say(named(xid, same ? still : tr("Read again: it has changed to %1.").arg(*answer ? feed::stateWord(**answer) : tr("not known"))));
+        const QString still = m_context.session->databases() && *answer ? tr("Refreshed: still %1.").arg(feed::stateWord(**answer)) : tr("Refreshed: no change.");
+        m_context.navigator->say(named(xid, same ? still : tr("Refreshed: the state is now %1.").arg(*answer ? feed::stateWord(**answer) : tr("unknown"))));
     });
 }
 
@@ -317,18 +318,18 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_parties->setText(feed::partiesText(t));
     m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
     const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
-    if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not carried out"));
+    if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not applied"));
     const bool forced = t.heuristic != events::Heuristic::none;
     m_heuristic->setVisible(forced && !t.damage);
     m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
     const std::int64_t due = t.look_again_ns ? t.look_again_ns : t.next_due_ns();  // the payment's own due time stands in the advice, too
     m_due->setVisible(due != 0 && (t.open() || t.look_again_ns != 0));
-    m_due->setText((t.look_again_ns ? tr("look again %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
+    m_due->setText((t.look_again_ns ? tr("reminder %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
     m_held->setVisible(t.held_minor() > 0);
     m_held->setText(tr("%1 on hold").arg(feed::amountText(t.held_minor(), currency)));
     const auto waiting = m_context.feed->view().waiting_behind(t.xid).size();
     m_waits->setVisible(waiting > 0);
-    m_waits->setText(m_narrow ? tr("%1 wait").arg(waiting) : feed::counted(waiting, tr("1 payment waits behind it"), tr("%1 payments wait behind it")));
+    m_waits->setText(m_narrow ? tr("%1 waiting").arg(waiting) : feed::counted(waiting, tr("blocks 1 payment"), tr("blocks %1 payments")));
     // Where the buttons leave no room for the names they lead the line of the accounts.
     m_parties->setVisible(!m_narrow);
     // The banks stand in the lanes and the accounts under Money: they go before a reference is cut.
@@ -350,12 +351,12 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     if (std::exchange(m_claimant, t.claimed_by) != t.claimed_by) leaveClaim();
     m_claim->setEnabled(can);
     m_claim->setText(free ? tr("Claim") : mine ? tr("Release") : tr("Take over"));
-    m_claim->setToolTip(!can ? whyNot : mine ? tr("Tells everybody who opens it that you no longer work on it") : tr("Tells everybody who opens it that you work on it"));
-    m_claim->setAccessibleName(free ? tr("Claim this payment") : mine ? tr("Release this payment") : tr("Take this payment over"));
+    m_claim->setToolTip(!can ? whyNot : mine ? tr("Show other users that you are no longer working on this payment") : tr("Show other users that you are working on this payment"));
+    m_claim->setAccessibleName(free ? tr("Claim this payment") : mine ? tr("Release this payment") : tr("Take over this payment"));
     m_again->setEnabled(answers);
-    m_again->setToolTip(answers ? tr("Asks every node that answers for what it holds of this payment now") : whyNot);
+    m_again->setToolTip(answers ? tr("Read the current state of this payment again") : whyNot);
     m_note->setEnabled(can);
-    m_note->setToolTip(can ? tr("A remark for whoever opens the case next; it stays in the log") : whyNot);
+    m_note->setToolTip(can ? tr("Add a permanent note to this payment's history") : whyNot);
     fitReference();
 }
 
@@ -378,7 +379,7 @@ void CasePane::fillWhatIfChoices(const view::Transaction& transaction) {
     delete m_choice;
     m_choice = new widgets::SegmentedControl(labels, m_whatIfHead);
     m_choice->setObjectName(QStringLiteral("whatIfChoice"));
-    m_choice->setAccessibleName(tr("What to preview"));
+    m_choice->setAccessibleName(tr("Action to preview"));
     m_choice->setCurrentIndex(chosen);
     m_whatIfHead->addRight(m_choice);
     m_choice->show();
@@ -411,11 +412,11 @@ void CasePane::showWhatIf(const view::Transaction& t) {
     m_whatIfModel->setHeads({mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), !m_context.feed->actable() ? tr("then") : tr("now", "a balance"), known ? tr("after COMMIT") : tr("if %1 decided COMMIT").arg(T), known ? tr("after ROLLBACK") : tr("if %1 decided ROLLBACK").arg(T)});
     m_whatIf->setFixedHeight(tableHeight(static_cast<int>(rows.size())) + 1);
     QString words;
-    if (!what.known) words = tr("Not every account of this payment is known here; the preview is not complete.");
-    else if (!decided && !free.committable) words = tr("No commit is possible: an account is kept in another currency and refuses its leg.");
-    else if (known) words = tr("The outcome is proved: this is where every account will stand once all branches know.");
-    else if (what.agrees(events::Outcome::commit) && what.agrees(events::Outcome::abort)) words = force ? tr("All branches agree either way.") : tr("Waiting forces nothing: whatever %1 decided, all branches will agree.").arg(T);
-    else if (!force) words = tr("Waiting forces nothing more. If %1 decided %2, what was forced already contradicts it.").arg(T, what.agrees(events::Outcome::commit) ? tr("ROLLBACK") : tr("COMMIT"));
+    if (!what.known) words = tr("The preview is incomplete: some accounts of this payment are unknown.");
+    else if (!decided && !free.committable) words = tr("The payment cannot commit: one of its accounts is in a different currency.");
+    else if (known) words = tr("The outcome is known. These are the balances once every branch has applied it.");
+    else if (what.agrees(events::Outcome::commit) && what.agrees(events::Outcome::abort)) words = force ? tr("The branches stay consistent in either case.") : tr("Waiting is safe: the branches stay consistent whatever %1 decided.").arg(T);
+    else if (!force) words = tr("Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.").arg(T, what.agrees(events::Outcome::commit) ? tr("ROLLBACK") : tr("COMMIT"));
     else {
         const bool commitsWrong = !what.agrees(events::Outcome::commit);
         const auto decision = commitsWrong ? events::Outcome::commit : events::Outcome::abort;
@@ -430,8 +431,8 @@ void CasePane::setTableColumns() {
     // What it means is read before the time at which it was read, which has a date on another day.
     m_tables[Evidence]->setStretchMinimum(m_narrow ? 120 : 172);
     m_tables[Evidence]->setGivingWay(m_narrow ? QList<int>{} : QList<int>{5});
-    m_tables[Evidence]->setWidths(m_narrow ? widgets::Widths{{"record", -1}, {"means", 0}} : widgets::Widths());
-    m_tables[Money]->setWidths(m_narrow ? widgets::Widths{{"leg", 60}, {"amount", 104}, {"booked", 124}, {"held", 108}} : widgets::Widths());
+    m_tables[Evidence]->setWidths(m_narrow ? widgets::Widths{{"record", -1}, {"meaning", 0}} : widgets::Widths());
+    m_tables[Money]->setWidths(m_narrow ? widgets::Widths{{"leg", 60}, {"amount", 104}, {"booked", 124}, {"on hold", 108}} : widgets::Widths());
     setWhatIfColumns();
 }
 
@@ -453,7 +454,7 @@ void CasePane::resizeEvent(QResizeEvent* event) {
     if (narrow == m_narrow) return;
     m_narrow = narrow;
     setTableColumns();
-    m_evidenceHead->setRemark(narrow || m_tab->currentIndex() != Evidence ? QString() : tr("durable facts only"));
+    m_evidenceHead->setRemark(narrow || m_tab->currentIndex() != Evidence ? QString() : tr("from durable records"));
     refresh();
 }
 
@@ -474,17 +475,17 @@ QWidget* CasePane::makeEvidence() {
     m_stack->addWidget(addTable("evidenceTable", tr("Evidence per node"),
                                 {{"node", {}, 36},
                                  {"title", tr("node"), 112},
-                                 {"says", tr("says"), 152},
+                                 {"state", tr("state"), 152},
                                  {"record", tr("record on disk"), 172},
-                                 {"means", tr("means"), -1},
-                                 {"read", tr("read"), 72, right}},
+                                 {"meaning", tr("meaning"), -1},
+                                 {"as of", tr("as of"), 72, right}},
                                 {}, 0));
-    m_stack->addWidget(addTable("caseMoneyTable", tr("Money of this payment"),
+    m_stack->addWidget(addTable("caseMoneyTable", tr("Legs of this payment"),
                                 {{"account", tr("account"), -1},
                                  {"leg", tr("leg"), 72},
                                  {"amount", tr("this payment"), 128, right},
                                  {"booked", tr("booked"), 144, right},
-                                 {"held", tr("on hold"), 128, right}},
+                                 {"on hold", tr("on hold"), 128, right}},
                                 {2, 3, 4}));
     if (m_context.session->databases()) {  // nobody pays there
         m_stack->removeWidget(m_tables[Money]);
@@ -501,11 +502,11 @@ QWidget* CasePane::makeEvidence() {
                                 {}, 1));
     m_stack->addWidget(addTable("caseReferencesTable", tr("References of this payment"),
                                 {{"reference", tr("reference"), 168}, {"value", tr("value"), -1}}));
-    m_stack->addWidget(addTable("historyTable", tr("Orders for this payment"),
+    m_stack->addWidget(addTable("historyTable", tr("Operator actions on this payment"),
                                 {{"time", tr("time"), 80},
-                                 {"who", tr("who"), 96},
+                                 {"user", tr("user"), 96},
                                  {"node", {}, 36},
-                                 {"order", tr("order", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true},
+                                 {"action", tr("action", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true},
                                  {"reason", tr("reason"), -1}},
                                 {}, 2));
     for (const Tab sorted : {Money, References, History}) m_tables[sorted]->sortByHead();  // nodes and events have an order of their own
@@ -517,19 +518,19 @@ QWidget* CasePane::makeEvidence() {
     connect(m_tables[History], &widgets::DataTable::rowActivated, whole, &widgets::RowText::read);
     lines->addWidget(whole);
     auto* pane = new widgets::Pane(tr("Evidence"), body, m_case);
-    pane->head()->setRemark(tr("durable facts only"));
-    const QStringList titles{tr("Evidence"), m_servers ? tr("At the servers") : tr("Money"), tr("Events"), tr("References"), tr("History")};
+    pane->head()->setRemark(tr("from durable records"));
+    const QStringList titles{tr("Evidence"), m_servers ? tr("Servers") : tr("Money"), tr("Events"), tr("References"), tr("History")};
     m_tab = new widgets::SegmentedControl(titles, pane);
     m_tab->setObjectName(QStringLiteral("caseTab"));
-    m_tab->setAccessibleName(tr("What to show of this payment"));
+    m_tab->setAccessibleName(tr("Payment details"));
     pane->head()->addRight(m_tab);
     connect(m_tab, &widgets::SegmentedControl::currentChanged, this, [this, pane, titles](int tab) {
         m_stack->setCurrentIndex(tab);
         pane->head()->setTitle(titles.value(tab));
-        pane->head()->setRemark(tab == Evidence && !m_narrow ? tr("durable facts only") : QString());
+        pane->head()->setRemark(tab == Evidence && !m_narrow ? tr("from durable records") : QString());
         refresh();
     });
-    auto* again = widgets::secondaryButton(tr("Read again"), pane, true);
+    auto* again = widgets::secondaryButton(tr("Refresh"), pane, true);
     again->setObjectName(QStringLiteral("readAgain"));
     m_again = again;
     pane->head()->addRight(again);
@@ -556,7 +557,7 @@ void CasePane::addCommands() {
         if (const QString off = whyNotAct(); !off.isEmpty()) return off;
         const Claimant now = t->claimed_by.empty() ? Nobody : t->claimed_by == m_context.session->actor() ? Me : Other;
         if (now == wanted) return QString();
-        return now == Nobody ? tr("nobody has claimed it")
+        return now == Nobody ? tr("it is unclaimed")
                : now == Me   ? tr("you have claimed it")
                              : tr("%1 has claimed it").arg(qs(t->claimed_by));
     };
@@ -573,15 +574,15 @@ void CasePane::addCommands() {
     };
     add("payment.claim", tr("Claim this payment"), Nobody);
     add("payment.release", tr("Release this payment"), Me);
-    add("payment.take", tr("Take this payment over"), Other);
+    add("payment.take", tr("Take over this payment"), Other);
     const auto note = [this] {
         m_context.navigator->open(QStringLiteral("desk"));
         refresh();
         writeNote();
     };
     m_context.commands->add(this, {QStringLiteral("payment.note"),
-                                   tr("Write a note on this payment"),
-                                   tr("a remark for whoever has it next"),
+                                   tr("Add a note to this payment"),
+                                   tr("shown in its history"),
                                    {},
                                    theme::Glyph::None,
                                    note,
@@ -613,7 +614,7 @@ void CasePane::handOver() {
     };
     const std::string from = m_claimant;  // as the button said: "Release" never claims
     const bool mine = from == m_context.session->actor();
-    const QString done = mine ? tr("Released: others see that it is free.") : tr("Claimed: others see that you work on it.");
+    const QString done = mine ? tr("Payment released.") : tr("Payment claimed.");
     if (from.empty()) leaveClaim();
     if (from.empty()) return send(remarkOn(m_xid, client::Action::claim, {}, {}, 0), done);
     auto* dialog = new HandOverDialog(m_context, m_xid, from, this);
@@ -621,8 +622,8 @@ void CasePane::handOver() {
         const std::string now = owner(xid);
         const auto action = mine ? events::OrderKind::release_claim : client::Action::claim;
         if (now == from) return send(remarkOn(xid, action, words, {}, reminderNs), done);
-        m_context.navigator->say(named(xid, now.empty() ? tr("Not recorded. It has been released since.")
-                                                        : tr("Not recorded. %1 has claimed it since.").arg(qs(now))),
+        m_context.navigator->say(named(xid, now.empty() ? tr("Not recorded. The payment was released in the meantime.")
+                                                        : tr("Not recorded. %1 claimed the payment in the meantime.").arg(qs(now))),
                                  true);
     });
     dialog->open();
@@ -646,7 +647,7 @@ void CasePane::writeNote() {
                     if (dialog && reply.ok()) dialog->deleteLater();
                     if (dialog && !reply.ok()) dialog->open();
                 };
-                send(sent->second, tr("The note is in the log, under History."), then);
+                send(sent->second, tr("Note added to History."), then);
             });
     dialog->open();
 }

@@ -69,9 +69,9 @@ void CausesBox::refresh() {
     if (aimed && m_card && whole == m_causes.end()) {
         m_nothing->hide();
         const bool others = feed::heldUp(m_causes) > 0;
-        const QString size = others ? tr("others wait by now") : tr("nothing waits");
-        const QString best = others ? tr("The line below says for what.") : tr("Nothing is to be done.");
-        m_card->setText({theme::Glyph::Check, tr("Over"), {}, size, {}, {}, best, {}, false, {}});
+        const QString size = others ? tr("other payments are waiting") : tr("no payments waiting");
+        const QString best = others ? tr("See the cause below.") : tr("No action is needed.");
+        m_card->setText({theme::Glyph::Check, tr("Resolved"), {}, size, {}, {}, best, {}, false, {}});
         for (auto* button : m_card->findChildren<QPushButton*>()) {
             widgets::restFocus(button);
             button->setEnabled(false);
@@ -122,8 +122,8 @@ void CausesBox::showNothing(std::int64_t now) {
 void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
     auto words = feed::wordsOf(m_context.feed->view(), cause, now, *m_context.session);
     if (cause.over() && feed::heldUp(m_causes) > 0) {  // it keeps its place under the hand
-        words.allSize = tr("others wait by now");
-        words.best = tr("The line below says for what.");
+        words.allSize = tr("other payments are waiting");
+        words.best = tr("See the cause below.");
     }
     if (!m_card) {
         m_card = new widgets::CauseCard(this);
@@ -162,7 +162,7 @@ void CausesBox::showOthers(const view::Cause* whole, std::int64_t now) {
     m_others->setToolTip(titles.join(u'\n'));
     if (!m_other.isEmpty()) return;
     m_others->setGlyph(theme::Glyph::Watch);
-    m_others->setText(lasting == 0   ? tr("%1 causes that are over...").arg(titles.size())
+    m_others->setText(lasting == 0   ? tr("%1 resolved causes...").arg(titles.size())
                       : lasting == 1 ? tr("1 more cause...")
                                      : tr("%1 more causes...").arg(lasting));
     m_others->setValue({});
@@ -174,7 +174,7 @@ void CausesBox::list() {
     auto* menu = new QMenu(this);
     menu->setObjectName(QStringLiteral("causesMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setAccessibleName(tr("Causes: choose one to see its payments together"));
+    menu->setAccessibleName(tr("Causes: choose one to select its payments"));
     for (const auto& cause : m_causes) {
         const auto words = feed::headOf(m_context.feed->view(), cause, m_context.feed->nowHlc(), *m_context.session);
         const bool counts = cause.kind != view::Cause::Kind::rule;  // a rule counts payments by its filter

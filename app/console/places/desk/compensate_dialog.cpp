@@ -20,17 +20,19 @@ CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid
     setMinimumWidth(720);
     m_owed = owed();
     const bool commit = m_payment && m_payment->decision == events::Outcome::commit;
-    addWords(widgets::Markup::of(commit ? tr("<b>%1</b> was decided COMMIT, and rolled back here by force. What was missed is booked now; it belongs to the same payment.")
-                                        : tr("<b>%1</b> was decided ROLLBACK, and committed here by force. That is booked back now; it belongs to the same payment."),
+    addWords(widgets::Markup::of(commit ? tr("The decision for <b>%1</b> is COMMIT, but this branch was forced to roll back. The "
+                                             "missing entries will be posted as part of the same payment.")
+                                        : tr("The decision for <b>%1</b> is ROLLBACK, but this branch was forced to commit. Its entries "
+                                             "will be reversed as part of the same payment."),
                                  m_reference));
     addBookings(m_owed);
-    addWords(tr("All of it is booked or nothing. Where the money is gone or locked the bank says so, and nothing changes."));
+    addWords(tr("The entries are posted atomically. If funds are insufficient or locked, the bank rejects them and nothing changes."));
     beginRow();
     auto* reason = addInput("Reason", tr("Reason"));
     auto* ticket = addInput("Ticket", tr("Ticket"), false);
     ticket->setMaximumWidth(220);
     endRow();
-    setButtons(tr("Not now"), tr("Book it"), false);  // it books what was decided: nobody decides here
+    setButtons(tr("Cancel"), tr("Post entries"), false);  // it books what was decided: nobody decides here
     confirmWith(reason, ticket);
     connect(context.feed, &feed::Feed::advanced, this, &CompensateDialog::review);
 }
@@ -51,17 +53,17 @@ void CompensateDialog::addBookings(const std::vector<events::Leg>& owed) {
         widgets::Cell name, unknown;
         name.text = account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, *m_context.session);
         name.tail = feed::nodeTitle(m_context.feed->view(), leg.node);
-        unknown.text = tr("not known");
+        unknown.text = tr("unknown");
         rows << widgets::CellRow{{name, account ? money(account->posted_minor, currency) : unknown, money(leg.signed_minor(), currency, true),
                                   account ? money(account->posted_minor + leg.signed_minor(), currency) : unknown}};
     }
     auto* model = new widgets::CellsModel({{"account", tr("account"), -1},
                                            {"balance", tr("balance"), 128, Qt::AlignRight},
-                                           {"to_book", tr("to book"), 128, Qt::AlignRight},
+                                           {"to_book", tr("correction"), 128, Qt::AlignRight},
                                            {"then", tr("then", "once it is booked"), 128, Qt::AlignRight}},
                                           this);
     model->setRows(rows);
-    auto* table = new widgets::DataTable("compensateBookings", tr("What is booked"), model, this);
+    auto* table = new widgets::DataTable("compensateBookings", tr("Correcting entries"), model, this);
     table->setFocusPolicy(Qt::TabFocus);
     table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     table->setFixedHeight(theme::grid::tableHead + static_cast<int>(rows.size()) * theme::grid::row + 1);
@@ -70,7 +72,7 @@ void CompensateDialog::addBookings(const std::vector<events::Leg>& owed) {
 
 // Somebody else may have done it meanwhile.
 void CompensateDialog::review() {
-    if (owed() != m_owed) setBlockedWhy(tr("What is wrong has changed meanwhile. Close this and look again."));
+    if (owed() != m_owed) setBlockedWhy(tr("The required correction has changed. Close this dialog and review the payment."));
 }
 
 }  // namespace indoubt::console::desk

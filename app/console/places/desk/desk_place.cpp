@@ -85,25 +85,25 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     outer->setContentsMargins(0, 0, 0, 0);
     outer->addWidget(m_columns);
 
-    context.commands->add(this, {QStringLiteral("desk.all"), tr("Show all payments of the Desk's list together"), tr("one button ends what can safely be ended"), {}, theme::Glyph::Check, [this] {
+    context.commands->add(this, {QStringLiteral("desk.all"), tr("Select all payments listed on the Desk"), tr("for a bulk action"), {}, theme::Glyph::Check, [this] {
                                      this->context().navigator->open(id());
                                      m_queues->chooseAll();
                                  }, {}});
-    context.commands->add(this, {QStringLiteral("desk.cause"), tr("Show the payments of a cause together..."), tr("each cause that holds up payments"), {}, theme::Glyph::Desk, [this] {
+    context.commands->add(this, {QStringLiteral("desk.cause"), tr("Select payments by cause..."), tr("lists the causes of stuck payments"), {}, theme::Glyph::Desk, [this] {
                                      this->context().navigator->open(id());
                                      m_queues->listCauses();
                                  }, [this] { return m_queues->whyNoCause(); }});
-    context.commands->add(this, {QStringLiteral("desk.back"), tr("Back to the payments that were shown together"), tr("after one of them was opened"), {}, theme::Glyph::Desk, [this] {
+    context.commands->add(this, {QStringLiteral("desk.back"), tr("Back to the selected payments"), tr("after opening one of them"), {}, theme::Glyph::Desk, [this] {
                                      this->context().navigator->open(id());
                                      m_back->click();
-                                 }, [this] { return m_back->isHidden() ? tr("no payment of a selection is open") : QString(); }});
-    const std::pair<Whose, QString> lists[] = {{Whose::All, tr("Desk: list all payments of a queue")}, {Whose::Mine, tr("Desk: list mine, what I have claimed")}, {Whose::Unclaimed, tr("Desk: list unclaimed, what nobody works on")}};
+                                 }, [this] { return m_back->isHidden() ? tr("no payment was opened from a selection") : QString(); }});
+    const std::pair<Whose, QString> lists[] = {{Whose::All, tr("Desk: show all payments in the queue")}, {Whose::Mine, tr("Desk: show my claimed payments")}, {Whose::Unclaimed, tr("Desk: show unclaimed payments")}};
     for (const auto& [whose, words] : lists)
-        context.commands->add(this, {QStringLiteral("desk.whose.%1").arg(int(whose)), words, tr("next due on top"), {}, theme::Glyph::Clock, [this, whose = whose] {
+        context.commands->add(this, {QStringLiteral("desk.whose.%1").arg(int(whose)), words, tr("sorted by due time"), {}, theme::Glyph::Clock, [this, whose = whose] {
                                          this->context().navigator->open(id());
                                          m_queues->setWhose(whose);
                                      }, {}});
-    context.commands->add(this, {QStringLiteral("payment.history"), tr("History of this payment"), tr("orders and notes"), {}, theme::Glyph::Clock, [this] {
+    context.commands->add(this, {QStringLiteral("payment.history"), tr("History of this payment"), tr("operator actions and notes"), {}, theme::Glyph::Clock, [this] {
                                      this->context().navigator->openPayment(id(), selection().xid());
                                      m_case->openHistory();
                                  }, [this] { return feed().view().find(selection().xid()) ? QString() : tr("no payment is selected"); }});
@@ -165,7 +165,7 @@ void DeskPlace::refresh() {
 void DeskPlace::showWayBack() {
     const auto& many = m_many->payments();
     const bool oneOfThem = !showsMany() && std::find(many.begin(), many.end(), selection().xid()) != many.end();
-    if (oneOfThem) m_back->setText(tr("Back to the %1 payments together").arg(feed::countText(many.size())));
+    if (oneOfThem) m_back->setText(tr("Back to the %1 selected payments").arg(feed::countText(many.size())));
     if (!oneOfThem && m_back->hasFocus()) m_queues->table()->setFocus(Qt::OtherFocusReason);  // else the next space presses what comes next
     m_back->setVisible(oneOfThem);
 }
@@ -258,7 +258,7 @@ void DeskPlace::tellWhoAnswers(const feed::Watched& watched) {
     m_away = std::move(away);
     for (const auto& [node, payments] : back) {
         const QString what = payments.size() == 1 ? feed::referenceText(*payments.front()) : tr("%1 payments").arg(feed::countText(payments.size()));
-        context().navigator->tell(tr("%1 answers again. You waited for it because of %2.").arg(feed::nodeTitle(feed().newest(), node), what), payments.front()->xid);
+        context().navigator->tell(tr("%1 is responding again. You are watching %2.").arg(feed::nodeTitle(feed().newest(), node), what), payments.front()->xid);
     }
 }
 
@@ -271,7 +271,7 @@ void DeskPlace::tellWhoWaits() {
     });
     if (settled == watched->end()) return;
     const auto transaction = feed().newest().find(*settled);
-    context().navigator->tell(tr("%1 is settled: %2.").arg(feed::referenceText(*transaction), feed::stateWord(*transaction)), *settled);
+    context().navigator->tell(tr("%1 has finished: %2.").arg(feed::referenceText(*transaction), feed::stateWord(*transaction)), *settled);
     context().session->watch(*settled, false);
 }
 

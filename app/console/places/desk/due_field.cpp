@@ -10,7 +10,7 @@
 namespace indoubt::console::desk {
 
 DueField::DueField(const feed::Context& context, widgets::DialogFrame* dialog)
-    : QObject(dialog), m_context(context), m_dialog(dialog), m_field(dialog->addField(tr("Look at it again"), false)) {
+    : QObject(dialog), m_context(context), m_dialog(dialog), m_field(dialog->addField(tr("Remind at"), false)) {
     m_field->setObjectName(QStringLiteral("lookAgain"));
     m_field->setPlaceholderText(tr("14:00, 10 min, tomorrow 9:00, or none"));
     m_words = dialog->addWords(widgets::Markup());
@@ -37,8 +37,8 @@ void DueField::review() {
     m_words->setVisible(!text.empty() && due);
     m_dialog->setBlockedWhy(text.empty() || due ? QString() : feed::errorText(due.error()), m_field);
     if (due)
-        m_words->setText(*due < 0 ? tr("Nobody needs to look at it again.")
-                                  : tr("The Desk lists it under \"to look at again\" from %1 on, until somebody has looked.")
+        m_words->setText(*due < 0 ? tr("The reminder time will be cleared.")
+                                  : tr("Listed under \"reminders due\" from %1 until the next note or release.")
                                         .arg(feed::momentText(*due, now, m_context.session->zone(), feed::Precision::Minutes)));
 }
 

@@ -56,7 +56,8 @@ void CaseDialog::confirmWith(const QLineEdit* reason, const QLineEdit* ticket) {
 
 AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
     : CaseDialog(context, xid, "abort", tr("Abort at the coordinator"), parent) {
-    addWords(tr("The coordinator still collects votes for %1. It decides ABORT itself; every branch follows, nothing is forced and no money moves.")
+    addWords(tr("The coordinator is still collecting votes for %1. It will decide ABORT and every branch will roll back. Nothing is "
+                "forced and no money moves.")
                  .arg(m_reference) +
              u' ' + feed::givesUpText(*context.session));
     auto* reason = addInput("Reason", tr("Reason"));
@@ -66,17 +67,17 @@ AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWi
 
 NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
     : CaseDialog(context, xid, "note", tr("Note"), parent) {
-    addWords(Markup::of(tr("On <b>%1</b>, under the name of %2. It stays in the log and cannot be taken back."),
+    addWords(Markup::of(tr("The note is recorded on <b>%1</b> under the name %2. It cannot be removed."),
                         m_reference, context.session->person()));
     auto* words = addInput("Words", tr("Note"));
     words->setMaxLength(120);  // 500 bytes in any script
-    auto* informed = new QCheckBox(tr("The customer was told this"), this);
+    auto* informed = new QCheckBox(tr("Customer informed of this"), this);
     informed->setObjectName(QStringLiteral("noteInformed"));
     body()->addWidget(informed);
     informed->setHidden(context.session->databases());
     auto* ticket = addField(tr("Ticket"), false);
     auto* due = new DueField(context, this);
-    setButtons(tr("Cancel"), tr("Write it down"), false);
+    setButtons(tr("Cancel"), tr("Add note"), false);
     connect(this, &DialogFrame::acted, this, [this, words, informed, ticket, due] {
         const auto lookAgain = due->read();
         if (!lookAgain) return;
@@ -87,17 +88,20 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
 }
 
 ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
-    : CaseDialog(context, xid, "forget", (context.session->databases() ? tr("The data at %1 is right again") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    : CaseDialog(context, xid, "forget", (context.session->databases() ? tr("Mark %1 as repaired") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
     const auto* forced = m_payment ? m_payment->branch(branch) : nullptr;
     const bool databases = context.session->databases(), damage = forced && forced->damage && !databases;
-    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), m_reference));
-    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), m_reference));
+    if (databases) addWords(Markup::of(tr("<b>%1</b> will be removed from the list of mixed outcomes. Your name and the description of "
+                                          "the repair are logged."), m_reference));
+    else addWords(Markup::of(tr("<b>%1</b> will be removed from the queues of forced outcomes. The operator actions and this reason "
+                                "stay in the log."), m_reference));
     if (damage) {
-        addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at stake: say how it was made good").arg(feed::amountsText(m_payment->damages())));
-        addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it cannot be compensated here any more; this books nothing"));
+        addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at risk: state how it was compensated").arg(feed::amountsText(m_payment->damages())));
+        addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it can no longer be compensated here; forgetting posts no "
+                                                                            "entries"));
     }
-    auto* reason = addInput("Reason", databases ? tr("How it was put right") : tr("Reason"));
-    setButtons(tr("Keep it listed"), databases ? tr("It is right again") : tr("Forget"), damage);
+    auto* reason = addInput("Reason", databases ? tr("How it was repaired") : tr("Reason"));
+    setButtons(tr("Cancel"), databases ? tr("Mark as repaired") : tr("Forget"), damage);
     confirmWith(reason);
 }
 
@@ -109,7 +113,9 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     if (m_payment && m_payment->payment)
         target += QStringLiteral(", %1, %2").arg(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency), feed::partiesText(*m_payment));
     target += QStringLiteral(", xid ") + qs(xid.short_text());
-    addWords(Markup::of(QStringLiteral("<b>%1</b>%2<br>%3"), m_reference, target, tr("You decide without the coordinator. This cannot be undone, only compensated.")));
+    addWords(Markup::of(QStringLiteral("<b>%1</b>%2<br>%3"), m_reference, target, tr("This is a heuristic decision, made without the "
+                                                                                     "coordinator. It cannot be undone, only "
+                                                                                     "compensated.")));
     if (m_payment) {
         addWords(forceEffects(view, *m_payment, force, *context.session).join(u'\n'));
         const auto what = whatIf(view, *m_payment, force);
@@ -118,11 +124,11 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
         };
         QStringList evidence;
         for (const auto& row : evidenceRows(view, *m_payment, context.feed->nowHlc(), *context.session)) evidence << QStringLiteral("%1 %2 (%3)").arg(row.cells[0].plate, row.cells[2].text, row.cells[3].text);
-        addWords(tr("Evidence, read %1: %2.").arg(feed::timeText(context.feed->nowHlc(), context.session->zone(), feed::Precision::Seconds), evidence.join(QStringLiteral("; "))));
+        addWords(tr("Evidence as of %1: %2.").arg(feed::timeText(context.feed->nowHlc(), context.session->zone(), feed::Precision::Seconds), evidence.join(QStringLiteral("; "))));
         const QString T = qs(xid.coordinator.name());
         addBooks(what, T);
-        add(events::Outcome::abort, tr("If %1 decided rollback").arg(T));
-        add(events::Outcome::commit, tr("If %1 decided commit").arg(T));
+        add(events::Outcome::abort, tr("If %1 decided ROLLBACK").arg(T));
+        add(events::Outcome::commit, tr("If %1 decided COMMIT").arg(T));
         m_verdict = advice::advise(view, *m_payment).verdict;
     }
     beginRow();
@@ -153,10 +159,10 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
 
 // The limit may be another one than when the window was opened.
 void ForceDialog::askUsers() {
-    setBusy(true, tr("Reading who has to approve this..."));
+    setBusy(true, tr("Checking whether approval is required..."));
     m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.people(); }, [this](const base::Result<view::Users>& people) {
         if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) {  // an older cluster asks nobody
-            setBusy(true, tr("It cannot be read who has to approve this: %1").arg(feed::localized(people.error().message)));
+            setBusy(true, tr("Cannot check whether approval is required: %1").arg(feed::localized(people.error().message)));
             return QTimer::singleShot(1000, this, &ForceDialog::askUsers);
         }
         if (people.ok()) m_context.session->setUsers(*people);
@@ -173,11 +179,11 @@ void ForceDialog::showApproval(bool changed) {
     const bool commits = m_force.outcome == events::Outcome::commit;
     m_asks = above.has_value();
     if (above) {
-        m_second->setText(tr("Above %1 a second person has to approve this: %2.")
+        m_second->setText(tr("Amounts above %1 require four-eyes approval. Approvers: %2.")
                               .arg(feed::amountText(above->minor, above->currency), approversText(people, m_context.session->actor(), people.owner)));
-        setActButton(commits ? tr("Ask for COMMIT") : tr("Ask for ROLLBACK"));
+        setActButton(commits ? tr("Request COMMIT") : tr("Request ROLLBACK"));
     } else {
-        m_second->setText(changed ? tr("By now nobody else has to approve this: the button forces it at once.") : QString());
+        m_second->setText(changed ? tr("Approval is no longer required: the outcome will be forced immediately.") : QString());
         setActButton(commits ? tr("Force COMMIT") : tr("Force ROLLBACK"));
     }
     m_second->setVisible(!m_second->text().isEmpty());
@@ -199,7 +205,7 @@ void ForceDialog::addBooks(const WhatIf& what, const QString& coordinator) {
     table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     table->setFixedHeight(theme::grid::tableHead + static_cast<int>(rows.size()) * theme::grid::row + 1);
     body()->addWidget(table);
-    if (!what.known) addWords(tr("Not every account of this payment is known here; the table is not complete."));
+    if (!what.known) addWords(tr("The table is incomplete: some accounts of this payment are unknown."));
 }
 
 // The evidence is read again with every event: a decision that arrives meanwhile makes forcing pointless.
@@ -209,10 +215,10 @@ void ForceDialog::review() {
     if (!transaction) return;
     const auto* branch = transaction->branch(m_force.branch);
     if (!branch || branch->phase != view::BranchPhase::prepared || branch->heuristic != events::Heuristic::none)
-        return setBlockedWhy(tr("Not possible any more: this branch is no longer prepared."));
+        return setBlockedWhy(tr("Cannot force an outcome: this branch is no longer prepared."));
     const auto verdict = advice::advise(view, *transaction).verdict;
-    if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_commit) setBlockedWhy(tr("Evidence has changed: it is now safe to commit. Close this and pass the decision on."));
-    else if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_roll_back) setBlockedWhy(tr("Evidence has changed: it is now safe to roll back. Close this and pass the decision on."));
+    if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_commit) setBlockedWhy(tr("The evidence has changed: it is now safe to commit. Close this dialog and deliver the decision."));
+    else if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_roll_back) setBlockedWhy(tr("The evidence has changed: it is now safe to roll back. Close this dialog and deliver the decision."));
 }
 
 // The usual way, and no failure. The Desk shows the request from then on, with the same words.
@@ -221,7 +227,8 @@ void ForceDialog::sayAsked() {
     const auto transaction = view.find(m_xid);
     const view::Users& people = m_context.session->people();
     const QString facts = transaction ? feed::factsText(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
-    m_context.navigator->say(tr("The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.")
+    m_context.navigator->say(tr("Approval requested for %1; nothing has been forced yet. Approvers: %2. The request expires if this "
+                                "evidence changes: %3.")
                                  .arg(referenceOf(transaction, m_xid), approversText(people, m_context.session->actor(), people.owner), facts));
 }
 
@@ -233,7 +240,7 @@ void ForceDialog::carryOut() {
     m_context.session->sign(request, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
     if (const QString informed = m_told->text().trimmed(); !informed.isEmpty()) request.informed = {base::verbatim(informed.toStdString())};
     disconnect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
-    setBusy(true, m_asks ? tr("Asking for a second person's approval...") : tr("Carrying out..."));
+    setBusy(true, m_asks ? tr("Requesting approval...") : tr("Forcing the outcome..."));
     // Reasons take minutes to write. What the button says is held against the limit once more before anything is sent.
     struct Answer {
         std::optional<view::Users> changed;  // then nothing was sent
@@ -262,21 +269,21 @@ void ForceDialog::carryOut() {
 }
 
 SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent)
-    : CaseDialog(context, xid, "settle", outcome == events::Outcome::commit ? tr("Commit it at every server") : tr("Roll it back at every server"), parent) {
+    : CaseDialog(context, xid, "settle", outcome == events::Outcome::commit ? tr("Commit on all servers") : tr("Roll back on all servers"), parent) {
     const bool commits = outcome == events::Outcome::commit;
     addWords(Markup::of(QStringLiteral("<b>%1</b><br>%2"), m_reference,
-                        tr("The servers carry it out at once, and it cannot be undone. If its manager decided otherwise, the data of its "
-                           "other databases will "
-                           "contradict these.")));
+                        tr("This takes effect immediately and cannot be undone. If the transaction manager decided otherwise, these "
+                           "databases will be inconsistent with its other databases.")));
     if (m_payment)
         for (const auto& branch : m_payment->branches)
             if (branch.in_doubt())
                 addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
-                               commits ? tr("will keep its changes, and free its locks") : tr("will undo its changes, and free its locks"));
+                               commits ? tr("keeps the changes and releases its locks") : tr("discards the changes and releases its "
+                                                                                              "locks"));
     if (commits && m_payment && m_payment->manager_log && m_payment->decision != outcome)
-        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), feed::localized(m_payment->reason));
+        addConsequence(theme::Glyph::Damage, tr("The transaction manager's log disagrees"), feed::localized(m_payment->reason));
     beginRow();
-    auto* reason = addInput("Reason", tr("Reason: how you know"));
+    auto* reason = addInput("Reason", tr("Reason (your evidence)"));
     auto* ticket = addField(tr("Ticket"), false);
     ticket->setMaximumWidth(220);
     endRow();

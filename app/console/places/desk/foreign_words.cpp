@@ -25,10 +25,10 @@ QString saidTogether(const std::vector<Text>& sentences) {
 AdviceAction carryOut(const view::View& view, const commit::Advice& advised, bool commits) {
     const int count = static_cast<int>(advised.to_tell.size());
     const QString resolution = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");
-    AdviceAction action{Act::Deliver, count == 1 ? tr("%1 at 1 server").arg(resolution) : tr("%1 at %2 servers").arg(resolution).arg(count),
+    AdviceAction action{Act::Deliver, count == 1 ? tr("%1 on 1 server").arg(resolution) : tr("%1 on %2 servers").arg(resolution).arg(count),
                         advised.node};
     const auto away = std::ranges::find_if(advised.to_tell, [&](const base::NodeId& node) { return !advice::reached(view, node); });
-    if (count == 1 && away != advised.to_tell.end()) action.whyNot = tr("%1 does not answer.").arg(qs(away->name()));
+    if (count == 1 && away != advised.to_tell.end()) action.whyNot = tr("%1 is not responding.").arg(qs(away->name()));
     return action;
 }
 
@@ -40,16 +40,15 @@ void fillForeign(AdviceWords& words, const view::View& view, const view::Transac
     words.title = feed::localized(known.title);
     words.reason = saidTogether(known.reason);
     words.settles = saidTogether(known.settles);
-    const AdviceAction tellMe{Act::TellMe, tr("Tell me when it is settled"), manager};
-    const AdviceAction commit{Act::SettleCommit, tr("Commit it..."), manager},
-        rollBack{Act::SettleRollback, tr("Roll it back..."), manager};
+    const AdviceAction tellMe{Act::TellMe, tr("Notify me when resolved"), manager};
+    const AdviceAction commit{Act::SettleCommit, tr("Commit..."), manager}, rollBack{Act::SettleRollback, tr("Roll back..."), manager};
     const QString stays =
-        tr("It is prepared: each server keeps it, also over a restart, until somebody says how it ends. How long it has waited is not "
+        tr("A prepared transaction stays on each server, even across restarts, until it is committed or rolled back. Elapsed time is not "
            "evidence.");
     switch (known.ending) {
         case Ending::not_known: {
             const bool readable = manager == base::NodeId::of("narayana") || manager == base::NodeId::of("atomikos");
-            words.actions << (readable && t.reason.empty() ? AdviceAction{Act::ReadDecisions, tr("Read its decisions..."), manager}
+            words.actions << (readable && t.reason.empty() ? AdviceAction{Act::ReadDecisions, tr("Read decision log..."), manager}
                                                            : tellMe);
             words.actions << commit << rollBack;
             words.rule = stays;
@@ -58,7 +57,7 @@ void fillForeign(AdviceWords& words, const view::View& view, const view::Transac
         case Ending::likely_roll_back:
             words.glyph = theme::Glyph::Aborted;
             words.actions << rollBack << tellMe << commit;
-            words.rule = tr("A manager writes COMMIT down before it tells any server. One that still runs may be about to.");
+            words.rule = tr("A transaction manager logs COMMIT before it notifies any server. If it is still running, it may yet do so.");
             break;
         case Ending::leave_alone:
             words.actions << tellMe;
@@ -68,24 +67,22 @@ void fillForeign(AdviceWords& words, const view::View& view, const view::Transac
         case Ending::roll_back:
             words.glyph = theme::Glyph::Check;
             words.actions << carryOut(view, advised, known.ending == Ending::commit);
-            words.rule = tr("What is decided is on disk and never taken back. All servers have to end it the same way.");
+            words.rule = tr("The decision is logged and final. Every server must apply the same outcome.");
             break;
         case Ending::apart:
             words.glyph = theme::Glyph::Damage;
             if (!advised.to_tell.empty()) words.actions << carryOut(view, advised, t.decision == events::Outcome::commit);
             for (const auto& branch : t.branches)
                 if (branch.heuristic != events::Heuristic::none && branch.phase != view::BranchPhase::forgotten && branch.heard)
-                    words.actions << AdviceAction{Act::Forget, tr("The data at %1 is right again").arg(qs(branch.node.name())),
-                                                  branch.node};
-            words.rule = tr("What a server has ended stays so. This list keeps it until somebody says that its data was put right.");
+                    words.actions << AdviceAction{Act::Forget, tr("Mark %1 as repaired").arg(qs(branch.node.name())), branch.node};
+            words.rule = tr("A server cannot undo a finished transaction. It stays listed until an operator marks the data as repaired.");
             break;
         case Ending::over:
             words.glyph = theme::Glyph::Check;
-            words.rule =
-                known.by_word_at.empty()
-                    ? tr("Each server was asked again afterwards, and has it prepared no longer.")
-                    : tr("No server has it prepared any longer. How it ended at %1 is what a person has said, with the reason above.")
-                          .arg(qs(known.by_word_at));
+            words.rule = known.by_word_at.empty() ? tr("Every server has confirmed that the transaction is no longer prepared.")
+                                                  : tr("The transaction is no longer prepared on any server. Its outcome on %1 was entered "
+                                                       "by an operator, with the reason above.")
+                                                        .arg(qs(known.by_word_at));
             break;
     }
 }

@@ -16,28 +16,26 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
     : CaseDialog(context, xid, "handOver", from == context.session->actor() ? tr("Release") : tr("Take over"), parent) {
     const bool mine = from == context.session->actor();
     if (mine)
-        addWords(Markup::of(tr("You have claimed <b>%1</b>. Once it is released nobody works on it, and whoever opens it next reads your "
-                               "remark. A colleague whom that names is told at once."),
-                            m_reference));
+        addWords(Markup::of(
+            tr("Release your claim on <b>%1</b>. The hand-over note is shown with the payment, and any colleague named in it is notified."),
+            m_reference));
     else
-        addWords(Markup::of(tr("%1 has claimed <b>%2</b>. Once you have taken it over it is yours, and %1 reads your remark there."),
-                            qs(from), m_reference));
+        addWords(
+            Markup::of(tr("%1 has claimed <b>%2</b>. If you take it over, %1 is notified and can read your note."), qs(from), m_reference));
     if (mine && m_payment && m_payment->to_tell() && m_payment->informed_hlc != 0)
         addWords(
-            Markup::of(tr("It is over, and its customer still waits for word. Once it is released everybody's Desk lists it, until "
-                          "somebody has told them.")));
+            Markup::of(tr("The payment has finished and the customer is waiting for the result. Its reminder stays due until the customer "
+                          "is informed.")));
     else if (mine && m_payment && m_payment->to_tell())
         addWords(
-            Markup::of(tr("It is over, and its customer does not know yet. Once it is released nobody's list says so, unless you say "
-                          "when to look at it again.")));
+            Markup::of(tr("The payment has finished, but the customer has not been informed. Releasing it clears the reminder, unless you "
+                          "enter a time.")));
     else if (mine && m_payment && m_payment->open())
-        addWords(
-            Markup::of(tr("With a remark it is handed over: if it ends before somebody has claimed it, the Desk lists it under \"to "
-                          "look at again\".")));
-    auto* remark = addInput("Remark", tr("Remark"), false);
+        addWords(Markup::of(tr("If you leave a note and the payment finishes while unclaimed, a reminder becomes due.")));
+    auto* remark = addInput("Hand-over note", tr("Hand-over note"), false);
     remark->setMaxLength(120);  // 500 bytes in any script
     auto* due = new DueField(context, this);
-    setButtons(mine ? tr("Keep it") : tr("Cancel"), mine ? tr("Release") : tr("Take over"), false);
+    setButtons(mine ? tr("Keep claim") : tr("Cancel"), mine ? tr("Release") : tr("Take over"), false);
     connect(this, &DialogFrame::acted, this, [this, remark, due] {
         const auto lookAgain = due->read();
         if (!lookAgain) return;

@@ -21,7 +21,7 @@ using feed::qs;
 InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
-      m_button(widgets::secondaryButton(tr("I told the customer this"), this, true)),
+      m_button(widgets::secondaryButton(tr("Mark customer informed"), this, true)),
       m_informed(widgets::wrappedLabel("customerInformed", theme::TextRole::Small, widgets::Ink::Muted, this)) {
     m_button->setObjectName(QStringLiteral("markCustomerInformed"));
     widgets::letFocusRest(this);                   // when the button goes off: not in a list elsewhere
@@ -36,8 +36,8 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
         writeDown();
     };
     m_context.commands->add(this, {QStringLiteral("payment.informed"),
-                                   tr("I told the customer this"),
-                                   tr("writes down what the Desk says to tell them"),
+                                   tr("Mark customer informed"),
+                                   tr("records the suggested customer message"),
                                    {},
                                    theme::Glyph::None,
                                    informed,
@@ -57,7 +57,7 @@ void InformedBox::say(const QString& words) {
 void InformedBox::show(const view::Transaction& payment) {
     m_xid = payment.xid;
     m_words = advice::customer_words(m_context.feed->view(), payment);
-    feed::allow(m_button, feed::whyNoOrder(m_context), tr("Writes these words into the log, with your name and the time"));
+    feed::allow(m_button, feed::whyNoOrder(m_context), tr("Log this message with your name and the current time"));
     if (m_writing == m_xid) return;
     std::vector<view::GivenOrder> orders;
     for (const auto& event : m_context.feed->eventsOf(m_xid))
@@ -67,8 +67,8 @@ void InformedBox::show(const view::Transaction& payment) {
     if (!informed) return say({});
     const QString when = feed::momentText(informed->hlc, m_context.feed->nowHlc(), m_context.session->zone());
     say(informed->sentences == m_words
-            ? tr("%1 told them this at %2.").arg(qs(informed->by), when)
-            : tr("%1 told them at %2: \"%3\"").arg(qs(informed->by), when, feed::saidToCustomer(informed->sentences)));
+            ? tr("%1 gave the customer this message at %2.").arg(qs(informed->by), when)
+            : tr("%1 informed the customer at %2: \"%3\"").arg(qs(informed->by), when, feed::saidToCustomer(informed->sentences)));
 }
 
 void InformedBox::writeDown() {
@@ -79,17 +79,16 @@ void InformedBox::writeDown() {
     m_context.session->sign(request);
     request.informed = m_words;
     m_writing = m_xid;
-    say(tr("Writing it down..."));
+    say(tr("Recording..."));
     if (m_button->hasFocus()) m_informed->setFocus(Qt::ShortcutFocusReason);  // further keystrokes must not record the note again
     m_context.executor->run(
-        this, tr("write down what the customer was told"), [request](client::OperatorClient& c) { return c.order(request); },
+        this, tr("mark the customer as informed"), [request](client::OperatorClient& c) { return c.order(request); },
         [this, xid = m_xid](const base::Result<client::OrderReply>& reply) {
             if (m_writing == xid) m_writing = {};  // another one may be on its way since
             if (reply.ok()) m_written = xid;
             if (const auto payment = m_context.feed->view().find(m_xid)) show(*payment);
-            m_context.navigator->say(reply.ok() ? tr("Written down: others see what the customer was told.")
-                                                : tr("Not written down. %1").arg(feed::errorText(reply.error())),
-                                     !reply.ok());
+            m_context.navigator->say(
+                reply.ok() ? tr("Recorded: customer informed.") : tr("Not recorded. %1").arg(feed::errorText(reply.error())), !reply.ok());
         });
 }
 

@@ -44,9 +44,9 @@ int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>
 QString wordsOn(const QPushButton* button) { return button->property("words").toString(); }
 
 QString someText(std::size_t ordered, std::size_t left) {
-    return ManyPane::tr("%1 can safely be ended, and nothing is forced.").arg(feed::countText(ordered)) + u' ' +
-           feed::counted(left, ManyPane::tr("1 is left out, with the reason beside it."),
-                         ManyPane::tr("%1 are left out, with the reason beside it."));
+    return ManyPane::tr("%1 can be resolved safely, without forcing.").arg(feed::countText(ordered)) + u' ' +
+           feed::counted(left, ManyPane::tr("1 is skipped; see the table for the reason."),
+                         ManyPane::tr("%1 are skipped; see the table for the reasons."));
 }
 
 }  // namespace
@@ -79,15 +79,15 @@ QWidget* ManyPane::makeCase() {
     m_money = widgets::wrappedLabel("manyMoney", TextRole::Title, Ink::Text, surface);
     m_claim = widgets::secondaryButton(tr("Claim"), surface, true);
     m_claim->setObjectName(QStringLiteral("manyClaim"));
-    m_claim->setAccessibleName(tr("Claim these payments"));
+    m_claim->setAccessibleName(tr("Claim the selected payments"));
     m_note = widgets::secondaryButton(tr("Note"), surface, true);
     m_note->setObjectName(QStringLiteral("manyNote"));
-    m_note->setAccessibleName(tr("Write a note on these payments"));
+    m_note->setAccessibleName(tr("Add a note to the selected payments"));
     head->addWidget(m_title);
     head->addWidget(m_money, 1);
     m_release = widgets::secondaryButton(tr("Release"), surface, true);
     m_release->setObjectName(QStringLiteral("manyRelease"));
-    m_release->setAccessibleName(tr("Release those of these payments that you have claimed"));
+    m_release->setAccessibleName(tr("Release your claims on the selected payments"));
     m_release->hide();
     head->addWidget(m_release);  // it comes and goes: here it moves no other button, and comes under no hand
     head->addWidget(m_claim);
@@ -101,7 +101,7 @@ QWidget* ManyPane::makeCase() {
     m_verdicts = new widgets::CellsModel({{"verdict", tr("verdict"), 152},
                                           {"payments", tr("payments"), 80, right},
                                           {"amount", tr("amount"), 152, right},
-                                          {"why", tr("why"), -1}},
+                                          {"reason", tr("reason"), -1}},
                                          this);
     m_verdictTable = new widgets::DataTable("manyVerdicts", tr("Payments by verdict"), m_verdicts, surface);
     m_verdictTable->setFixedHeight(heightFor(1));  // until it is known: nothing is to jump
@@ -113,10 +113,10 @@ QWidget* ManyPane::makeCase() {
     m_results = new widgets::CellsModel({{"reference", tr("reference"), 136},
                                          {"amount", tr("amount"), 128, right},
                                          {"result", tr("verdict"), 136},
-                                         {"text", tr("why"), -1}},
+                                         {"text", tr("reason"), -1}},
                                         this);
     m_verdictTable->setItemDelegateForColumn(2, new widgets::AmountDelegate(m_verdictTable));
-    m_resultTable = new widgets::DataTable("manyResults", tr("Each payment, and what became of it"), m_results, surface);
+    m_resultTable = new widgets::DataTable("manyResults", tr("Selected payments and their results"), m_results, surface);
     m_resultTable->setItemDelegateForColumn(1, new widgets::AmountDelegate(m_resultTable));
     m_resultTable->sortByHead();
     connect(m_resultTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
@@ -124,7 +124,7 @@ QWidget* ManyPane::makeCase() {
             m_context.navigator->openPayment(QStringLiteral("desk"), m_order[static_cast<std::size_t>(place)]);
     });
     m_resultPane = new widgets::Pane(tr("Payments"), m_resultTable, surface);
-    m_resultPane->head()->setRemark(tr("Enter or a double click opens one"));
+    m_resultPane->head()->setRemark(tr("press Enter or double-click to open"));
     lines->addWidget(m_resultPane, 1000);
     lines->addStretch(1);  // all the room while they are looked at
     m_resultPane->hide();
@@ -154,12 +154,12 @@ QWidget* ManyPane::makeAdvice() {
     m_off = label("manyOff", Ink::Muted);
     m_progress = new QProgressBar(surface);
     m_progress->setObjectName(QStringLiteral("manyProgress"));
-    m_progress->setAccessibleName(tr("Payments done"));
+    m_progress->setAccessibleName(tr("Bulk action progress"));
     m_progress->setTextVisible(false);
     lines->addWidget(m_progress);
     m_stop = widgets::secondaryButton(tr("Stop"), surface);
     m_stop->setObjectName(QStringLiteral("manyStop"));
-    m_stop->setToolTip(tr("Orders under way are waited for; no other begins"));
+    m_stop->setToolTip(tr("Finish the actions in progress and skip the rest"));
     connect(m_stop, &QPushButton::clicked, this, [this] {
         m_orders.cancel();
         m_stop->setEnabled(false);
@@ -189,9 +189,9 @@ void ManyPane::resizeEvent(QResizeEvent* event) {
 }
 
 QString ManyPane::whyOff() const {
-    if (m_context.feed->isPast()) return tr("The past is read only.");
+    if (m_context.feed->isPast()) return tr("Past states are read-only.");
     return m_context.feed->actable() && m_context.executor->hasClient() ? m_context.session->whyNot(&view::Person::act)
-                                                                        : tr("The cluster does not answer: nothing here can be acted on.");
+                                                                        : tr("Read-only: the cluster is not responding.");
 }
 
 void ManyPane::setPayments(std::vector<base::Xid> payments, const QString& search) {
@@ -275,7 +275,7 @@ void ManyPane::refresh() {
 void ManyPane::offerMore(std::size_t payments) {
     m_moreWait = payments;
     const bool offered = payments > 0 && !busy();
-    if (offered) m_more->setText(feed::counted(payments, tr("1 more waits: take it in"), tr("%1 more wait: take them in")));
+    if (offered) m_more->setText(feed::counted(payments, tr("Add 1 new payment"), tr("Add %1 new payments")));
     if (!offered) widgets::restFocus(m_more);
     m_more->setVisible(offered);
 }
@@ -308,7 +308,7 @@ void ManyPane::showSummary(const Looked& looked) {
         feed::amountsText(older > 0 && facts.money ? *facts.money : summary.money()).replace(beforeCurrency, QString(QChar::Nbsp));
     m_money->setText(older == 0 || facts.money || money.isEmpty()
                          ? money
-                         : tr("%1 without %2 older", "amounts, payments").arg(money, feed::countText(older)));
+                         : tr("%1, excluding %2 older", "amounts, payments").arg(money, feed::countText(older)));
     m_release->setVisible(looked.claimed);
     constexpr int margins = 20;
     const auto rows = readWhole(verdictRows(summary, older, facts), m_verdictTable->columnWidth(3) - margins);
@@ -331,25 +331,24 @@ void ManyPane::showSummary(const Looked& looked) {
         waiting.insert(cause.payments.begin(), cause.payments.end());
     for (const auto& xid : *m_payments) waiting.erase(xid);
     const bool others = !waiting.empty();
-    m_words->setText(over && !looked.problem.isEmpty() ? looked.problem
-                     : over && looked.claimed          ? tr("Each of them is over. Release those whose customers know.")
-                     : over && looked.awaited
-                         ? tr("Each of them is over, and somebody is to look at them again. Claim them, or write a note once that is done.")
-                     : over && (others || m_moreWait > 0)  ? tr("Each of them is over, and others wait by now.")
-                     : over                                ? tr("Each of them is over. Nothing is left to do.")
-                     : actions.isEmpty() && away.isEmpty() ? nothingLeftText(summary, m_came.get(), older)
-                     : actions.isEmpty() ? tr("No order helps them now. Best next step: bring %1 back.").arg(feed::listed(away))
-                     : left == 0         ? nextStepText(actions) + tr("Each of them can safely be ended. Nothing is forced.") +
-                                       byItselfText(actions, *m_context.session)
-                                 : nextStepText(actions) + someText(summary.ordered(), left) + byItselfText(actions, *m_context.session));
+    m_words->setText(
+        over && !looked.problem.isEmpty() ? looked.problem
+        : over && looked.claimed          ? tr("All have finished. Release them once the customers are informed.")
+        : over && looked.awaited ? tr("All have finished, but some have a reminder. Claim them, or add a note when they are dealt with.")
+        : over && (others || m_moreWait > 0)  ? tr("All have finished. Other payments are still waiting.")
+        : over                                ? tr("All have finished. No action is needed.")
+        : actions.isEmpty() && away.isEmpty() ? nothingLeftText(summary, m_came.get(), older)
+        : actions.isEmpty()                   ? tr("No action can resolve them yet. Recommended: bring %1 back up.").arg(feed::listed(away))
+        : left == 0 ? nextStepText(actions) + tr("All can be resolved safely, without forcing.") + byItselfText(actions, *m_context.session)
+                    : nextStepText(actions) + someText(summary.ordered(), left) + byItselfText(actions, *m_context.session));
     showActions(actions, away);
     giveWordsRoom();
     showRun();
     if (!m_asking) return;
     const bool stays = std::ranges::any_of(actions, [this](const auto& one) { return one.words == m_askingWords; });
     m_asking->setBlockedWhy(stays                                              ? QString()
-                            : summary.ordered() == 0 && summary.rest_is_over() ? tr("Each of them has ended by now.")
-                                                                               : tr("None of them can be ended in this way any more."));
+                            : summary.ordered() == 0 && summary.rest_is_over() ? tr("All have finished in the meantime.")
+                                                                               : tr("This action no longer applies to any of them."));
 }
 
 // Reserve room for the longest text, so that the buttons below do not move.
@@ -447,7 +446,7 @@ void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
 QString ManyPane::nextStepText(const QList<ManyAction>& actions) const {
     const ManyAction* second = secondStep(actions);
     if (!second || second->groups.front().order->order == client::Action::refuse) return {};
-    return tr("That was the first of two steps: they still wait for the second.") + u' ';
+    return tr("Step 1 of 2 is complete.") + u' ';
 }
 
 // No focus proxy: Tab would follow it, past all that stands before the first step.
@@ -579,7 +578,7 @@ void ManyPane::judgeAnew(const Payments& payments, const QString& words, const s
     };
     const auto go = [this, then](const std::optional<ManyAction>& now) {
         if (now) return then(*now);
-        m_context.navigator->say(tr("Nothing was ordered: none of them can be ended in this way any more."));
+        m_context.navigator->say(tr("Nothing was done: this action no longer applies to any of the payments."));
         refresh();
     };
     constexpr std::size_t at_once = 1000;  // within a frame
@@ -600,8 +599,8 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
             start(payments, asked.label(), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
         };
         m_asking = askWhy(Why::Order, tr("Abort at the coordinator"),
-                          tr("Where the coordinator still collects votes, it decides ABORT itself; every branch follows, nothing is forced "
-                             "and no money moves. What has ended by then stays as it is.") +
+                          tr("The coordinator will decide ABORT for each payment that is still collecting votes. Nothing is forced and no "
+                             "money moves. Finished payments are not affected.") +
                               u' ' + feed::givesUpText(*m_context.session),
                           tr("Abort"), order);
         m_askingWords = words;
@@ -636,18 +635,17 @@ void ManyPane::remark(client::Action action) {
             if (const auto payment = feed::findPayment(view, *m_evicted, xid); payment && payment->to_tell())
                 (payment->informed_hlc != 0 ? promised : toTell) = true;
         QString words =
-            tr("Nobody works on them then. Whoever opens one of them next reads this. With a remark they are handed over: what "
-               "ends before somebody has claimed it stands under \"to look at again\".");
-        if (toTell) words += u' ' + tr("What is over already is in nobody's list then, unless you say when to look at it again.");
-        if (promised)
-            words += u' ' + tr("Customers who were told that it is not settled stay listed, for everybody, until they know more.");
+            tr("The hand-over note is shown with each payment. If you leave a note and a payment finishes while unclaimed, a reminder "
+               "becomes due.");
+        if (toTell) words += u' ' + tr("Releasing a finished payment clears its reminder, unless you enter a time.");
+        if (promised) words += u' ' + tr("If a customer is waiting for the result, the reminder stays due until they are informed.");
         askWhy(Why::Release, tr("Release"), words, tr("Release"), send);
         return;
     }
     askWhy(Why::Note, tr("Note"),
            tr("The note is recorded under your name on every selected payment (%1). It cannot be removed.")
                .arg(feed::countText(m_payments->size())),
-           tr("Write it down"), send);
+           tr("Add note"), send);
 }
 
 void ManyPane::start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
@@ -669,8 +667,8 @@ widgets::DialogFrame* ManyPane::askWhy(Why why, const QString& title, const QStr
     dialog->setObjectName(QStringLiteral("manyWhy"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->addWords(words);
-    auto* reason =
-        why != Why::Release ? dialog->addField(why == Why::Note ? tr("Note") : tr("Reason")) : dialog->addField(tr("Remark"), false);
+    auto* reason = why != Why::Release ? dialog->addField(why == Why::Note ? tr("Note") : tr("Reason"))
+                                       : dialog->addField(tr("Hand-over note"), false);
     reason->setObjectName(QStringLiteral("manyReason"));
     reason->setMaxLength(120);  // 500 bytes in any script
     const auto* due = why == Why::Order ? nullptr : new DueField(m_context, dialog);

@@ -24,15 +24,15 @@ namespace {
 QString titleOf(const batch::Group& group) {
     switch (group.left) {
         case batch::Left::over:
-            return tr("Over");
+            return tr("Finished");
         case batch::Left::undetermined:
             return tr("Undetermined");
         case batch::Left::out_of_reach:
-            return tr("Out of reach");
+            return tr("Unreachable");
         case batch::Left::claimed:
             return tr("Claimed");
         case batch::Left::other:
-            return tr("One by one");
+            return tr("Needs review");
         case batch::Left::no:
             break;
     }
@@ -53,7 +53,7 @@ QString actionWords(const batch::Group& group) {
     if (group.verdict == Verdict::safe_to_roll_back) return tr("Roll back %1");
     if (group.order->order == client::Action::abort) return tr("Abort %1 at the coordinator");
     if (group.order->order == client::Action::refuse)
-        return tr("Ask %1 to refuse %2").arg(feed::qs(group.order->branch.name()), QStringLiteral("%1"));
+        return tr("Ask %1 to vote NO on %2").arg(feed::qs(group.order->branch.name()), QStringLiteral("%1"));
     return tr("Ask again about %1");
 }
 
@@ -124,11 +124,11 @@ QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t o
     if (older == 0) return rows;
     const auto money = facts.moneyWithout(summary.money());
     const auto sums = feed::amountsOf(money.value_or(events::Sums()));
-    rows.append({{{tr("Over")},
-                  {countText(older)},
-                  sums.isEmpty() ? widgets::Cell{money ? QStringLiteral("–") : QStringLiteral("?")} : amountCell(sums.first()),
-                  {money ? tr("Finished earlier; nothing is left to do.") : tr("Only the cluster's logs still know them."),
-                   widgets::Tone::Muted}}});
+    rows.append(
+        {{{tr("Finished")},
+          {countText(older)},
+          sums.isEmpty() ? widgets::Cell{money ? QStringLiteral("–") : QStringLiteral("?")} : amountCell(sums.first()),
+          {money ? tr("Finished earlier; no action is needed.") : tr("Older payments; details are not loaded."), widgets::Tone::Muted}}});
     for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});
     return rows;
 }
@@ -172,12 +172,10 @@ QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrd
     const auto committed = count([](const auto& one) { return one.by_itself == events::Outcome::commit; });
     const auto ended = count([](const auto& one) { return one.ended && !byItself(one); });
     QString text = tr("%1 of %2 done.").arg(countText(done), countText(results.size() + left));
-    if (aborted > 0)
-        text += u' ' + feed::counted(aborted, tr("1 had ended by itself: aborted."), tr("%1 had ended by themselves: aborted."));
-    if (committed > 0)
-        text += u' ' + feed::counted(committed, tr("1 had ended by itself: committed."), tr("%1 had ended by themselves: committed."));
-    if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had ended before."), tr("%1 had ended before."));
-    return left == 0 ? text : text + u' ' + feed::ended(tr("%1 left out: %2").arg(countText(left), leftOut.why()));
+    if (aborted > 0) text += u' ' + feed::counted(aborted, tr("1 had already aborted."), tr("%1 had already aborted."));
+    if (committed > 0) text += u' ' + feed::counted(committed, tr("1 had already committed."), tr("%1 had already committed."));
+    if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had already finished."), tr("%1 had already finished."));
+    return left == 0 ? text : text + u' ' + feed::ended(tr("%1 skipped: %2").arg(countText(left), leftOut.why()));
 }
 
 QString nothingLeftText(const batch::Summary& summary, const feed::ManyOrders::Results* came, std::size_t older) {
@@ -189,12 +187,13 @@ QString nothingLeftText(const batch::Summary& summary, const feed::ManyOrders::R
     for (const batch::Group& group : summary.groups())
         for (const batch::Member& member : group.payments)
             ++(group.left == batch::Left::over ? over : done.contains(member.xid) ? ordered : left);
-    if (over + ordered == 0) return tr("Nothing can be done about all of them together.");
-    if (left == 0) return tr("Each of them has had its order. The evidence says what is still under way.");
+    if (over + ordered == 0) return tr("No bulk action applies to these payments.");
+    if (left == 0) return tr("The action was applied to all of them. The evidence shows what is still in progress.");
     QStringList sentences;
-    if (over > 0) sentences << feed::counted(over, tr("1 is over."), tr("%1 are over."));
-    if (ordered > 0) sentences << feed::counted(ordered, tr("1 has had its order."), tr("%1 have had their order."));
-    sentences << feed::counted(left, tr("1 is left out, with the reason beside it."), tr("%1 are left out, with the reason beside it."));
+    if (over > 0) sentences << feed::counted(over, tr("1 has finished."), tr("%1 have finished."));
+    if (ordered > 0) sentences << feed::counted(ordered, tr("The action was applied to 1."), tr("The action was applied to %1."));
+    sentences << feed::counted(left, tr("1 is skipped; see the table for the reason."),
+                               tr("%1 are skipped; see the table for the reasons."));
     return sentences.join(u' ');
 }
 
@@ -246,12 +245,11 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
                                                                  : nullptr;
         const QString reference = feed::qs(known && !known->reference.empty() ? known->reference : xid.short_text());
         const auto amount = known && known->amount ? std::optional(feed::amountOf(*known->amount)) : std::nullopt;
-        widgets::Cell stands{tr("Over")},
-            why{known ? tr("Finished earlier; nothing is left to do.") : tr("Only the cluster's logs still know them."),
-                widgets::Tone::Muted};
+        widgets::Cell stands{tr("Finished")},
+            why{known ? tr("Finished earlier; no action is needed.") : tr("Older payments; details are not loaded."), widgets::Tone::Muted};
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
-            stands = {byItself(outcome) ? tr("ended by itself") : feed::localized(base::term(batch::word(outcome.end))),
+            stands = {byItself(outcome) ? tr("already finished") : feed::localized(base::term(batch::word(outcome.end))),
                       isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
             why.text = once(outcome.text);
         } else if (place != judged.end()) {

@@ -48,36 +48,37 @@ Checked checkWhole(const view::View& view, const view::Transaction& t, std::int6
         checked.good = t.held_minor() == 0 && sum == 0 && (!t.damage || view::compensated(t));
         const QString word = commits ? tr("committed") : tr("rolled back");
         // One that refused, or was never asked, has nothing to roll back.
-        if (!commits && alike < all && t.damage) checked.text = tr("Done and checked: what a branch had booked is booked back");
-        else if (!commits && alike < all) checked.text = tr("Done and checked: no branch has booked anything");
-        else checked.text = all == 1 ? tr("Done and checked: the only branch says %1").arg(word) : tr("Done and checked: %1 of %2 branches say %3").arg(there).arg(all).arg(word);
+        if (!commits && alike < all && t.damage) checked.text = tr("Verified: the posted entries were reversed");
+        else if (!commits && alike < all) checked.text = tr("Verified: nothing was posted");
+        else checked.text = all == 1 ? tr("Verified: the only branch %1").arg(word) : tr("Verified: %1 of %2 branches %3").arg(there).arg(all).arg(word);
         if (!pays(t)) {
             checked.text += u'.';
             return checked;
         }
-        checked.text += t.held_minor() == 0 ? tr(", hold released") : tr(", but %1 still on hold").arg(feed::amountText(t.held_minor(), t.payment->amount.currency));
-        checked.text += sum == 0 ? tr(", sums agree.") : tr(", but the legs differ by %1.").arg(feed::amountText(sum, t.payment->amount.currency));
+        checked.text += t.held_minor() == 0 ? tr(", hold released") : tr(", but %1 is still on hold").arg(feed::amountText(t.held_minor(), t.payment->amount.currency));
+        checked.text += sum == 0 ? tr(", legs balanced.") : tr(", but the legs are out of balance by %1.").arg(feed::amountText(sum, t.payment->amount.currency));
         return checked;
     }
     if (waitedNs < patience_ns && silent.isEmpty()) {
-        checked.text = tr("Carried out; checking the branches: %1 of %2.").arg(there).arg(all);
+        checked.text = tr("Accepted; verifying branches: %1 of %2.").arg(there).arg(all);
         return checked;
     }
-    checked.text = tr("%1 of %2.").arg(there).arg(all);
-    if (!silent.isEmpty()) checked.text += u' ' + tr("%1 did not answer; the case stays open until it does.").arg(silent.join(tr(" and ")));
-    else checked.text += u' ' + tr("%1 has not followed yet; the case stays open.").arg(slow.join(tr(" and ")));
+    checked.text = tr("%1 of %2 branches verified.").arg(there).arg(all);
+    if (!silent.isEmpty()) checked.text += u' ' + tr("No response from %1; the payment stays open.").arg(silent.join(tr(" and ")));
+    else checked.text += u' ' + tr("Still waiting for %1; the payment stays open.").arg(slow.join(tr(" and ")));
     return checked;
 }
 
 Checked checkForced(const view::View& view, const view::Transaction& t, const view::Branch& branch, bool commits) {
     const QString bank = feed::nodeTitle(view, branch.node);
-    if (branch.heuristic == Heuristic::none) return {false, false, tr("Carried out; waiting for the record of %1.").arg(bank)};
+    if (branch.heuristic == Heuristic::none) return {false, false, tr("Accepted; waiting for %1 to log it.").arg(bank)};
     const auto against = advice::forced_against(view, t).branches;
     const bool contradicts = view::damage_open(t, branch) || std::find(against.begin(), against.end(), branch.node) != against.end();
-    Checked checked{true, !contradicts, tr("Done and checked: %1 holds %2 on disk (record %3)").arg(bank, commits ? tr("HEURISTIC COMMIT") : tr("HEURISTIC ROLLBACK"), feed::countText(branch.decided_lsn))};
+    Checked checked{true, !contradicts, tr("Verified: %1 logged %2 (record %3)").arg(bank, commits ? tr("HEURISTIC COMMIT") : tr("HEURISTIC ROLLBACK"), feed::countText(branch.decided_lsn))};
     checked.text += !pays(t) ? QStringLiteral(".") : branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
-    if (contradicts) checked.text += u' ' + tr("It contradicts the decision: damage.");
-    else if (t.decision == Outcome::none) checked.text += u' ' + tr("The decision of %1 is still unknown; the case stays open until they are compared.").arg(qs(t.xid.coordinator.name()));
+    if (contradicts) checked.text += u' ' + tr("This contradicts the decision: heuristic damage.");
+    else if (t.decision == Outcome::none) checked.text += u' ' + tr("%1's decision is still unknown; the payment stays listed until the "
+                                                                    "two are compared.").arg(qs(t.xid.coordinator.name()));
     return checked;
 }
 
@@ -86,8 +87,8 @@ Checked checkCompensated(const view::View& view, const view::Transaction& t, std
     QStringList left;
     for (const auto& branch : t.branches)
         if (view::damage_open(t, branch)) left << feed::nodeTitle(view, branch.node);
-    if (!left.isEmpty() && waitedNs < patience_ns) return {false, false, tr("Carried out; waiting for the record.")};
-    if (!left.isEmpty()) return {true, false, tr("%1 has not booked it; the damage there stays open.").arg(left.join(tr(" and ")))};
+    if (!left.isEmpty() && waitedNs < patience_ns) return {false, false, tr("Accepted; waiting for the log record.")};
+    if (!left.isEmpty()) return {true, false, tr("The correction was not posted at %1; the damage remains.").arg(left.join(tr(" and ")))};
     return checkWhole(view, t, waitedNs);
 }
 
@@ -103,22 +104,25 @@ Checked checkOutcome(const view::View& view, const view::Transaction& t, Action 
             break;
         case Action::forget:
             if (branch && branch->phase == BranchPhase::forgotten && !pays(t))
-                return {true, true, tr("Written down: the data at %1 is right again.").arg(feed::nodeTitle(view, branch->node))};
-            if (branch && branch->phase == BranchPhase::forgotten) return {true, true, tr("Done and checked: %1 has forgotten it. The orders stay in the log.").arg(feed::nodeTitle(view, branch->node))};
-            return {waitedNs > patience_ns, false, tr("Carried out; waiting for the record.")};
+                return {true, true, tr("Recorded: the data on %1 is repaired.").arg(feed::nodeTitle(view, branch->node))};
+            if (branch && branch->phase == BranchPhase::forgotten) return {true, true, tr("Verified: %1 has forgotten the branch. The "
+                                                                                          "operator actions stay in the log.").arg(feed::nodeTitle(view, branch->node))};
+            return {waitedNs > patience_ns, false, tr("Accepted; waiting for the log record.")};
         case Action::refuse:
-            if (branch && branch->vote == events::Vote::no) return {true, true, tr("Done and checked: %1 has refused, on disk. No commit is possible any more.").arg(feed::nodeTitle(view, branch->node))};
-            if (branch && branch->phase == BranchPhase::prepared) return {true, false, tr("%1 had voted YES meanwhile. Nothing has changed; look again.").arg(feed::nodeTitle(view, branch->node))};
-            return {waitedNs > patience_ns, false, tr("Carried out; waiting for the record.")};
+            if (branch && branch->vote == events::Vote::no) return {true, true, tr("Verified: %1 logged a NO vote. The payment can no "
+                                                                                   "longer commit.").arg(feed::nodeTitle(view, branch->node))};
+            if (branch && branch->phase == BranchPhase::prepared) return {true, false, tr("%1 had already voted YES, so nothing "
+                                                                                          "changed. Review the new advice.").arg(feed::nodeTitle(view, branch->node))};
+            return {waitedNs > patience_ns, false, tr("Accepted; waiting for the log record.")};
         case Action::retry:
             if (t.decision == Outcome::none && waitedNs > patience_ns)
-                return {true, false, advice::reached(view, t.xid.coordinator) ? tr("%1 was asked and has not decided yet. Nothing has changed.").arg(T) : tr("%1 was asked and did not answer. Nothing has changed; nothing was forced.").arg(T)};
-            if (t.decision == Outcome::none) return {false, false, tr("Asked; waiting for an answer.")};
+                return {true, false, advice::reached(view, t.xid.coordinator) ? tr("%1 has not decided yet. Nothing changed.").arg(T) : tr("%1 did not respond. Nothing changed.").arg(T)};
+            if (t.decision == Outcome::none) return {false, false, tr("Inquiry sent; waiting for a response.")};
             break;
         case Action::note:
         case Action::claim:
         case Action::unmask:
-        case Action::release_claim: return {true, true, tr("Written down.")};
+        case Action::release_claim: return {true, true, tr("Recorded.")};
         case Action::compensate: return checkCompensated(view, t, waitedNs);
         case Action::approve_request:
         case Action::decline_request:

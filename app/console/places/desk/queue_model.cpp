@@ -323,7 +323,7 @@ QueueModel::Columns QueueModel::describe() const {
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("state"), 80}, [](const view::Transaction& t) { return feed::stateWord(t); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
-            {{"held", tr("held"), 84, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : widgets::amountText(amountOf(t)); }}};
+            {{"on hold", tr("on hold"), 84, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : widgets::amountText(amountOf(t)); }}};
 }
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {
@@ -333,7 +333,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     const int column = index.column();
     if (m_text.isEmpty() && !stands(*t, now)) {
         if (role == widgets::ToneRole) return int(Tone::Muted);
-        if (role == Qt::ToolTipRole) return tr("It no longer belongs here, and leaves when you choose another payment");
+        if (role == Qt::ToolTipRole) return tr("No longer in this queue. The row is removed when you select another payment");
         if (column == OnHold && t->held_minor() == 0) {
             if (role == Qt::DisplayRole) return QStringLiteral("–");
             if (role == widgets::AmountRole) return {};
@@ -348,7 +348,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             if (column == Reference) return feed::partiesText(*t);
             if (column != Due || !due) return {};
-            return due == t->look_again_ns ? tr("look at it again: %1").arg(feed::hourText(due, now, m_context.session->zone()))
+            return due == t->look_again_ns ? tr("reminder: %1").arg(feed::hourText(due, now, m_context.session->zone()))
                                            : feed::dueText(due, now, m_context.session->zone());
         default: return {};
     }

@@ -58,14 +58,14 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     lineLayout->setContentsMargins(8, 0, 8, 0);
     m_filter = new widgets::FilterField(line);
     m_filter->setObjectName(QStringLiteral("deskFilter"));
-    m_filter->setAccessibleName(tr("Filter the queue"));
+    m_filter->setAccessibleName(tr("Search payments"));
     m_filter->setLanguage(m_language.get());
     m_filter->setFieldHint(tr("reference, party, amount, is:stuck"));
     lineLayout->addWidget(m_filter, 1);
     m_all = widgets::quietButton(tr("All", "payments of the queue, or that match"), line);
     m_all->setObjectName(QStringLiteral("deskAll"));
-    m_all->setAccessibleName(tr("Show all of the queue, or all that match, together"));
-    m_all->setToolTip(tr("Show all of the queue, or all that match, together: also those further down. Shift and Ctrl with a click choose some of them"));
+    m_all->setAccessibleName(tr("Select all payments in the list"));
+    m_all->setToolTip(tr("Select all payments in the list, including those not loaded yet. Shift-click or Ctrl-click to select some"));
     connect(m_all, &QPushButton::clicked, this, &QueuesPane::chooseAll);
     lineLayout->addWidget(m_all);
     outer->addWidget(line);
@@ -84,14 +84,14 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_group = new QButtonGroup(this);
     m_group->setExclusive(true);
-    addQueue(Queue::ToApprove, theme::Glyph::Check, tr("to approve"));
-    addQueue(Queue::Reminders, theme::Glyph::Clock, tr("to look at again"));
+    addQueue(Queue::ToApprove, theme::Glyph::Check, tr("awaiting approval"));
+    addQueue(Queue::Reminders, theme::Glyph::Clock, tr("reminders due"));
     for (const Queue queue : seldom) m_rows[int(queue)]->hide();
     addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("in doubt > 2 s"));
     addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
-    addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting behind a lock"));
+    addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting for a lock"));
     addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic"));
-    addQueue(Queue::Damage, theme::Glyph::Damage, tr("damage"));
+    addQueue(Queue::Damage, theme::Glyph::Damage, tr("heuristic damage"));
     addQueue(Queue::PastDue, theme::Glyph::Clock, tr("past due"));
     addQueue(Queue::Watched, theme::Glyph::Bell, tr("watched by me"));
     addOtherQueues();
@@ -112,7 +112,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     connect(context.session, &feed::Session::watchedChanged, m_model, &QueueModel::refresh);
 
-    m_table = new widgets::DataTable("queueTable", tr("Payments of the queue"), m_model, this);
+    m_table = new widgets::DataTable("queueTable", tr("Payments in the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"
     giveWay();
     m_table->setItemDelegateForColumn(QueueModel::State, new widgets::StateDelegate(m_table));
@@ -184,7 +184,7 @@ void QueuesPane::addWhose() {
     inside->setContentsMargins(8, 0, 8, 0);
     m_whose = new widgets::SegmentedControl(whoseWords(), line);
     m_whose->setObjectName(QStringLiteral("deskWhose"));
-    m_whose->setAccessibleName(tr("Whose payments of the queue are listed"));
+    m_whose->setAccessibleName(tr("Filter the queue by owner"));
     m_whose->setToolTip(tr("Each number counts the queue and the finished payments listed below it"));
     m_whose->setCurrentIndex(std::clamp(QSettings().value(whoseKey(), 0).toInt(), 0, 2));
     m_model->setWhose(Whose(m_whose->currentIndex()));
@@ -329,7 +329,7 @@ void QueuesPane::showCauses() {
     m_causes->refresh();
     const bool looksFor = this->looksFor();
     const QString remark = looksFor ? tr("in any state") : tr("by cause");
-    m_head->setTitle(looksFor ? tr("Found") : tr("Stuck"));
+    m_head->setTitle(looksFor ? tr("Results") : tr("Stuck"));
     m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
     const auto& causes = m_causes->causes();
     const std::size_t stuck = looksFor ? feed::heldUp(causes) : 0;
@@ -403,7 +403,7 @@ void QueuesPane::showFound() {
     m_filter->setCountText(feed::countText(matching) + (exact ? QString() : QStringLiteral("+")));
     QStringList words;
     if (m_model->selecting()) words << tr("Selecting all matches...");
-    else if (matching > listed) words << tr("%1 of %2 are listed; \"All\" means all of them.").arg(feed::countText(listed), feed::countText(matching));
+    else if (matching > listed) words << tr("Showing %1 of %2. \"All\" selects every match.").arg(feed::countText(listed), feed::countText(matching));
     if (query && !query->notice().isEmpty()) words << query->notice();
     m_foundWords->setText(words.join(u' '));
     m_foundWords->setVisible(!words.isEmpty() && m_model->rowCount() > 0);
@@ -504,7 +504,7 @@ void QueuesPane::applyFilter(const QString& text) {
 void QueuesPane::openCause(const QString& key) {
     const auto causes = m_context.feed->causes();
     const auto cause = std::find_if(causes.begin(), causes.end(), [&](const view::Cause& one) { return feed::keyOf(one) == key; });
-    if (cause == causes.end()) return m_context.navigator->say(tr("Nothing waits for this cause any more."));
+    if (cause == causes.end()) return m_context.navigator->say(tr("No payments are waiting on this cause any more."));
     forgetMany();
     if (cause->kind == view::Cause::Kind::rule) {  // it counts payments by a filter, and holds none of them up
         setFilter(feed::filterOf(m_context, key));
@@ -551,31 +551,31 @@ QString QueuesPane::whyNoCause() const {
 QString QueuesPane::whyEmpty() const {
     const QString filter = m_filter->text().trimmed();
     if (const auto* query = m_model->query(); query && !query->exact())
-        return query->notice().isEmpty() ? tr("Searching...") : tr("None found yet. %1").arg(query->notice());
-    if (!filter.isEmpty()) return tr("0 match. %1").arg(m_hint->of(filter)).trimmed();
+        return query->notice().isEmpty() ? tr("Searching...") : tr("No results yet. %1").arg(query->notice());
+    if (!filter.isEmpty()) return tr("No results. %1").arg(m_hint->of(filter)).trimmed();
     if (QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases()) return notKnown;
     if (m_context.feed->partly()) return m_context.feed->notKnown();
-    if (!m_context.feed->actable()) return tr("Nothing stood in this queue.");
-    if (m_model->ofCause() && m_model->count(Whose::All) == 0) return tr("Nothing waits for this cause any more.");
+    if (!m_context.feed->actable()) return tr("This queue was empty.");
+    if (m_model->ofCause() && m_model->count(Whose::All) == 0) return tr("No payments are waiting on this cause any more.");
     if (m_model->whose() == Whose::Mine && m_toTell->isVisibleTo(this)) return tr("None of yours is open. Those that have ended stand below.");
-    if (m_model->whose() == Whose::Mine) return tr("You have claimed no payment that is still open.");
-    if (m_model->count(Whose::All) > 0) return tr("Somebody works on each of these payments.");
+    if (m_model->whose() == Whose::Mine) return tr("None of your claimed payments needs attention.");
+    if (m_model->count(Whose::All) > 0) return tr("All payments in this queue are claimed.");
     switch (m_model->queue()) {
         case Queue::Undelivered: return tr("Every decision has been delivered.");
-        case Queue::Waiting: return tr("No payment waits behind a lock.");
-        case Queue::Heuristic: return tr("No forced outcome is left to compare.");
+        case Queue::Waiting: return tr("No payment is waiting for a lock.");
+        case Queue::Heuristic: return tr("No forced outcomes to review.");
         case Queue::Damage: return tr("No forced outcome contradicts a decision.");
-        case Queue::PastDue: return tr("No open payment is past its due time.");
-        case Queue::Reminders: return tr("No payment is to be looked at again by now.");
-        case Queue::ToApprove: return tr("Nobody asks for a second person.");
-        case Queue::Watched: return tr("You watch no payment. \"Tell me\" in the advice of a payment puts it here.");
+        case Queue::PastDue: return tr("No open payment is past due.");
+        case Queue::Reminders: return tr("No reminders are due.");
+        case Queue::ToApprove: return tr("No approval requests.");
+        case Queue::Watched: return tr("You are not watching any payments. To add one, click \"Notify me\" in its advice.");
         case Queue::Stuck: break;
     }
     // Other queues may still have open cases.
     const auto damage = static_cast<std::uint64_t>(m_model->count(Queue::Damage)), forced = static_cast<std::uint64_t>(m_model->count(Queue::Heuristic));
-    QString words = tr("No payment is in doubt for longer than 2 s.");
-    if (damage) words += u' ' + feed::counted(damage, tr("1 stands under damage."), tr("%1 stand under damage."));
-    if (forced) words += u' ' + feed::counted(forced, tr("1 stands under heuristic."), tr("%1 stand under heuristic."));
+    QString words = tr("No payment has been in doubt for more than 2 s.");
+    if (damage) words += u' ' + feed::counted(damage, tr("1 has heuristic damage."), tr("%1 have heuristic damage."));
+    if (forced) words += u' ' + feed::counted(forced, tr("1 has a forced outcome to review."), tr("%1 have a forced outcome to review."));
     return words;
 }
 

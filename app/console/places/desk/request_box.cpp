@@ -81,11 +81,11 @@ QString approversText(const view::Users& people, const std::string& asker, bool 
     QStringList names;
     for (const auto& person : people.people)
         if (person.approve && qs(person.name).compare(qs(asker), Qt::CaseInsensitive) != 0) names << qs(person.name);
-    if (!by_owner) names << RequestBox::tr("the owner of the cluster");
+    if (!by_owner) names << RequestBox::tr("the cluster owner");
     if (by_owner && people.practises)  // only the cluster's own token can be somebody else
-        names << (people.owner ? RequestBox::tr("you, as somebody else: behind your name above")
-                               : RequestBox::tr("the owner of the cluster, as somebody else"));
-    return names.isEmpty() ? RequestBox::tr("nobody yet has the right to") : anyOneOf(names);
+        names << (people.owner ? RequestBox::tr("you, after switching user in the top bar")
+                               : RequestBox::tr("the cluster owner, acting as another user"));
+    return names.isEmpty() ? RequestBox::tr("none (no user has the approve permission)") : anyOneOf(names);
 }
 
 RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBox(parent), m_context(context) {
@@ -125,10 +125,11 @@ void FramedBox::paintEvent(QPaintEvent*) {
 QString RequestBox::words(const view::Transaction& payment) const {
     const view::ForceRequest& request = *payment.request;
     const auto above = request.stands() ? view::second_above(m_context.session->people().second_above, payment) : std::nullopt;
-    QStringList lines{tr("Why: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
-                      above ? tr("Above %1 it takes two people.").arg(feed::amountText(above->minor, above->currency)) : QString(),
-                      (request.stands() ? tr("It holds until one of these facts changes: %1") : tr("It rested on: %1"))
-                          .arg(feed::factsText(request.evidence))};
+    QStringList lines{
+        tr("Reason: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
+        above ? tr("Amounts above %1 require four-eyes approval.").arg(feed::amountText(above->minor, above->currency)) : QString(),
+        (request.stands() ? tr("Expires if this evidence changes: %1") : tr("Evidence at the time: %1"))
+            .arg(feed::factsText(request.evidence))};
     if (request.stands()) lines << riskText(payment, request);
     lines.removeAll(QString());
     return lines.join(u'\n');
@@ -146,12 +147,13 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
     m_saferStep = canSettleSafely(m_context.feed->view(), payment, m_context.session->faultsAllowed());
     m_askedHlc = request->asked_hlc;
     m_own = askedMyself(*m_context.session, *request);
-    m_title->setText(open ? (m_own ? tr("You have asked to %1. The request is made.").arg(wanted) : tr("%1 asks to %2.").arg(who, wanted))
-                     : view::is_withdrawn(*request) ? tr("%1 has withdrawn the request to %2.").arg(qs(request->ended_by), wanted)
-                     : request->end == RequestEnd::declined
-                         ? tr("%1 has declined to %2: %3").arg(qs(request->ended_by), wanted, feed::localized(request->ended_reason))
-                         : tr("Not carried out. %1 asked to %2, and that has lapsed. Since %3: %4")
-                               .arg(who, wanted, time(request->changed_hlc), feed::factsText(request->changed)));
+    m_title->setText(
+        open ? (m_own ? tr("You requested approval to %1.").arg(wanted) : tr("%1 requests approval to %2.").arg(who, wanted))
+        : view::is_withdrawn(*request) ? tr("%1 withdrew the request to %2.").arg(qs(request->ended_by), wanted)
+        : request->end == RequestEnd::declined
+            ? tr("%1 declined the request to %2: %3").arg(qs(request->ended_by), wanted, feed::localized(request->ended_reason))
+            : tr("%1's request to %2 expired and was not carried out. Changed at %3: %4")
+                  .arg(who, wanted, time(request->changed_hlc), feed::factsText(request->changed)));
     m_words->setText(words(payment));
     const QString may = m_context.session->whyNot(&view::Person::approve);
     m_approve->setVisible(open && !m_own);
@@ -160,7 +162,7 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
     m_decline->setText(m_own ? tr("Withdraw...") : tr("Decline..."));
     m_decline->setEnabled(off.isEmpty() && (m_own || may.isEmpty()));
     const QString note = !open   ? QString()
-                         : m_own ? tr("You asked for this, so someone else must approve: %1.")
+                         : m_own ? tr("You cannot approve your own request. Approvers: %1.")
                                        .arg(approversText(m_context.session->people(), request->asked_by, request->owner))
                                  : may;
     m_note->setText(note);
@@ -176,9 +178,9 @@ QString RequestBox::whyNotAnswer(bool approves) const {
     const auto payment = m_context.feed->view().find(m_context.selection->xid());
     if (!payment) return tr("no payment is selected");
     if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-    if (!payment->request || !payment->request->stands()) return tr("nobody asks to force its outcome");
+    if (!payment->request || !payment->request->stands()) return tr("it has no pending approval request");
     const bool own = askedMyself(*m_context.session, *payment->request);
-    if (own && approves) return tr("you asked for this, so someone else must approve");
+    if (own && approves) return tr("you cannot approve your own request");
     return feed::whyNotNow(m_context, own ? &view::Person::act : &view::Person::approve);
 }
 
@@ -206,10 +208,10 @@ AnswerDialog::AnswerDialog(const feed::Context& context, const Request& request,
         addWords(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency) + QStringLiteral("  ·  ") +
                  feed::partiesText(*m_payment));
     addWords(request.about);
-    if (approves) addWords(tr("The evidence is read again before anything is forced. Your name will stand beside theirs."));
+    if (approves) addWords(tr("The evidence is checked again before the outcome is forced. Both names are recorded in the audit log."));
     auto* reason = addInput("Reason", tr("Reason"), !approves && !own);
     reason->setMaxLength(120);  // 500 bytes in any script
-    setButtons(tr("Not now"), approves ? tr("Approve") : own ? tr("Withdraw") : tr("Decline"), approves);
+    setButtons(tr("Cancel"), approves ? tr("Approve") : own ? tr("Withdraw") : tr("Decline"), approves);
     confirmWith(reason);
     connect(context.feed, &feed::Feed::advanced, this, &AnswerDialog::review);
     review();
@@ -222,15 +224,15 @@ void AnswerDialog::review() {
     const QString by = qs(now.ended_by);
     QString why;
     if (now.asked_hlc != m_request.askedHlc)
-        why = tr("Not possible any more: another request has taken its place. Close this and read that one.");
+        why = tr("This request was replaced by a newer one. Close this dialog and review it.");
     else if (now.end == RequestEnd::approved)
-        why = tr("%1 has approved it already.").arg(by);
+        why = tr("%1 has already approved this request.").arg(by);
     else if (view::is_withdrawn(now))
-        why = tr("%1 has withdrawn it.").arg(by);
+        why = tr("%1 has withdrawn this request.").arg(by);
     else if (now.end == RequestEnd::declined)
-        why = tr("%1 has declined it already.").arg(by);
+        why = tr("%1 has already declined this request.").arg(by);
     else if (m_approves && !now.changed.empty())
-        why = tr("It has lapsed. Since then: %1.").arg(feed::factsText(now.changed));
+        why = tr("The request expired because the evidence changed: %1.").arg(feed::factsText(now.changed));
     setBlockedWhy(why);
 }
 

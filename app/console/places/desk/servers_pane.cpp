@@ -36,7 +36,7 @@ using widgets::Ink;
 
 ServersPane::ServersPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("serversPane"));
-    setAccessibleName(tr("What each server tells of this transaction"));
+    setAccessibleName(tr("State of this transaction on each server"));
     theme::tight<QVBoxLayout>(this);
     connect(&m_again, &QTimer::timeout, this, [this] {
         if (isVisible() && !m_held.empty() && m_context.feed->isLive()) m_context.feed->wantTrace(m_held);
@@ -47,8 +47,8 @@ ServersPane::ServersPane(const feed::Context& context, QWidget* parent) : QWidge
 // Why a server tells nothing, as it was said when it went silent.
 static QString silence(const view::View& view, base::NodeId server) {
     const auto* row = view.node(server);
-    return ServersPane::tr("%1 What it has prepared stays prepared.")
-        .arg(sentenceOf(row && !row->why_down.empty() ? row->why_down : msg("the server does not answer")));
+    return ServersPane::tr("%1 Its prepared transactions remain prepared.")
+        .arg(sentenceOf(row && !row->why_down.empty() ? row->why_down : msg("the server is not responding")));
 }
 
 // Ages go on between two answers of a server.
@@ -60,16 +60,17 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
     for (const auto& branch : t.branches) {
         const auto there = std::ranges::find_if(evidence, [&](const auto& one) { return one.node == branch.node; });
         const bool reached = advice::reached(view, branch.node), prepared = branch.in_doubt();
-        const QString asked = there == evidence.end()
-                                  ? QString()
-                                  : tr("asked at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));
+        const QString asked =
+            there == evidence.end()
+                ? QString()
+                : tr("queried at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));
         lines << Line{Line::Kind::Server, feed::nodeTitle(view, branch.node), prepared ? asked : QString(), qs(branch.node.name())};
         if (!prepared)
             lines << Line{Line::Kind::Words, tr("state"), feed::localized(base::term(branch.state())), {}};
         else if (!reached)
             lines << Line{Line::Kind::Words, tr("state"), silence(view, branch.node), {}};
         else if (there == evidence.end())
-            lines << Line{Line::Kind::Words, tr("state"), tr("The server is being asked..."), {}};
+            lines << Line{Line::Kind::Words, tr("state"), tr("Querying the server..."), {}};
         if (!prepared || there == evidence.end()) continue;
         for (const events::AtServer& one : there->branches) {
             for (const auto& fact : advice::facts_of(one, t.decision, now - there->hlc)) {
@@ -146,7 +147,7 @@ void ServersPane::build(const QList<Line>& lines) {
             copy->setAccessibleName(tr("Copy %1").arg(line.text));
             connect(copy, &QPushButton::clicked, this, [this, words = line.text] {
                 widgets::copyText(words);
-                m_context.navigator->say(tr("Copied. Do the same at every server; what you did there shows here within seconds."));
+                m_context.navigator->say(tr("Copied. Apply the same outcome on every server. Changes appear here within seconds."));
             });
             grid->addWidget(copy, row, 2, Qt::AlignRight | Qt::AlignTop);
             if (!first) first = copy;

@@ -32,15 +32,15 @@ bool areTogether(const feed::Context& context) {
     return tickets && tickets->whyNot().isEmpty();
 }
 
-QString whyNotOne(const feed::Context& context) { return areTogether(context) ? ManyPane::tr("several payments are chosen") : QString(); }
+QString whyNotOne(const feed::Context& context) { return areTogether(context) ? ManyPane::tr("several payments are selected") : QString(); }
 
 void ManyPane::addCommands() {
-    const auto none = [this] { return isInFront(this) ? QString() : tr("only one payment is chosen"); };
+    const auto none = [this] { return isInFront(this) ? QString() : tr("only one payment is selected"); };
     const auto press = [&](const char* id, QPushButton* button, const QString& key) {
         const auto whyNot = [this, button, none] {
             if (const QString one = none(); !one.isEmpty()) return one;
             if (const QString off = whyOff(); !off.isEmpty()) return feed::insideSentence(off);
-            if (busy()) return tr("an order for them is under way");
+            if (busy()) return tr("a bulk action is in progress");
             return button->isHidden() ? tr("you have claimed none of them") : QString();
         };
         m_context.commands->add(
@@ -54,14 +54,17 @@ void ManyPane::addCommands() {
         QStringList tickets;
         for (std::size_t i = 0; i < count; ++i) tickets << feed::ticketText(m_context, (*m_payments)[i]);
         widgets::copyText(tickets.join(QStringLiteral("\n\n")));
-        m_context.navigator->say(count < m_payments->size()
-                                     ? tr("The ticket texts of the first %1 of %2 are on the clipboard.")
-                                           .arg(feed::countText(count), feed::countText(m_payments->size()))
-                                     : tr("The ticket texts of all %1 are on the clipboard.").arg(feed::countText(count)));
+        m_context.navigator->say(count < m_payments->size() ? tr("Copied the ticket text of the first %1 of %2 payments.")
+                                                                  .arg(feed::countText(count), feed::countText(m_payments->size()))
+                                                            : tr("Copied the ticket text of %1 payments.").arg(feed::countText(count)));
     };
-    m_context.commands->add(
-        this,
-        {ticketsOfAll, tr("Copy the ticket texts of these payments"), {}, QStringLiteral("Ctrl+Shift+C"), theme::Glyph::Copy, copy, none});
+    m_context.commands->add(this, {ticketsOfAll,
+                                   tr("Copy ticket text of the selected payments"),
+                                   {},
+                                   QStringLiteral("Ctrl+Shift+C"),
+                                   theme::Glyph::Copy,
+                                   copy,
+                                   none});
 }
 
 }  // namespace indoubt::console::desk

@@ -11,8 +11,8 @@
 namespace indoubt::console::desk {
 
 WaitingPane::WaitingPane(const feed::Context& context, QWidget* parent)
-    : Pane(tr("Waiting behind it"),
-           new widgets::DataTable("waitingTable", tr("Payments that wait behind this one"),
+    : Pane(tr("Waiting for its locks"),
+           new widgets::DataTable("waitingTable", tr("Payments waiting for this payment's locks"),
                                   new widgets::CellsModel({{"state", tr("state"), 128},
                                                            {"reference", tr("reference"), 112},
                                                            {"parties", tr("debtor → creditor"), -1},

@@ -78,7 +78,7 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
 }
 
 QString differenceText(std::int64_t sum, base::Currency currency) {
-    if (sum == 0) return tr("all agree, %1").arg(widgets::amountNumber(feed::amountOf({0, currency})));
+    if (sum == 0) return tr("balanced, %1").arg(widgets::amountNumber(feed::amountOf({0, currency})));
     // Of the accounts together: legs that sum above zero are credits without their debit.
     return feed::offByText(sum, currency);
 }
@@ -93,7 +93,7 @@ QString wrongText(const advice::Wrong& wrong, base::Currency currency) {
     QStringList parts;
     for (const auto& [of, sum] : wrong.differs) {
         const std::int64_t stake = events::in(wrong.stake, of);
-        parts << (stake > std::abs(sum) ? tr("%1 at stake").arg(feed::amountText(stake, of)) : differenceText(sum, of));
+        parts << (stake > std::abs(sum) ? tr("%1 at risk").arg(feed::amountText(stake, of)) : differenceText(sum, of));
     }
     return feed::listed(parts);
 }
@@ -101,10 +101,9 @@ QString wrongText(const advice::Wrong& wrong, base::Currency currency) {
 QString toVoteText(const view::View& view, const WhatIf& what) {
     const auto banks = [&](const std::vector<base::NodeId>& nodes) { return feed::listed(titlesOf(view, nodes)); };
     if (!what.unable.empty())
-        return tr("No COMMIT as the accounts stand: it needs the YES of %1, where the account has too little money.")
+        return tr("COMMIT is not possible at current balances: it needs a YES vote from %1, where funds are insufficient.")
             .arg(banks(what.unable));
-    return what.toVote.empty() ? QString()
-                               : tr("COMMIT still needs the YES of %1: a refusal there means ROLLBACK.").arg(banks(what.toVote));
+    return what.toVote.empty() ? QString() : tr("COMMIT still needs a YES vote from %1. A NO vote means ROLLBACK.").arg(banks(what.toVote));
 }
 
 QList<CellRow> whatIfRows(const WhatIf& what) {
@@ -136,7 +135,7 @@ QList<CellRow> whatIfRows(const WhatIf& what) {
                    verdict(what.ifCommit), verdict(what.ifRollback)};
     if (what.ifCommit.none() && !what.toVote.empty()) {
         const QStringList names = namesOf(what.unable.empty() ? what.toVote : what.unable);
-        total.cells[2].text = (what.unable.empty() ? tr("needs the YES of %1") : tr("%1 cannot say YES")).arg(feed::listed(names));
+        total.cells[2].text = (what.unable.empty() ? tr("needs YES from %1") : tr("%1 cannot vote YES")).arg(feed::listed(names));
         total.cells[2].glyph = what.unable.empty() ? Glyph::VotePending : Glyph::VoteNo;
     }
     rows << total;
@@ -146,11 +145,12 @@ QList<CellRow> whatIfRows(const WhatIf& what) {
 QString consequenceText(const view::View& view, const view::Transaction& t, const Force& force, Outcome decision) {
     const WhatIf what = whatIf(view, t, force);
     const auto& against = what.wrong(decision).branches;
-    if (what.agrees(decision)) return tr("all agree, difference %1").arg(feed::amountText(0, what.currency));
+    if (what.agrees(decision)) return tr("consistent, difference %1").arg(feed::amountText(0, what.currency));
     if (what.wrong(decision).differs.empty()) {
-        return (decision == Outcome::commit
-                    ? tr("%1 rolled back against it: the sums agree and the payment is wrong at %2; damage cases open in your name")
-                    : tr("%1 committed against it: the sums agree and the payment is wrong at %2; damage cases open in your name"))
+        return (decision == Outcome::commit ? tr("%1 rolled back against the decision: the legs balance, but %2 will be recorded as "
+                                                 "heuristic damage under your name")
+                                            : tr("%1 committed against the decision: the legs balance, but %2 will be recorded as "
+                                                 "heuristic damage under your name"))
             .arg(titlesOf(view, against).join(tr(" and ")), againstBranches(against.size()));
     }
     // Who is credited or debited, and who is not: each with the one verb it takes.
@@ -179,7 +179,7 @@ QString consequenceText(const view::View& view, const view::Transaction& t, cons
                       clause(NotDebited, tr("%1 is not debited"), tr("%1 are not debited"))};
     moved.removeAll(QString());
     still.removeAll(QString());
-    return tr("%1 and %2: %3; a damage case opens in your name")
+    return tr("%1 and %2: %3; heuristic damage is recorded under your name")
         .arg(moved.join(tr(" and ")), still.join(tr(" and ")), wrongText(what.wrong(decision), what.currency));
 }
 
@@ -204,19 +204,19 @@ QStringList forceEffects(const view::View& view, const view::Transaction& t, con
             const QString amount = feed::amountText(leg.amount.minor, leg.amount.currency);
             const bool debit = leg.signed_minor() < 0;
             if (commits)
-                effects
-                    << (debit ? tr("%1: %2 is taken from %3, and its hold ends.") : tr("%1: %2 is credited to %3.")).arg(bank, amount, who);
+                effects << (debit ? tr("%1: %2 is debited from %3 and the hold is released.") : tr("%1: %2 is credited to %3."))
+                               .arg(bank, amount, who);
             else
-                effects << (debit ? tr("%1: the hold of %2 on %3 is released, nothing is taken.") : tr("%1: %2 is not credited to %3."))
+                effects << (debit ? tr("%1: the hold of %2 on %3 is released; nothing is debited.") : tr("%1: %2 is not credited to %3."))
                                .arg(bank, amount, who);
         }
     }
     const QString T = qs(t.xid.coordinator.name());
     if (waiting.size() == 1)
-        effects << tr("%1 stays in doubt and will follow %2.").arg(waiting.first(), T);
+        effects << tr("%1 stays in doubt and waits for %2's decision.").arg(waiting.first(), T);
     else if (!waiting.isEmpty())
-        effects << tr("%1 stay in doubt and will follow %2.").arg(waiting.join(tr(" and ")), T);
-    if (!forced.isEmpty()) effects << tr("Forced before: %1.").arg(feed::listed(forced));
+        effects << tr("%1 stay in doubt and wait for %2's decision.").arg(waiting.join(tr(" and ")), T);
+    if (!forced.isEmpty()) effects << tr("Already forced: %1.").arg(feed::listed(forced));
     return effects;
 }
 
