@@ -34,12 +34,10 @@ Text summary_of(const std::vector<AtServer>& branches) {
         waiters += one.waiters.size() + one.more_wait;
         looked = looked && one.looked;
     }
-    if (!looked && waiters == 0) return msg("it does not tell who waits");
-    Text waits = waiters == 0   ? msg("nobody waits for it")
-                 : waiters == 1 ? msg("1 session waits for it")
-                                : msg("%1 sessions wait for it", waiters);
+    if (!looked && waiters == 0) return msg("waiting sessions are not reported");
+    Text waits = waiters == 0 ? msg("no waiting sessions") : waiters == 1 ? msg("1 waiting session") : msg("%1 waiting sessions", waiters);
     if (tables == 0) return waits;
-    return tables == 1 ? msg("1 table is locked, %1", waits) : msg("%1 tables are locked, %2", tables, waits);
+    return tables == 1 ? msg("1 locked table, %1", waits) : msg("%1 locked tables, %2", tables, waits);
 }
 
 }  // namespace

@@ -2,11 +2,13 @@
 #include "events/legacy_notes.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <optional>
 #include <utility>
 
 #include "base/limits.h"
+#include "events/display_text.h"
 #include "events/likeness.h"
 #include "events/notes.h"
 
@@ -37,14 +39,26 @@ std::string cut_name(std::string_view& reason, std::string_view lead, std::size_
     return std::string(name);
 }
 
-// The text as the message of the first pattern that fits it. Each pattern has one argument, which is data.
-Text restored_by(std::string_view english, std::initializer_list<std::string_view> patterns) {
-    for (const std::string_view pattern : patterns) {
-        std::string_view end = pattern, argument = english;
-        if (!consume(argument, cut(end, "%1")) || !argument.ends_with(end)) continue;
-        argument.remove_suffix(end.size());
-        return base::format_message(pattern, {base::MessageArgument(argument)});
+// The text as a message of this pattern, if it fits. The pattern has up to five arguments, in ascending order, which are data.
+std::optional<Text> restored_as(std::string_view english, std::string_view pattern) {
+    std::array<std::string_view, 5> found;
+    std::string_view rest = pattern, unread = english;
+    if (!consume(unread, cut(rest, "%"))) return std::nullopt;
+    for (std::string_view& argument : found) {
+        if (rest.empty()) break;
+        const std::string_view next = cut(rest, "%").substr(1);
+        argument = unread.substr(0, rest.empty() ? unread.rfind(next) : unread.find(next));
+        unread.remove_prefix(std::min(unread.size(), argument.size() + next.size()));
     }
+    using Argument = base::MessageArgument;
+    Text restored =
+        base::format_message(pattern, {Argument(found[0]), Argument(found[1]), Argument(found[2]), Argument(found[3]), Argument(found[4])});
+    return restored == english ? std::optional(std::move(restored)) : std::nullopt;
+}
+
+Text restored_by(std::string_view english, std::initializer_list<std::string_view> patterns) {
+    for (const std::string_view pattern : patterns)
+        if (auto restored = restored_as(english, pattern)) return *restored;
     return base::verbatim(english);
 }
 
@@ -53,6 +67,8 @@ Text restored_action(std::string_view action) {
         if (action == word(static_cast<OrderKind>(number))) return base::term(action);
     if (consume(action, "add fault: ")) return msg("add fault: %1", base::fault_rule(action));
     if (action == "open accounts") return msg("open accounts");
+    for (const DisplayWording& wording : action_wordings())
+        if (auto restored = restored_as(action, wording.stored)) return *restored;
     return restored_by(action,
                        {translatable("start node %1 although records are lost"), translatable("restart node %1 although records are lost"),
                         translatable("start node %1"), translatable("stop node %1"), translatable("crash node %1"),

@@ -15,7 +15,7 @@ namespace limits = base::limits;
 using base::invalid_argument;
 
 base::Error too_long(const auto& field, std::size_t bytes, std::size_t most) {
-    return invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", field, bytes, most));
+    return invalid_argument(msg("%1 is %2 bytes long; the maximum is %3", field, bytes, most));
 }
 
 base::Result<> validate_texts(const Payment& payment) {
@@ -43,9 +43,9 @@ base::Result<> validate_texts(const Payment& payment) {
 
 base::Result<> validate_leg(const Leg& leg, std::size_t number) {
     const auto name = [&] { return msg("leg %1", number); };
-    if (leg.node.empty()) return invalid_argument(msg("%1 names no participant", name()));
-    if (leg.account.empty()) return invalid_argument(msg("%1 names no account", name()));
-    if (const std::size_t bytes = leg.name().size(); bytes > limits::text_bytes_max) return too_long(msg("%1.account with its bank", name()), bytes, limits::text_bytes_max);
+    if (leg.node.empty()) return invalid_argument(msg("%1 has no participant", name()));
+    if (leg.account.empty()) return invalid_argument(msg("%1 has no account", name()));
+    if (const std::size_t bytes = leg.name().size(); bytes > limits::text_bytes_max) return too_long(msg("%1.account, including its bank,", name()), bytes, limits::text_bytes_max);
     if (leg.amount.currency.empty()) return invalid_argument(msg("%1 has no currency", name()));
     // A waived fee stays in the payment as 0.00: its branch then changes nothing and votes READ-ONLY.
     const std::int64_t least = leg.kind == LegKind::fee ? 0 : 1;
@@ -61,11 +61,11 @@ base::Result<> validate_amount(const Payment& payment) {
         moves = moves || leg.moves_money();
         is_checked = is_checked || (leg.kind == LegKind::check && leg.amount == payment.amount);
         if (leg.kind != LegKind::debit || leg.amount.currency != payment.amount.currency) continue;
-        if (!base::add_minor(debits, leg.amount.minor)) return invalid_argument(msg("the debit legs sum to more than an amount can hold"));
+        if (!base::add_minor(debits, leg.amount.minor)) return invalid_argument(msg("the sum of the debit legs is too large"));
     }
     if (moves && payment.amount.minor != debits)
         return invalid_argument(msg("the amount is %1, but the debit legs in its currency sum to %2", base::text(payment.amount), base::text({debits, payment.amount.currency})));
-    if (moves && debits == 0) return invalid_argument(msg("the amount's currency %1 is none of the debit legs'", payment.amount.currency.code()));
+    if (moves && debits == 0) return invalid_argument(msg("no debit leg is in the payment's currency, %1", payment.amount.currency.code()));
     if (!moves && !is_checked) return invalid_argument(msg("the amount is %1, but no leg moves or checks it", base::text(payment.amount)));
     return base::Ok{};
 }
@@ -74,9 +74,10 @@ base::Result<> validate_amount(const Payment& payment) {
 
 base::Result<> validate(const Payment& payment) {
     if (payment.legs.empty()) return invalid_argument(msg("a payment needs at least one leg"));
-    if (!payment.elsewhere.empty()) return invalid_argument(msg("elsewhere is set by the coordinator; put all legs into legs"));
+    if (!payment.elsewhere.empty()) return invalid_argument(msg("the field \"elsewhere\" is set by the coordinator; list all legs in "
+                                                                "\"legs\""));
     if (payment.legs.size() > static_cast<std::size_t>(limits::legs_max)) {
-        return invalid_argument(msg("a payment has at most %1 legs, this one has %2", limits::legs_max, payment.legs.size()));
+        return invalid_argument(msg("a payment can have at most %1 legs, but this one has %2", limits::legs_max, payment.legs.size()));
     }
     if (payment.amount.minor < 0) return invalid_argument(msg("the amount %1 is negative", base::text(payment.amount)));
     if (payment.amount.currency.empty()) return invalid_argument(msg("the amount has no currency"));
@@ -91,10 +92,10 @@ base::Result<> validate(const Payment& payment) {
         if (std::find(nodes.begin(), nodes.end(), leg.node) == nodes.end()) nodes.push_back(leg.node);
     }
     if (nodes.size() > static_cast<std::size_t>(limits::participants_max)) {
-        return invalid_argument(msg("a payment has at most %1 participants, this one has %2", limits::participants_max, nodes.size()));
+        return invalid_argument(msg("a payment can have at most %1 participants, but this one has %2", limits::participants_max, nodes.size()));
     }
     for (const auto& [currency, sum] : sums)
-        if (sum != 0) return invalid_argument(msg("the legs do not sum to zero: %1 is left over", base::text({sum, currency})));
+        if (sum != 0) return invalid_argument(msg("the legs are not balanced: they sum to %1", base::text({sum, currency})));
     return validate_amount(payment);
 }
 

@@ -97,7 +97,7 @@ std::shared_ptr<Record> end_after_loss(const Record& scheduled, const Record& lo
     over->idempotency_key = scheduled.idempotency_key;
     over->low_water = scheduled.low_water;
     over->at_ns = lost.at_ns;
-    over->text = msg("records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid");
+    over->text = msg("the node that stored it lost records, which may have included its cancellation; submit it again if it is still due");
     auto parking = std::make_shared<Parking>(*scheduled.parking);
     parking->end = ParkedEnd::refused;
     over->parking = std::move(parking);

@@ -46,16 +46,16 @@ Text entries_words(const Agreement& says, std::uint64_t first) {
 // What a replica of the decision log says, in a few words.
 Text group_words(MessageKind kind, const Agreement& says) {
     switch (kind) {
-        case MessageKind::raft_request_vote: return says.granted ? msg("would you vote for me in term %1?", says.ballot) : Text();
+        case MessageKind::raft_request_vote: return says.granted ? msg("pre-vote for term %1", says.ballot) : Text();
         case MessageKind::raft_vote:
-            if (says.attempt == 1) return says.granted ? msg("would vote for it") : msg("would not vote for it");
+            if (says.attempt == 1) return says.granted ? msg("pre-vote granted") : msg("pre-vote denied");
             return says.granted ? msg("granted in term %1", says.ballot) : msg("denied in term %1", says.ballot);
         case MessageKind::raft_append: return says.entries.empty() ? msg("committed up to %1", says.committed) : entries_words(says, says.index + 1);
         case MessageKind::raft_append_reply:
-            if (says.attempt == 1) return msg("are you there?");
-            return says.granted ? msg("has up to %1", says.index) : msg("lacks what comes before, has up to %1", says.index);
-        case MessageKind::raft_snapshot: return says.granted ? msg("keys that were used") : msg("up to %1", says.index);
-        case MessageKind::raft_snapshot_reply: return says.attempt == 2 ? msg("keeps the keys") : msg("has up to %1", says.index);
+            if (says.attempt == 1) return msg("leader probe");
+            return says.granted ? msg("log matches up to %1", says.index) : msg("log mismatch, retry after %1", says.index);
+        case MessageKind::raft_snapshot: return says.granted ? msg("used idempotency keys") : msg("up to %1", says.index);
+        case MessageKind::raft_snapshot_reply: return says.attempt == 2 ? msg("idempotency keys stored") : msg("log matches up to %1", says.index);
         default: return {};
     }
 }
@@ -120,13 +120,13 @@ Text note_title(const Event& event, const Note& note) {
         case EventKind::order: {
             if (!note.order) return titled(kind, note.text);
             const OperatorNote order = as_given(*note.order);
-            return with_detail(msg("order %1 by %2", order.action, order.actor), order.reason);
+            return with_detail(msg("%1 by %2", order.action, order.actor), order.reason);
         }
         case EventKind::fault_on:
         case EventKind::fault_off: return by_actor(titled(kind, base::fault_rule(note.text.english())), note.order.get());
         case EventKind::refuse:
-            if (note.count == 0) return with_detail(titled(kind), refusal_words(note));
-            return note.count == 1 ? msg("1 payment was turned away: %1", note.text) : msg("%1 payments were turned away: %2", note.count, note.text);
+            if (note.count == 0) return with_detail(msg("rejected"), refusal_words(note));
+            return note.count == 1 ? msg("1 payment was rejected: %1", note.text) : msg("%1 payments were rejected: %2", note.count, note.text);
         case EventKind::gap:
             if (note.text.empty()) return note.count == 1 ? msg("gap of 1 event") : msg("gap of %1 events", note.count);
             return note.count == 1 ? msg("gap of 1 event %1", note.text) : msg("gap of %1 events %2", note.count, note.text);
@@ -149,7 +149,7 @@ Text short_title(const Event& event) {
     if (!event.note()) return title(event);
     Note note = *event.note();
     const Text action = event.kind == EventKind::order && note.order ? as_given(*note.order).action : Text();
-    if (!action.empty()) return titled(event.kind, action == note.text ? Text() : action);
+    if (!action.empty()) return action == note.text ? msg("operator action") : action;
     note.text.clear();
     note.refusal = Refusal::none;
     note.order = nullptr;

@@ -9,6 +9,7 @@
 #include <mutex>
 #include <span>
 
+#include "events/display_text.h"
 #include "feed/text/fault_words.h"
 #include "feed/text/wording.h"
 
@@ -40,6 +41,8 @@ class MessageCatalog : public base::Catalog {
         for (const auto& [original, replacement] : m_rewordings)
             if (id == base::message_id(original))
                 return m_patterns ? m_patterns->value(base::message_id(replacement), replacement) : std::string(replacement);
+        if (const auto shown = events::display_pattern(id))
+            return m_patterns ? m_patterns->value(base::message_id(*shown), std::string(*shown)) : std::string(*shown);
         if (!m_patterns) return std::nullopt;
         std::string found = id == base::fault_rule_id ? faultText(exact(english)).toStdString() : m_patterns->value(id);
         return found.empty() ? std::nullopt : std::optional(std::move(found));
