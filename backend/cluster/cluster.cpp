@@ -160,8 +160,8 @@ base::Result<> Cluster::Impl::open_first_accounts() {
         waiting.push_back(std::move(*sent));
     }
     for (auto& future : waiting) {
-        if (future.wait_for(accounts_most) != std::future_status::ready) return base::unavailable(msg("the first accounts could not be opened in time"));
-        if (const auto answer = future.get(); answer.code != base::ErrorCode::ok) return failed({answer.code, msg("the first accounts: %1", answer.text)});
+        if (future.wait_for(accounts_most) != std::future_status::ready) return base::unavailable(msg("timed out opening the initial accounts"));
+        if (const auto answer = future.get(); answer.code != base::ErrorCode::ok) return failed({answer.code, msg("cannot open the initial accounts: %1", answer.text)});
     }
     return base::Ok{};
 }
@@ -191,7 +191,7 @@ base::Result<> Cluster::Impl::serve() {
     entry.started_ns = m_clock.now_ns();
     auto registered = security::Registration::enter(std::move(entry));
     if (registered) m_registration.emplace(std::move(registered).value());
-    else m_log(Remark::trouble, "not in the registry, name it with --connect: " + registered.error().message.english());  // it runs all the same
+    else m_log(Remark::trouble, "cannot register the cluster, so clients must use --connect: " + registered.error().message.english());  // it runs all the same
     return base::Ok{};
 }
 

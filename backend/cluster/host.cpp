@@ -23,7 +23,7 @@ std::vector<operators::NodeFacts> Cluster::Impl::nodes() const {
 
 base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                      operators::ProgressCallback progress) {
-    if (m_databases) return base::failed_precondition(msg("these are databases of your own: nobody pays here"));
+    if (m_databases) return base::failed_precondition(msg("payments cannot be submitted to attached databases"));
     // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
     const auto day = events::day_of(payment->execution_date);
     if (day && *day > today() && m_members.replicated(m_members.shape().protocol.name)) protocol.reset();
@@ -56,7 +56,7 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
         // Those that are up may be too few to elect a leader, which shows only after a while.
         auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
             if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader)
-                m_rejections.add(m_members.coordinator().id(), msg("the managers had no leader"), payment,
+                m_rejections.add(m_members.coordinator().id(), msg("the replicas had no leader"), payment,
                                  protocol.value_or(m_members.shape().protocol));
             progress(step);
         };
@@ -66,7 +66,7 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
     if (!life && m_members.shape().managers().size() > 1 &&
         commit::declared_of(protocol ? protocol->name : m_members.shape().protocol.name).keepers == commit::Keepers::managers)
         return base::Error{life.error().code,
-                           msg("%1. The other managers finish what it has begun; new payments begin with it", life.error().message)};
+                           msg("%1. The other acceptors finish its open payments, but new payments need this node", life.error().message)};
     if (!life) return life.error();
     return (*life)->submit(std::move(payment), std::move(protocol), std::move(submission.progress), submission.paid);
 }
@@ -108,7 +108,7 @@ base::Result<> Cluster::Impl::order(base::NodeId id, runtime::OperatorOrder orde
 base::Result<> Cluster::Impl::open_accounts(base::NodeId id, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
                                             operators::AnswerCallback answer) {
     if (m_members.find(id) && !m_members.shape().participates(id))
-        return base::invalid_argument(msg("node: %1 is a coordinator and keeps no accounts", id.name()));
+        return base::invalid_argument(msg("node: %1 is a coordinator and has no accounts", id.name()));
     auto life = m_members.reach(id);
     if (!life) return life.error();
     return (*life)->request(runtime::OpenAccounts{0, std::move(lines), std::make_shared<const events::OperatorNote>(note)},

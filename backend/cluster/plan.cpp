@@ -15,7 +15,7 @@ base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& d
     const int participants = options.participants.value_or(found > 0 ? found : 3);
     if (found > 0 && participants != found)
         return base::failed_precondition(
-            msg("the directory %1 holds a cluster of %2 participants; start it with --participants %3, or choose another directory",
+            msg("the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory",
                 directory.path().string(), found, found));
     Started before = directory.started();
     if (made) before.colocated_faults = made->colocated ? made->faults : 0;
@@ -24,22 +24,24 @@ base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& d
     const int faults = options.faults.value_or(faults_found);
     if (options.colocated && managers > 1)
         return base::failed_precondition(
-            msg("the directory %1 holds managers with nodes of their own; start it without --colocated, or choose another directory",
+            msg("the directory %1 contains a cluster with dedicated coordinator nodes; start it without --colocated, or choose another "
+                "directory",
                 directory.path().string()));
     const bool reminded = options.colocated && faults > 0;  // the nodes' own logs say whether it is so
     if (managers > 0 && faults != faults_found && !reminded)
         return base::failed_precondition(
             faults_found > 0
-                ? msg("the directory %1 holds a cluster of %2 managers; start it with --faults %3, or choose another directory",
+                ? msg("the directory %1 contains a cluster of %2 coordinator nodes; start it with --faults %3, or choose another directory",
                       directory.path().string(), 2 * faults_found + 1, faults_found)
-                : msg("the directory %1 holds a cluster of 1 manager; start it with --faults 0, or choose another directory",
+                : msg("the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory",
                       directory.path().string()));
     ClusterOptions wanted = options;
     if (!wanted.protocol) wanted.protocol = before.protocol.value_or(events::ProtocolChoice{});
     wanted.protocol->cooperative = wanted.protocol->cooperative || wanted.cooperative;
     wanted.colocated = wanted.colocated || before.colocated_faults > 0;
     if (wanted.colocated && participants < 2 * faults)
-        return base::invalid_argument(msg("colocated: each of the %1 further managers needs a participant's node", 2 * faults));
+        return base::invalid_argument(
+            msg("colocated: each of the %1 additional acceptors or replicas needs a participant node", 2 * faults));
     Plan plan;
     plan.shape = make_shape(wanted, participants, faults);
     plan.started = {plan.shape.protocol, wanted.colocated ? faults : 0};

@@ -21,11 +21,11 @@ std::string utc(std::int64_t ns) {
 base::Result<> check_no_backup(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory / storage::manifest_file, code))
-        return base::failed_precondition(msg("%1 is a backup, and stays one; make a data directory of it: indoubtctl restore %2 --data NEW",
+        return base::failed_precondition(msg("%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW",
                                              directory.string(), directory.string()));
     if (storage::first_line(directory / storage::restored_file) == storage::restoring_word)
         return base::failed_precondition(
-            msg("restoring %1 was not finished; empty the directory and restore it again", directory.string()));
+            msg("the restore into %1 did not finish; empty the directory and restore again", directory.string()));
     return base::Ok{};
 }
 
@@ -35,8 +35,8 @@ std::string restored_notice(const std::filesystem::path& directory) {
     const std::size_t space = line.find(' ');
     return "this cluster is a restored copy of \"" + (space == std::string::npos ? std::string() : line.substr(space + 1)) + "\" as of " +
            utc(std::strtoll(line.c_str(), nullptr, 10)) +
-           "; what the original has paid since is not in it. If the original is gone for good and this one takes its place, remove " +
-           (directory / storage::restored_file).string() + ", and it no longer says so";
+           "; it does not contain later payments of the original. If it permanently replaces the original, remove " +
+           (directory / storage::restored_file).string() + " to clear this warning";
 }
 
 }  // namespace indoubt::cluster

@@ -38,17 +38,18 @@ base::Result<DataDirectory> DataDirectory::lock(const std::filesystem::path& pat
     const auto absolute = std::filesystem::absolute(path, code).lexically_normal();
     // Whoever looks for the cluster is told its path, on one line and in UTF-8.
     if (!base::valid_utf8(absolute.string()) || absolute.string().find_first_of("\n\r") != std::string::npos)
-        return base::invalid_argument(msg("the data directory's path has a line break in it or is not valid UTF-8, so that no program could be told where the cluster is; rename it, or choose another with --data"));
+        return base::invalid_argument(msg("the path of the data directory contains a line break or is not valid UTF-8; rename the "
+                                          "directory, or choose another with --data"));
     if (std::filesystem::exists(absolute, code) && !std::filesystem::is_directory(absolute, code))
-        return base::failed_precondition(msg("%1 is a file; the cluster needs a directory", absolute.string()));
+        return base::failed_precondition(msg("%1 is a file, not a directory", absolute.string()));
     if (auto made = security::make_private_directory(absolute, storage::cluster_lock_file); !made) return made.error();
     const std::string file = (absolute / storage::cluster_lock_file).string();
     const int fd = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0) {
         const int error = errno;
         if (const Text no_room = base::no_room(error); !no_room.empty())
-            return base::Error{base::ErrorCode::resource_exhausted, msg("cannot write in %1: %2, or choose another directory with --data", absolute.string(), no_room)};
-        return base::Error{base::ErrorCode::permission_denied, msg("cannot write in %1: %2; choose a directory of your own with --data", absolute.string(), std::strerror(error))};
+            return base::Error{base::ErrorCode::resource_exhausted, msg("cannot write to %1: %2, or choose another directory with --data", absolute.string(), no_room)};
+        return base::Error{base::ErrorCode::permission_denied, msg("cannot write to %1: %2; choose a writable directory with --data", absolute.string(), std::strerror(error))};
     }
     if (::flock(fd, LOCK_EX | LOCK_NB) != 0) {
         char holder[32] = {};
@@ -63,7 +64,7 @@ base::Result<DataDirectory> DataDirectory::lock(const std::filesystem::path& pat
         ::close(fd);
         const Text no_room = base::no_room(error);
         return base::Error{no_room.empty() ? base::ErrorCode::permission_denied : base::ErrorCode::resource_exhausted,
-                           msg("cannot write in %1: %2", absolute.string(), no_room.empty() ? base::verbatim(std::strerror(error)) : no_room)};
+                           msg("cannot write to %1: %2", absolute.string(), no_room.empty() ? base::verbatim(std::strerror(error)) : no_room)};
     }
     return DataDirectory(absolute, fd);
 }

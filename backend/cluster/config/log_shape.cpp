@@ -31,18 +31,16 @@ LogShape LogShape::of(const events::Event* first, const ports::Recovered& recove
 }
 
 base::Error of_another_cluster(const std::string& database) {
-    return base::failed_precondition(
-        msg("the database %1 belongs to another cluster than the others of its directory, whose payments it would mix with its own; put "
-            "back the file that was made here",
-            database));
+    return base::failed_precondition(msg(
+        "the database %1 belongs to a different cluster than the other databases in its directory; restore the original file", database));
 }
 
 // The environment guards production against faults: a directory stays what it was when it was made.
 base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::string& database) const {
     if (const auto protocol = commit::find_protocol(wanted.protocol.name); of_a_group && protocol.ok() && !(*protocol)->make_group)
         return base::failed_precondition(
-            msg("the database %1 holds the decisions of a replicated coordinator, and branches may still ask for them; start the cluster "
-                "with --protocol raft-2pc. A single payment may choose another protocol",
+            msg("the database %1 contains decisions of a replicated coordinator that branches may still need; start the cluster with "
+                "--protocol raft-2pc. Individual payments can still use another protocol",
                 database));
     if (!cluster) return base::Ok{};
     for (const auto& member : cluster->members) {
@@ -50,8 +48,8 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
             std::any_of(wanted.members.begin(), wanted.members.end(), [&](const auto& other) { return other.node == member.node; });
         if (kept) continue;
         return base::failed_precondition(
-            msg("node %1 is missing: the database %2 was made in a cluster with it, and what it held would be gone without a word; start "
-                "it with --participants %3",
+            msg("node %1 is missing: the database %2 belongs to a cluster that includes it, and its accounts would be lost; start the "
+                "cluster with --participants %3",
                 member.node.name(), database, std::count_if(cluster->members.begin(), cluster->members.end(), [&](const auto& one) {
                     return cluster->participates(one.node);
                 })));
@@ -64,9 +62,10 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
                                            [](const auto& member) { return member.role == events::ClusterShape::both; });
         const std::size_t faults = cluster->managers().size() / 2;
         return base::failed_precondition(
-            colocated ? msg("the database %1 was made in a cluster with the managers %2; start it with --faults %3 --colocated", database,
-                            names, faults)
-                      : msg("the database %1 was made in a cluster with the managers %2; start it with --faults %3 and without --colocated",
+            colocated ? msg("the database %1 was created with the coordinator nodes %2; start the cluster with --faults %3 --colocated",
+                            database, names, faults)
+                      : msg("the database %1 was created with the coordinator nodes %2; start the cluster with --faults %3 and without "
+                            "--colocated",
                             database, names, faults));
     }
     if (cluster->environment == wanted.environment) return base::Ok{};

@@ -45,25 +45,26 @@ constexpr std::int64_t bench_balance_minor = 100'000'000;
 }  // namespace
 
 base::Result<> validate(const ClusterOptions& options) {
-    if (options.data_directory.empty()) return base::invalid_argument(msg("data: name a directory for the cluster's files"));
+    if (options.data_directory.empty()) return base::invalid_argument(msg("data: a data directory is required"));
     if (options.participants && (*options.participants < 1 || *options.participants > base::limits::participants_max))
-        return base::invalid_argument(msg("participants: from 1 to %1", base::limits::participants_max));
+        return base::invalid_argument(msg("participants: must be from 1 to %1", base::limits::participants_max));
     if (options.name.empty() || options.name.size() > base::limits::text_bytes_max || !base::valid_utf8(options.name))
-        return base::invalid_argument(msg("name: 1 to %1 bytes of UTF-8", base::limits::text_bytes_max));
+        return base::invalid_argument(msg("name: must be 1 to %1 bytes of UTF-8", base::limits::text_bytes_max));
     const std::array<std::string_view, 4> environments{"sandbox", "drill", "test", "production"};
     if (std::find(environments.begin(), environments.end(), options.environment) == environments.end())
         return base::invalid_argument(msg("environment: '%1' is not sandbox, drill, test or production", options.environment));
     const std::string name = options.protocol.value_or(events::ProtocolChoice{}).name;
     auto protocol = commit::find_protocol(name);
     if (!protocol) return base::invalid_argument(msg("protocol: %1", protocol.error().message));
-    if (!(*protocol)->payments) return base::invalid_argument(msg("protocol: '%1' is a counter-example for lessons and never carries a payment", name));
+    if (!(*protocol)->payments) return base::invalid_argument(msg("protocol: '%1' is a deliberately incorrect protocol for teaching and "
+                                                                  "cannot process payments", name));
     if (options.faults && (*options.faults < 0 || *options.faults > faults_max))
-        return base::invalid_argument(msg("faults: from 0 to %1", faults_max));
-    if (options.colocated && options.faults.value_or(0) == 0) return base::invalid_argument(msg("colocated: there are further managers only where faults are tolerated; give 1 or 2 of them"));
+        return base::invalid_argument(msg("faults: must be from 0 to %1", faults_max));
+    if (options.colocated && options.faults.value_or(0) == 0) return base::invalid_argument(msg("colocated: requires a fault-tolerant cluster; set faults to 1 or 2"));
     if (!options.accept_loss.empty() && options.accept_note.reason.empty())
-        return base::invalid_argument(msg("reason: records that are gone cannot be had back afterwards; say why %1 goes on without them", options.accept_loss.front().name()));
-    if (options.memory_mb < memory_mb_min) return base::invalid_argument(msg("memory: at least %1 MB", memory_mb_min));
-    if (options.prepare_timeout_ms < 1) return base::invalid_argument(msg("prepare timeout: at least 1 ms"));
+        return base::invalid_argument(msg("reason: required, because %1 cannot recover the lost records afterwards", options.accept_loss.front().name()));
+    if (options.memory_mb < memory_mb_min) return base::invalid_argument(msg("memory: must be at least %1 MB", memory_mb_min));
+    if (options.prepare_timeout_ms < 1) return base::invalid_argument(msg("prepare timeout: must be at least 1 ms"));
     if (options.bench_accounts > 10'000'000) return base::invalid_argument(msg("bench accounts: at most 10,000,000 per participant"));
     return base::Ok{};
 }

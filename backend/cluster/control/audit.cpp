@@ -30,7 +30,7 @@ bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId st
         if (!written) continue;
         if (written->wait_for(audit_most) != std::future_status::ready)
             m_log(Remark::trouble,
-                  "node " + node->id().name() + " has not yet written down: " + order->action.english() + " by " + order->actor);
+                  "node " + node->id().name() + " has not yet logged the action: " + order->action.english() + " by " + order->actor);
         return true;
     }
     return false;

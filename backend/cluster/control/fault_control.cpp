@@ -46,7 +46,7 @@ base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, c
     if (!rule) return rule.error();
     if (m_faults.full())
         return base::Error{base::ErrorCode::resource_exhausted,
-                           msg("there are %1 fault rules; clear some, then try again", runtime::fault_rules_max)};
+                           msg("the limit of %1 fault rules is reached; remove some, then try again", runtime::fault_rules_max)};
     for (const base::NodeId named : {rule->at, rule->from, rule->to})
         if (!named.empty())
             if (auto node = m_members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
@@ -69,7 +69,7 @@ std::vector<operators::FaultFacts> FaultControl::list() const {
 base::Result<std::size_t> FaultControl::clear(std::optional<std::uint64_t> id, const events::OperatorNote& note) {
     const auto known_rules = m_faults.list();
     const bool known = std::any_of(known_rules.begin(), known_rules.end(), [&](const auto& rule) { return !id || rule.id == *id; });
-    if (id && !known) return base::not_found(msg("no fault has the number %1", *id));
+    if (id && !known) return base::not_found(msg("fault %1 does not exist", *id));
     m_audit.write(id ? msg("clear fault %1", *id) : msg("clear all faults"), note);
     const auto rules = m_faults.clear(id);
     for (const auto& rule : rules) {

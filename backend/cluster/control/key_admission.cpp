@@ -60,14 +60,15 @@ bool votes_now(base::NodeId bank, const events::Payment& payment, bool scheduled
 
 base::Error key_unknown_without(const std::string& key, base::NodeId node) {
     return base::unavailable(
-        msg("idempotency_key: \"%1\" may belong to an earlier payment, and node %2 does not answer; nothing was paid now. Retry with the "
-            "same key when the node is back",
+        msg("idempotency_key: \"%1\" may belong to an earlier payment, and node %2 is not responding; no new payment was made. Retry with "
+            "the same key when the node is up again",
             key, node.name()));
 }
 
 base::Error key_undecided(const std::string& key) {
-    return base::unavailable(msg(
-        "idempotency_key: \"%1\" belongs to a payment whose outcome is not known yet; nothing was paid now. Retry with the same key", key));
+    return base::unavailable(
+        msg("idempotency_key: \"%1\" belongs to a payment whose outcome is not yet known; no new payment was made. Retry with the same key",
+            key));
 }
 
 }  // namespace
@@ -117,7 +118,7 @@ base::Result<> KeyAdmission::submit(Submission submission) {
     std::unique_lock lock(m_mutex);
     if (m_queue.size() >= base::limits::mailbox_inputs_max)
         return base::Error{base::ErrorCode::resource_exhausted,
-                           msg("too many payments wait for the check of their key; try again in a second")};
+                           msg("too many payments are waiting for the idempotency check; try again in a second")};
     const auto [at, is_first] = m_claims.try_emplace(key, Claim{protocol});
     Claim& claim = at->second;
     if (bypasses_group(protocol) != bypasses_group(claim.protocol)) {

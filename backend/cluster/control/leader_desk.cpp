@@ -16,7 +16,7 @@ LeaderDesk::LeaderDesk(std::vector<Node*> managers, std::int64_t patience_ms) : 
 base::Result<> LeaderDesk::submit(Payment payment) { return offer(std::make_shared<Payment>(std::move(payment))); }
 
 base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
-    base::Result<> result = base::Error{base::ErrorCode::unavailable, msg("no manager is up")};
+    base::Result<> result = base::Error{base::ErrorCode::unavailable, msg("no replica is up")};
     const std::size_t first = m_leader;
     for (std::size_t i = 0; i < m_managers.size(); ++i) {
         const std::size_t place = (first + i) % m_managers.size();

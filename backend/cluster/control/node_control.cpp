@@ -39,7 +39,7 @@ void NodeControl::run() {
     std::lock_guard lock(m_mutex);
     for (auto& node : m_members)
         if (node->life()) launch(*node);  // the others stay down until somebody restarts them
-    if (!m_links.wait(links_most_ms, nullptr)) m_log(Remark::trouble, "some nodes are not linked yet");
+    if (!m_links.wait(links_most_ms, nullptr)) m_log(Remark::trouble, "some nodes are not connected yet");
 }
 
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
@@ -71,7 +71,7 @@ void NodeControl::report_failure(base::NodeId id) {
         auto life = other->life();
         if (!life || other->id() == id) continue;
         if (!life->network().wait_silent(id, silent_most_ms))
-            m_log(Remark::trouble, "node " + other->id().name() + " still has a stream of node " + id.name() + ", which is down");
+            m_log(Remark::trouble, "node " + other->id().name() + " still has a connection from node " + id.name() + ", which is down");
         life->post(runtime::PeerDown{id});
     }
 }
@@ -107,7 +107,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
     auto life = node.life();
     const std::string name = id.name();
     if (!life && (action == NodeAction::stop || action == NodeAction::crash))
-        return base::failed_precondition(msg("node %1 is down already", name));
+        return base::failed_precondition(msg("node %1 is already down", name));
     if (!life && (action == NodeAction::pause || action == NodeAction::resume))
         return base::failed_precondition(msg("node %1 is down; start it first", name));
     const auto with_reason = [&](const Text& done) { return note.reason.empty() ? done : msg("%1: %2", done, note.reason); };
@@ -118,15 +118,15 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
         case NodeAction::start:
             if (life)
                 return base::failed_precondition(life->paused() ? msg("node %1 is suspended; resume it instead", name)
-                                                                : msg("node %1 is up already", name));
+                                                                : msg("node %1 is already up", name));
             [[fallthrough]];
         case NodeAction::restart:
         case NodeAction::accept_loss: {
             if (seen && life && life->incarnation() > *seen) {  // The operator saw it down, and it is back by now.
                 const auto who = m_started_by.find(id);
                 return base::failed_precondition(who == m_started_by.end()
-                                                     ? msg("node %1 has been restarted already", name)
-                                                     : msg("node %1 has been restarted already by %2", name, who->second));
+                                                     ? msg("node %1 has already been restarted", name)
+                                                     : msg("node %1 has already been restarted by %2", name, who->second));
             }
             const Text what = action == NodeAction::start     ? msg("start node %1", name)
                               : action == NodeAction::restart ? msg("restart node %1", name)
@@ -145,7 +145,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
             end(action == NodeAction::stop);
             break;
         case NodeAction::pause:
-            if (life->paused()) return base::failed_precondition(msg("node %1 is suspended already", name));
+            if (life->paused()) return base::failed_precondition(msg("node %1 is already suspended", name));
             m_audit.write(msg("pause node %1", name), note, id);
             if (!life->pause(with_reason(msg("suspended by %1", note.actor))))
                 return base::unavailable(msg("node %1 went down before it could be suspended", name));
@@ -154,7 +154,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
             if (!life->paused()) return base::failed_precondition(msg("node %1 is not suspended", name));
             m_audit.write(msg("resume node %1", name), note, id);
             if (!life->resume(with_reason(msg("resumed by %1", note.actor))))
-                return base::unavailable(msg("node %1 went down when it was to be resumed", name));
+                return base::unavailable(msg("node %1 went down before it could be resumed", name));
             life->wait_until_published();
             break;
     }

@@ -55,8 +55,8 @@ base::Result<> NodeControl::open() {
         Text all_of_them;
         for (const auto& one : read)
             if (!one.ok()) all_of_them = all_of_them.empty() ? one.error().message : msg("%1. %2", all_of_them, one.error().message);
-        return base::data_loss(
-            msg("%1. To go on without what is lost: indoubtd --accept-loss NODE --reason TEXT, with every such node", all_of_them));
+        return base::data_loss(msg(
+            "%1. To continue without the lost records: indoubtd --accept-loss NODE --reason TEXT, for each affected node", all_of_them));
     }
     if (auto named = identify(); !named) return named;
     if (m_options.databases.empty())  // else servers are attached and removed at will
@@ -80,8 +80,8 @@ void NodeControl::tell_searches(const std::vector<Node*>& started) const {
     for (Node* node : started)
         if (const auto life = node->life(); life && life->searches_log()) names += (names.empty() ? "" : ", ") + node->id().name();
     if (!names.empty())
-        m_log(Remark::progress, "the logs of these nodes are searched for earlier payments, so that none is paid twice: " + names +
-                                    ". New payments may take longer until that is done");
+        m_log(Remark::progress, "indexing earlier payments for duplicate detection on these nodes: " + names +
+                                    ". New payments may be slower until this finishes");
 }
 
 // Whose the logs are: what most of them say. One that is new takes the name of the others, which is none where they were made before

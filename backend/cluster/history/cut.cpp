@@ -32,7 +32,7 @@ base::Result<std::int64_t> LogQueries::cut() const {
         while (life->figures().log.synced_lsn < written && node->life() == life && std::chrono::steady_clock::now() < until)
             std::this_thread::sleep_for(look_again);
         if (std::chrono::steady_clock::now() >= until)
-            return base::unavailable(base::verbatim("node " + node->id().name() + " has not written its log up to now within " +
+            return base::unavailable(base::verbatim("node " + node->id().name() + " did not flush its log within " +
                                                     std::to_string(cut_most.count()) + " seconds; try again when it is less busy"));
     }
     return moment;

@@ -91,9 +91,8 @@ base::Result<std::vector<std::string>> LogQueries::banks_named(base::NodeId id, 
         auto life = (*node)->reach();
         if (!life) return life.error();
         if (after == 0 && !(*life)->log().catch_up(index_wait_ms))
-            return base::unavailable(
-                msg("whose account %1 is stands in the log of node %2, whose indexes are not ready; try again in a minute", account,
-                    id.name()));
+            return base::unavailable(msg(
+                "the bank of account %1 cannot be looked up until node %2 has indexed its log; try again in a minute", account, id.name()));
         auto named = (*life)->log().banks_named(account, after, records_of_a_step, base::bank_code(member->bic));
         if (!named) return named.error();
         for (auto& bank : named->banks)
@@ -108,7 +107,7 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
     if (!node) return node.error();
     auto life = (*node)->reach();
     const auto unknown = [](const Text& why) {
-        return base::unavailable(msg("%1; until then nobody can tell what its accounts have paid before", why));
+        return base::unavailable(msg("%1, so earlier payments from its accounts cannot be checked yet", why));
     };
     if (!life) return unknown(life.error().message);
     const auto& log = (*life)->log();
@@ -140,7 +139,7 @@ base::Result<operators::Host::Records> LogQueries::records(base::NodeId id, std:
     auto node = m_members.known(id);
     if (!node) return node.error();
     auto life = (*node)->reach();
-    if (!life) return base::Error{life.error().code, msg("%1 (nobody reads the file of a node that is not up)", life.error().message)};
+    if (!life) return base::Error{life.error().code, msg("%1 (a log can be read only while its node is up)", life.error().message)};
     auto events = (*life)->read(from_lsn, most);
     if (!events) return events.error();
     return Records{std::move(*events), (*life)->figures().log.synced_lsn};

@@ -56,7 +56,8 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     const auto first = life->m_log->read(1, 1);
     life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_opened.recovered);
     if (const auto writer = life->m_shape.writer; !writer.empty() && writer != life->m_settings.core.self)
-        return base::failed_precondition(msg("the database %1 holds the log of node %2, not of %3: its money and its votes would count twice; put back the file that was made here", life->m_settings.database, writer.name(), life->m_name));
+        return base::failed_precondition(msg("the database %1 contains the log of node %2, not of %3, so its balances and votes would "
+                                             "be counted twice; restore the original file", life->m_settings.database, writer.name(), life->m_name));
     return self;
 }
 
@@ -107,7 +108,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
 
 void Life::begin_after(base::Incarnation incarnation) { m_settings.core.least_incarnation = std::max(m_settings.core.least_incarnation, incarnation + 1); }
 
-Life::~Life() { finish(msg("the program ends"), false); }
+Life::~Life() { finish(msg("the process is exiting"), false); }
 
 void Life::go() {
     m_snapshot_lsn = m_opened.recovered.snapshot_lsn;
@@ -297,7 +298,7 @@ bool Life::after(std::function<void()> done) { return m_mailbox.push_unbounded(I
 base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                             std::optional<ports::Paid> paid) {
     if (m_mailbox.full())
-        return base::Error{base::ErrorCode::resource_exhausted, msg("node %1 has %2 inputs waiting; try again in a second", m_name, base::limits::mailbox_inputs_max)};
+        return base::Error{base::ErrorCode::resource_exhausted, msg("node %1 is overloaded (%2 inputs queued); try again in a second", m_name, base::limits::mailbox_inputs_max)};
     const std::uint64_t request = m_requests.add(std::move(progress));
     runtime::Submit submit;
     submit.request = request;
@@ -354,12 +355,12 @@ void Life::finish(const Text& why, bool gently, events::NoteTopic topic) {
     if (m_thread.joinable()) m_thread.join();
     else if (m_driver) tell_crash(why, topic);  // it started and never ran: its restart must not stand alone
     if (m_network && !m_network->stop(stop_streams_ms)) {  // under load
-        m_settings.log_line("node " + m_name + ": its links take their time to end");
+        m_settings.log_line("node " + m_name + ": its connections are slow to close");
         m_network->stop(stop_streams_most_ms);
     }
     if (m_log && gently) m_log->close();
     else if (m_log) m_log->abandon();
-    m_requests.fail_all(msg("node %1 went down before it answered; what became of this shows when it is back", m_name));
+    m_requests.fail_all(msg("node %1 went down before it responded; the result is unknown until it is up again", m_name));
 }
 
 }  // namespace indoubt::cluster

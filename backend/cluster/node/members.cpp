@@ -28,7 +28,7 @@ base::Result<Node*> Members::known(base::NodeId id) const {
     if (Node* node = find(id)) return node;
     std::string names;
     for (const auto& node : m_nodes) names += (names.empty() ? "" : ", ") + node->id().name();
-    return base::not_found(msg("node '%1' is not in this cluster; there are %2", id.name(), names));
+    return base::not_found(msg("node '%1' is not in this cluster; the nodes are %2", id.name(), names));
 }
 
 base::Result<std::shared_ptr<Life>> Members::reach(base::NodeId id) const {

@@ -23,7 +23,8 @@ base::Result<> Node::open(bool accept_loss) {
     if (!life) {
         const base::Error error = failed(life.error());
         std::lock_guard lock(m_mutex);
-        if (error.code == base::ErrorCode::data_loss) m_problem = msg("%1. To go on without what is lost: indoubtctl node restart %2 --accept-loss --reason TEXT", m_problem, id().name());
+        if (error.code == base::ErrorCode::data_loss) m_problem = msg("%1. To continue without the lost records: indoubtctl node "
+                                                                      "restart %2 --accept-loss --reason TEXT", m_problem, id().name());
         return error;
     }
     m_opening = std::move(life).value();

@@ -83,16 +83,15 @@ void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
         asked = true;
     }
     if (!asked || !state.unread.empty()) return;
-    std::string what = "node " + node.id().name() + " has read in the others' logs what it had lost";
+    std::string what = "node " + node.id().name() + " has read the other nodes' logs to recover its lost records";
     if (state.written > 0)
-        what += ", and settled " + std::to_string(state.written) + (state.written == 1 ? " payment" : " payments") + " again";
+        what += ", and resolved " + std::to_string(state.written) + (state.written == 1 ? " payment" : " payments") + " again";
     if (const std::uint64_t supposed = suppose(node, life, state); supposed > 0)
         what += "; " + std::to_string(supposed) + (supposed == 1 ? " payment is" : " payments are") +
-                " damage now, for no record proves on which account it had booked: indoubtctl tx list --filter is:damaged";
+                " marked as damaged, because no record shows which account was booked: indoubtctl tx list --filter is:damaged";
     if (!state.unproved.empty())
         what += "; " + std::to_string(state.unproved.size()) +
-                " were committed on its vote, and nobody knows what they were to book there, the first is " +
-                state.unproved.begin()->short_text();
+                " committed with its vote, but their legs at this node are unknown; the first is " + state.unproved.begin()->short_text();
     state.unproved.clear();
     m_log(Remark::trouble, what);
 }

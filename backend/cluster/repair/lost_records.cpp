@@ -14,14 +14,16 @@ Text LostRecords::what_is_missing(Node& node) const {
     const auto& log = life.recovered();
     if (log.last_lsn == 0) {
         const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it ended before its first record was on disk
-        return never_wrote || !m_witnesses.lived() ? Text() : msg("its log is empty, and the others tell of payments, accounts or orders");
+        return never_wrote || !m_witnesses.lived()
+                   ? Text()
+                   : msg("its log is empty, but the other logs refer to payments, accounts or operator actions");
     }
     if (const auto before = node.last_figures().log.synced_lsn; before > log.last_lsn)
-        return msg("its log ends at record %1, and it had written record %2", log.last_lsn, before);
+        return msg("its log ends at record %1, but it had written record %2", log.last_lsn, before);
     if (Text missed = m_witnesses.missed(node.id(), log, life.remembered() ? life.last_begun() : 0); !missed.empty()) return missed;
     for (const auto& other : m_members)
         if (!life.remembered() && other.get() != &node && (other->life() || (other->is_open() && other->opening().remembered())))
-            return msg("the file beside its log is gone, so nobody knows whether the log is whole");
+            return msg("the lock file of its log is missing, so the log may be incomplete");
     return {};
 }
 
@@ -103,16 +105,12 @@ void LostRecords::tell_copies(const std::vector<Node*>& opened) const {
         fit = fit && what_is_missing(*node).empty();
     }
     if (names.empty()) return;
-    const std::string what =
-        "the database files of " + names + " are a copy that was made while their cluster ran, or after it had crashed";
-    if (fit) return m_log(Remark::progress, what + "; as far as their logs tell, they are of one moment, and nothing is missing");
-    m_log(
-        Remark::trouble,
-        what +
-            ". They are of different moments and do not fit each other: a payment can be booked at one node and unknown at another, and "
-            "its money be missing or there twice. "
-            "The next lines say which node misses what; `indoubtctl log verify` reads all of it, and `indoubtctl backup` makes copies that "
-            "fit");
+    const std::string what = "the database files of " + names + " were copied while their cluster was running, or after it had crashed";
+    if (fit) return m_log(Remark::progress, what + "; their logs are consistent, and no missing records were found");
+    m_log(Remark::trouble, what +
+                               ". They are inconsistent: a payment can be booked at one node and unknown at another, so money can be "
+                               "missing or duplicated. The following lines list what each node is missing. `indoubtctl log verify` checks "
+                               "all logs, and `indoubtctl backup` makes consistent copies");
 }
 
 }  // namespace indoubt::cluster

@@ -148,7 +148,7 @@ base::Result<> DatabaseNode::look() {
     m_replica = look->replica;
     if (m_replica) {
         tells_nothing(msg("the server is a replica: its primary has the branches"));
-        return base::failed_precondition(msg("%1 is a replica now: its primary has the branches", m_attached.name));
+        return base::failed_precondition(msg("%1 is now a replica: the branches are on its primary", m_attached.name));
     }
     m_failed = 0;
     const Node* node = m_parts.members.find(m_id);
@@ -169,7 +169,7 @@ void DatabaseNode::tells_nothing(const Text& why) {
 
 base::Error DatabaseNode::unreachable(const base::Error& why) {
     tells_nothing(msg("the server does not answer: %1", why.message));
-    return base::unavailable(msg("%1 does not answer: %2", m_attached.name, why.message));
+    return base::unavailable(msg("%1 is not responding: %2", m_attached.name, why.message));
 }
 
 void DatabaseNode::take(const std::vector<databases::Branch>& branches) {
@@ -310,11 +310,11 @@ void DatabaseNode::end(const GoneBranch& gone) {
 // somewhere, and everybody is to see it.
 runtime::OutAnswer DatabaseNode::finish(const base::Xid& xid, events::OperatorNote by) {
     const auto decision = m_parts.transactions.decision(xid);
-    if (decision.lsn == 0) return answer_with(base::ErrorCode::unavailable, msg("nothing is decided yet"));
+    if (decision.lsn == 0) return answer_with(base::ErrorCode::unavailable, msg("no decision has been made yet"));
     if (m_parts.transactions.is_over(xid, m_id)) {  // nothing is left to write down, and its machine takes no order any more
         m_held.erase(xid);
         m_parts.transactions.forget(xid);
-        return answer_with(base::ErrorCode::ok, msg("it has ended"));
+        return answer_with(base::ErrorCode::ok, msg("the branch has finished"));
     }
     if (m_held.at(xid).against) {
         runtime::OperatorOrder forced;
@@ -349,7 +349,7 @@ runtime::OutAnswer DatabaseNode::tell(runtime::OperatorOrder order) {
     auto sent = m_parts.members.ask(m_id, std::move(order));
     if (!sent) return answer_with(sent.error().code, sent.error().message);
     if (sent->wait_for(10s) == std::future_status::ready) return sent->get();
-    return answer_with(base::ErrorCode::unavailable, msg("it could not be written down in time"));
+    return answer_with(base::ErrorCode::unavailable, msg("timed out writing to the log"));
 }
 
 void DatabaseNode::note(const base::Xid& xid, const Text& text) {
@@ -384,24 +384,24 @@ void DatabaseNode::explain(const base::Xid& xid) {
 // Why this server must not be sent the order now. It is asked before anything is decided, so that a rejected order binds nobody.
 std::optional<base::Error> DatabaseNode::objection(const base::Xid& xid, OrderKind kind) {
     if (xid.coordinator == base::NodeId::of(databases::node_name(databases::Manager::subscription)))
-        return base::failed_precondition(
-            msg("it belongs to a subscription, which settles it by itself and stops for good if somebody else does: leave it alone"));
+        return base::failed_precondition(msg(
+            "do not resolve this branch: its subscription resolves it automatically, and stops permanently if it is resolved manually"));
     if (const auto looked = look(); !looked)
-        return base::Error{looked.error().code, msg("%1. Nothing was sent to it", looked.error().message)};
+        return base::Error{looked.error().code, msg("%1. No command was sent to it", looked.error().message)};
     const auto found = m_held.find(xid);
     if (found == m_held.end()) return std::nullopt;
     HeldBranches& held = found->second;
     if (held.unclear && !held.reported_unclear) {
         held.reported_unclear = true;
         return base::failed_precondition(
-            msg("%1 no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give the order that fits "
-                "the data, and it is written down as you say",
+            msg("%1 no longer has this branch, and its outcome is unknown. Check the data on that server, then commit or roll back to "
+                "record what you found",
                 m_attached.name));
     }
     if (!held.hidden.empty())
         return base::failed_precondition(
-            msg("%1 has said OK and done nothing: the branch keeps its locks and is listed again after the server's next restart. It can "
-                "be settled then",
+            msg("%1 reported success but did nothing: the branch keeps its locks and will be listed again after the server restarts. "
+                "Resolve it then",
                 m_attached.name));
     for (const auto& branch : held.branches)
         if (const auto why = m_server->refuses(branch)) return base::failed_precondition(msg("%1: %2", m_attached.name, *why));
@@ -412,10 +412,10 @@ std::optional<base::Error> DatabaseNode::objection(const base::Xid& xid, OrderKi
         m_parts.transactions.carried_out(xid, outcome))
         return std::nullopt;
     return base::failed_precondition(logged == events::Outcome::commit
-                                         ? msg("its manager has decided to commit it, and a person to roll it back, which no server is "
-                                               "known to have done. Look at its data at every server that does not answer here")
-                                         : msg("its manager has decided to roll it back, and no server is known to have committed it. "
-                                               "Check its data at every server that does not answer"));
+                                         ? msg("its transaction manager decided to commit it, but an operator chose to roll it back, and "
+                                               "no server is known to have done so. Check its data on every server that is not responding")
+                                         : msg("its transaction manager decided to roll it back, and no server is known to have committed "
+                                               "it. Check its data on every server that is not responding"));
 }
 
 // The order does not cover this server, so it must not hold a branch of the transaction.
@@ -426,7 +426,8 @@ std::optional<base::Error> DatabaseNode::unlisted_branch(const base::Xid& xid) {
     const auto found = m_held.find(xid);
     if (found == m_held.end() || found->second.branches.empty()) return std::nullopt;
     return base::failed_precondition(
-        msg("%1 has a branch that was only just found, so its manager may still be running. Try again in a few seconds", m_attached.name));
+        msg("%1 has a branch that was only just found, so its transaction manager may still be running. Try again in a few seconds",
+            m_attached.name));
 }
 
 runtime::OutAnswer DatabaseNode::settle(const runtime::OperatorOrder& order) {
@@ -452,7 +453,7 @@ runtime::OutAnswer DatabaseNode::settle(const runtime::OperatorOrder& order) {
     const auto decision = m_parts.transactions.decide(xid, outcome, says, at);
     if (!decision) return fail(decision.error().code, decision.error().message);
     if (decision->outcome != outcome && !as_data_say)
-        return fail(base::ErrorCode::failed_precondition, msg("it is decided otherwise: %1, by record %2 at %3",
+        return fail(base::ErrorCode::failed_precondition, msg("the opposite decision is already logged: %1, in record %2 at %3",
                                                               events::word(decision->outcome), decision->lsn, decision->node.name()));
     bool untouched = !std::exchange(held.begun, true);
     for (; !held.branches.empty(); untouched = false) {
@@ -473,14 +474,14 @@ runtime::OutAnswer DatabaseNode::settle(const runtime::OperatorOrder& order) {
         if (!settled.resolution) {
             held.unclear = held.reported_unclear = true;
             return fail(base::ErrorCode::failed_precondition,
-                        msg("%1. Look at its data there, and then give the order that fits the data", said));
+                        msg("%1. Check the data on that server, then commit or roll back to record what you found", said));
         }
         held.known_end = true;
         if (*settled.resolution == resolution) continue;
         held.against = true;
         if (held.over()) static_cast<void>(finish(xid, by));
         return fail(base::ErrorCode::failed_precondition,
-                    msg("%1 had settled it before, the other way: %2", m_attached.name, settled.text));
+                    msg("%1 had already resolved it with the opposite outcome: %2", m_attached.name, settled.text));
     }
     held.against = held.against || decision->outcome != outcome;
     held.unclear = false;  // a person has looked
@@ -524,7 +525,7 @@ base::Result<> DatabaseNodes::check(const base::Xid& xid, OrderKind kind, const 
         if (alone && !one.listed) break;
         const auto checked = one.answer.wait_until(until) == std::future_status::ready
                                  ? one.answer.get()
-                                 : DatabaseNode::Checked{base::unavailable(msg("%1 did not answer in time", one.server.name()))};
+                                 : DatabaseNode::Checked{base::unavailable(msg("%1 did not respond in time", one.server.name()))};
         alone = alone || checked.alone;
         if (!checked.objection) continue;
         if (!objections)

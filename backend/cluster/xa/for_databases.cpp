@@ -14,8 +14,8 @@ base::Result<> choose_databases(ClusterOptions& options) {
         if (server.environment == options.environment) options.databases.push_back(server);
     if (!options.databases.empty()) return base::Ok{};
     return base::not_found(
-        msg("no database of the environment %1 is attached. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database "
-            "drill` starts two to practise on",
+        msg("no database is attached in the environment %1. Attach one with `indoubtctl database add NAME URI`, or start two practice "
+            "databases with `indoubtctl database drill`",
             options.environment));
 }
 
@@ -24,7 +24,7 @@ std::vector<std::string> ask_for_passwords(const std::vector<databases::Attached
     for (const auto& one : databases::survey(servers, databases::terminal_password))
         if (!one.look && one.look.error().code == base::ErrorCode::unauthenticated)
             without.push_back(one.attached.name + ": " + one.look.error().message.english() +
-                              ". Write it into ~/.pgpass or an option file of MariaDB, or start this program at a terminal and type it");
+                              ". Add the password to ~/.pgpass or a MariaDB option file, or start this program in a terminal to enter it");
     return without;
 }
 

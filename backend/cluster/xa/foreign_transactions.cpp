@@ -162,7 +162,7 @@ base::Result<ForeignTransactions::Decision> ForeignTransactions::decide(const ba
     if (!written) return written.error();
     if (written->wait_for(10s) == std::future_status::ready)
         if (const Decision made = decision(xid); made.lsn > known.lsn) return made;
-    return base::unavailable(msg("the decision could not be written down in time; nothing was sent to a server"));
+    return base::unavailable(msg("timed out logging the decision; no command was sent to any server"));
 }
 
 }  // namespace indoubt::cluster

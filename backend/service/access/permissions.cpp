@@ -55,9 +55,8 @@ Result<> authorise(const Users& users, const Caller& caller, const Attempt& atte
     const Text others = users.who_may(right), rights = words_of(right);
     return base::Error{
         base::ErrorCode::permission_denied,
-        others.empty()
-            ? msg("this needs the right to %1, which %2 does not have; the owner of the cluster may do it", rights, name)
-            : msg("this needs the right to %1, which %2 does not have; %3 and the owner of the cluster may do it", rights, name, others)};
+        others.empty() ? msg("permission denied: %2 does not have the %1 permission; ask the cluster owner", rights, name)
+                       : msg("permission denied: %2 does not have the %1 permission; ask %3 or the cluster owner", rights, name, others)};
 }
 
 Text audit_name(const Attempt& attempt) {

@@ -59,8 +59,8 @@ Text Users::why_gone(const Caller& caller) const {
     const std::string& name = caller.person.name;
     const auto named = [&](const Known& known) { return same_person(known.person.name, name); };
     if (std::ranges::any_of(m_state.people, named))
-        return msg("%1 has a new token, and the one before is worth nothing any more; use the file with the new one", name);
-    return msg("%1 was removed from the people of this cluster, and their token is worth nothing any more", name);
+        return msg("the token of %1 was rotated and the old one is no longer valid; use the new token file", name);
+    return msg("user %1 was removed from this cluster, and the token is revoked", name);
 }
 
 view::Users Users::seen_by(const Caller& caller) const {
@@ -78,7 +78,7 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     using Change = view::UserChange::Change;
     if (order.change == Change::second) {
         if (order.second_above.currency.empty())
-            return base::invalid_argument(msg("second_above.currency: name the currency that the amount is in, such as EUR"));
+            return base::invalid_argument(msg("second_above.currency: specify the currency of the amount, such as EUR"));
         std::erase_if(state.second_above, [&](const events::Amount& one) { return one.currency == order.second_above.currency; });
         if (order.second_above.minor >= 0) state.second_above.push_back(order.second_above);
         std::sort(state.second_above.begin(), state.second_above.end(),
@@ -87,21 +87,22 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     }
     const std::string& name = order.person.name;
     if (name.empty() || name.size() > base::limits::text_bytes_max || !base::valid_utf8(name))
-        return base::invalid_argument(msg("person.name: a person needs a name of at most %1 bytes", base::limits::text_bytes_max));
+        return base::invalid_argument(msg("person.name: a user name of at most %1 bytes is required", base::limits::text_bytes_max));
     const auto known = std::ranges::find_if(state.people, [&](const Known& one) { return same_person(one.person.name, name); });
     if (order.change == Change::add) {
         if (known != state.people.end())
-            return base::Error{base::ErrorCode::already_exists, msg("%1 is known here already; `indoubtctl user set` changes what they may "
-                                                                    "do, and `user rotate-token` makes them a new token",
-                                                                    known->person.name)};
+            return base::Error{
+                base::ErrorCode::already_exists,
+                msg("user %1 already exists; `indoubtctl user set` changes the permissions, and `user rotate-token` issues a new token",
+                    known->person.name)};
         if (state.people.size() >= view::users_max)
             return base::Error{base::ErrorCode::resource_exhausted,
-                               msg("at most %1 people are kept; remove somebody first", view::users_max)};
+                               msg("the limit of %1 users is reached; remove a user first", view::users_max)};
         state.people.push_back({order.person, security::hash_of_token(token)});
         std::sort(state.people.begin(), state.people.end(), [](const Known& a, const Known& b) { return a.person.name < b.person.name; });
         return state;
     }
-    if (known == state.people.end()) return base::not_found(msg("nobody here is called %1; `indoubtctl user list` names everybody", name));
+    if (known == state.people.end()) return base::not_found(msg("user %1 does not exist; `indoubtctl user list` shows all users", name));
     if (order.change == Change::remove) state.people.erase(known);
     if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
     if (order.change == Change::set) known->person = {known->person.name, order.person.act, order.person.approve, order.person.administer};

@@ -24,9 +24,9 @@ constexpr std::size_t authorisations_named = 10;
 // `changes`: the settings that the account is to get, without those that stay as they are.
 Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& name, const events::AccountSettings& changes) {
     if (is_of_bank(kind) && !changes.aliases.value_or("").empty())
-        return base::failed_precondition(msg("aliases: %1 is the bank's own account, and has no other name", name));
+        return base::failed_precondition(msg("aliases: %1 is the bank's own account and cannot have an alias", name));
     if (kind == events::AccountKind::wallet && changes.floor_minor.value_or(0) < 0)
-        return base::failed_precondition(msg("floor_minor: %1 is a wallet, and has no credit line; a current account can have one", name));
+        return base::failed_precondition(msg("floor_minor: %1 is a wallet; only a current account can have an overdraft limit", name));
     if (!is_of_bank(kind)) return base::Ok{};
     // Other customers' payments pass through these accounts. The two exceptions are what `settle credit` and `settle cap` set.
     const bool may_have_floor = kind == events::AccountKind::settlement;
@@ -66,10 +66,10 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
             return base::invalid_argument(msg("account: %1, as in %2", chosen.unclear, view::full_name(rows.front())));
         if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
     }
-    if (found.empty()) return base::not_found(msg("no account '%1' is known here", account));
+    if (found.empty()) return base::not_found(msg("account '%1' not found", account));
     if (found.size() > 1)
         return base::invalid_argument(
-            msg("node: '%1' exists at %2 and %3; name one", account, found.front().node.name(), found.back().node.name()));
+            msg("node: '%1' exists at %2 and %3; specify one", account, found.front().node.name(), found.back().node.name()));
     return std::move(found.front());
 }
 
@@ -83,31 +83,30 @@ Text action_of(const events::AccountSettings& settings) {
 }
 
 base::Error not_a_bic(const std::string& bank) {
-    return base::invalid_argument(msg("bank: \"%1\" does not have the form of a BIC (8 or 11 characters)", bank.substr(0, 40)));
+    return base::invalid_argument(msg("bank: \"%1\" is not a valid BIC (8 or 11 characters)", bank.substr(0, 40)));
 }
 
 Result<> fit_together(const events::AccountLine& line) {
-    if (std::abs(line.floor_minor / 2) > bound_most / 2)
-        return base::invalid_argument(msg("floor_minor: is further from zero than any balance"));
+    if (std::abs(line.floor_minor / 2) > bound_most / 2) return base::invalid_argument(msg("floor_minor: out of range"));
     if (line.ceiling_minor < 0 || line.ceiling_minor > bound_most)
-        return base::invalid_argument(msg("ceiling_minor: the most that may lie there, or 0 for any amount"));
+        return base::invalid_argument(msg("ceiling_minor: out of range; specify a maximum balance, or 0 for no limit"));
     if (line.day_limit_minor < 0 || line.day_limit_minor > bound_most)
-        return base::invalid_argument(msg("day_limit_minor: the most that may go out on one day, or 0 for any amount"));
+        return base::invalid_argument(msg("day_limit_minor: out of range; specify a daily limit, or 0 for no limit"));
     if (line.ceiling_minor != 0 && line.floor_minor > line.ceiling_minor)
-        return base::invalid_argument(msg("floor_minor: %1 have to be left, and at most %2 may lie there",
+        return base::invalid_argument(msg("floor_minor: the minimum balance of %1 exceeds the maximum balance of %2",
                                           base::text({line.floor_minor, line.currency}), base::text({line.ceiling_minor, line.currency})));
     if (line.aliases.size() > base::limits::text_bytes_max)
-        return base::invalid_argument(msg("aliases: have at most %1 bytes together", base::limits::text_bytes_max));
-    if (!base::valid_utf8(line.aliases)) return base::invalid_argument(msg("aliases: are not valid UTF-8"));
+        return base::invalid_argument(msg("aliases: must not exceed %1 bytes in total", base::limits::text_bytes_max));
+    if (!base::valid_utf8(line.aliases)) return base::invalid_argument(msg("aliases: not valid UTF-8"));
     for (const auto alias : view::aliases_of(line.aliases))
         if (base::looks_like_iban(alias))
-            return base::invalid_argument(msg("aliases: %1 looks like an IBAN, and would be taken for that account", alias));
+            return base::invalid_argument(msg("aliases: %1 looks like an IBAN and would be mistaken for that account", alias));
     return base::Ok{};
 }
 
 Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
     if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
-        return base::invalid_argument(msg("kind: it is one of a bank's own accounts, whose names begin with %1/", node.name()));
+        return base::invalid_argument(msg("kind: the name of a bank's own account must begin with %1/", node.name()));
     if (auto none = names_no_card(line.aliases); !none) return none;
     if (is_of_bank(line.kind) && line.limit_minor >= 0)
         return base::failed_precondition(msg("limit_minor: %1 is the bank's own account and cannot have a payment limit", line.account));
@@ -122,7 +121,7 @@ Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
 Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
     if (is_of_bank(row.kind) && closes(settings))
         return base::failed_precondition(
-            msg("%1 is the bank's own account, and is never closed: payments and settlement need it", row.account));
+            msg("%1 is the bank's own account and cannot be closed: payments and settlement need it", row.account));
     if (row.state == events::AccountState::closed && (settings.floor_minor || settings.ceiling_minor || settings.day_limit_minor))
         return base::failed_precondition(msg("account %1 is closed, so its limits cannot be changed", view::full_name(row)));
     if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;

@@ -39,7 +39,7 @@ base::Result<> check_new_names(const view::View& view, base::NodeId node, const 
             if (const auto same = requested.find(text); same != requested.end() && same->second != name) holder = same->second;
             if (const auto row = other_alias_holder(view, text, node, name)) holder = view::full_name(*row);
             if (!holder.empty())
-                return base::failed_precondition(msg("%1 is an alias of account %2, so no account can be opened under it", text, holder));
+                return base::failed_precondition(msg("%1 is an alias of account %2 and cannot be used for a new account", text, holder));
         }
     }
     return base::Ok{};
@@ -49,7 +49,7 @@ base::Result<> are_free(const view::View& view, base::NodeId node, const std::st
     for (const std::string_view alias : view::aliases_of(aliases))
         if (const auto row = other_alias_holder(view, alias, node, name))
             return base::failed_precondition(
-                msg("aliases: %1 is another name of account %2 at %3 already", alias, view::full_name(*row), row->node.name()));
+                msg("aliases: %1 is already an alias of account %2 at %3", alias, view::full_name(*row), row->node.name()));
     return base::Ok{};
 }
 
@@ -57,7 +57,7 @@ base::Result<> check_new_aliases(const view::View& view, base::NodeId node, cons
     for (const std::string_view alias : view::aliases_of(aliases))
         for (const view::NodeRow& bank : view.nodes()) {
             if (!types::purpose_of(bank.node, alias).empty())
-                return base::failed_precondition(msg("aliases: %1 is a name that is reserved for a bank's own account", alias));
+                return base::failed_precondition(msg("aliases: %1 is reserved for a bank's own account", alias));
             auto rows = view.accounts_at_banks(bank.node, alias);
             if (auto row = view.account(bank.node, alias)) rows.push_back(std::move(*row));
             for (const view::AccountRow& row : rows)

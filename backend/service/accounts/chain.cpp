@@ -91,14 +91,13 @@ bool is_misbooked(const view::Transaction& payment) {
 Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
     const events::Payment& continued = *before.payment;
     if (!types::continues(type, continued))
-        return base::failed_precondition(msg("%1 cannot continue a payment of the type %2", type.name, types::type_of(continued)));
+        return base::failed_precondition(msg("%1 is not a valid follow-up of a payment of type %2", type.name, types::type_of(continued)));
     if (outcome_of(before) != events::Outcome::commit)
-        return base::failed_precondition(outcome_of(before) == events::Outcome::abort
-                                             ? msg("the payment that it continues was not paid")
-                                             : msg("the payment that it continues is not decided yet"));
+        return base::failed_precondition(outcome_of(before) == events::Outcome::abort ? msg("the original payment was not committed")
+                                                                                      : msg("the original payment is not decided yet"));
     if (is_misbooked(before))
         return base::failed_precondition(msg(
-            "a branch of payment %1 was rolled back by force, so it was not paid in full; compensate it first", before.xid.short_text()));
+            "a branch of payment %1 was forced to roll back, so it was not paid in full; compensate it first", before.xid.short_text()));
     if (continued.expires_at_ns != 0 && continued.expires_at_ns <= now_ns && !type.releases())
         return base::failed_precondition(msg("the authorisation has expired and can only be released"));
     return base::Ok{};

@@ -17,20 +17,20 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
     if (row ? !is_of_bank(row->kind) : !types::is_usual_purpose(purpose)) return base::Ok{};
     if (types::is_for_settlement(purpose))
         return base::invalid_argument(
-            msg("%1 is the bank's own account: only settlement books on it; name a customer's account", leg.account));
+            msg("%1 is the bank's own account and is reserved for settlement; specify a customer account", leg.account));
     if (events::takes(leg.kind))
-        return base::invalid_argument(msg("%1 is the bank's own account: only payment types and settlement take from it", leg.account));
+        return base::invalid_argument(msg("%1 is the bank's own account: only payment types and settlement can debit it", leg.account));
     if (events::gives(leg.kind) && types::is_for_authorisations(purpose))
         return base::invalid_argument(
-            msg("%1 is the bank's own account: only authorisations pay into it; name a customer's account", leg.account));
+            msg("%1 is the bank's own account: only authorisations can credit it; specify a customer account", leg.account));
     return base::Ok{};
 }
 
 Result<> client_may_pay(Host& host, const events::Payment& payment) {
     if (types::is_settlement_type(payment.type))
-        return base::invalid_argument(msg("payment.type: only settlement makes payments of the type %1; leave out the type", payment.type));
+        return base::invalid_argument(msg("payment.type: the type %1 is reserved for settlement; omit the type", payment.type));
     if (types::pays_a_wallet(payment.type) || types::takes_from_a_wallet(payment.type))
-        return base::invalid_argument(msg("payment.legs: leave them out; the type %1 makes its own", payment.type));
+        return base::invalid_argument(msg("payment.legs: must be omitted, because the type %1 generates the legs", payment.type));
     for (const events::Leg& leg : payment.legs)
         if (auto may = client_may_book(host, leg); !may) return may;
     return base::Ok{};

@@ -32,17 +32,17 @@ Result<events::AccountLine> valid_line(RequestedAccount&& given) {
     if (!currency) return in_field("currency", currency.error());
     line.currency = *currency;
     if (line.account.empty() || line.account.size() > bytes_max)
-        return base::invalid_argument(msg("account: needs 1 to %1 bytes", bytes_max));
-    if (line.holder.size() > bytes_max) return base::invalid_argument(msg("holder: has at most %1 bytes", bytes_max));
+        return base::invalid_argument(msg("account: must be 1 to %1 bytes", bytes_max));
+    if (line.holder.size() > bytes_max) return base::invalid_argument(msg("holder: must not exceed %1 bytes", bytes_max));
     if (auto valid = fits("account", line.account, bytes_max); !valid) return valid.error();
     if (auto valid = fits("holder", line.holder, bytes_max); !valid) return valid.error();
-    if (line.posted_minor < 0) return base::invalid_argument(msg("posted_minor: an opening balance is not negative"));
+    if (line.posted_minor < 0) return base::invalid_argument(msg("posted_minor: the opening balance must not be negative"));
     const std::string bic = std::exchange(line.bank, base::bank_code(line.bank));
     if (!bic.empty() && line.bank.empty()) return not_a_bic(bic);
-    if (!given.known_kind) return base::invalid_argument(msg("kind: is none of this version"));
+    if (!given.known_kind) return base::invalid_argument(msg("kind: not supported by this version"));
     if (auto valid = fit_together(line); !valid) return valid.error();
     if (line.ceiling_minor != 0 && line.posted_minor > line.ceiling_minor)
-        return base::invalid_argument(msg("posted_minor: is more than may lie there"));
+        return base::invalid_argument(msg("posted_minor: exceeds the maximum balance"));
     return line;
 }
 
@@ -52,7 +52,7 @@ Result<> is_nowhere_else(const view::View& view, NodeId node, const std::string&
     for (const auto& other : view.nodes())
         if (other.node != node && view.account(other.node, iban))
             return base::failed_precondition(
-                msg("the account %1 is at %2 already, and an IBAN is one account; pay it there", iban, other.node.name()));
+                msg("the account %1 already exists at %2, and an IBAN must be unique", iban, other.node.name()));
     return base::Ok{};
 }
 
@@ -86,12 +86,13 @@ Result<> may_be_at(const view::View& view, const view::AccountRow& row, const st
     const auto [number, in_name] = base::parts_of(row.account);
     if (in_name == bank) return base::Ok{};
     if (base::looks_like_iban(row.account))
-        return base::failed_precondition(msg("bank: account %1 is an IBAN, which says its bank itself", row.account));
+        return base::failed_precondition(msg("bank: account %1 is an IBAN, which already identifies its bank", row.account));
     if (!in_name.empty())
         return base::failed_precondition(
-            msg("bank: account %1 is at %2 for good; open one with the number %3 for %4", row.account, in_name, number, bank));
+            msg("bank: account %1 belongs to %2, which cannot be changed; open a new account with the number %3 for %4", row.account,
+                in_name, number, bank));
     if (view.account(row.node, events::account_name(number, bank)))
-        return base::failed_precondition(msg("bank: %1 has another account with the number %2 at %3 already, %4", bank, number,
+        return base::failed_precondition(msg("bank: %1 already has another account with the number %2 at %3: %4", bank, number,
                                              row.node.name(), events::account_name(number, bank)));
     return base::Ok{};
 }
@@ -120,7 +121,7 @@ Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node
     if (auto fits = fit_to_open(host, node, lines); !fits) return fits.error();
     auto first = first_answer();
     if (auto sent = host.open_accounts(node, std::move(lines), *note, std::move(first.callback)); !sent) return sent.error();
-    const Text late = msg("node %1 has not answered; the same call again opens only what is missing", node.name());
+    const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
     const auto opened = await_answer(first.future, open_accounts_timeout, {base::ErrorCode::deadline_exceeded, late});
     if (!opened) return opened.error();
     host.hub().catch_up();
@@ -130,9 +131,9 @@ Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node
 Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
                                      const events::AccountSettings& settings, std::int64_t from_ns) {
     if (settings == events::AccountSettings{})
-        return base::invalid_argument(msg("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set"));
-    if (settings.needs_reason() && by.reason.empty())
-        return base::invalid_argument(msg("reason: say why; whoever asks about this account later is told"));
+        return base::invalid_argument(
+            msg("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: specify at least one setting"));
+    if (settings.needs_reason() && by.reason.empty()) return base::invalid_argument(msg("reason: required for this account change"));
     const auto note = signed_note_of(by, action_of(settings));
     if (!note) return note.error();
     const auto current = [&](const std::string& name, const std::string& at) {

@@ -59,13 +59,14 @@ class ActionPipeline::Job {
     Approvals approvals() const { return {m_host, m_users, m_serializer, m_caller, *m_payment, m_note}; }
 
     Result<> validate() {
-        if (m_action == Action{}) return base::invalid_argument(msg("action: name what to do"));
+        if (m_action == Action{}) return base::invalid_argument(msg("action: required"));
         Requester by = m_request.by;
         by.actor = acting_name(m_caller, m_request.by.actor);
         const auto& informed = m_request.informed;
         const bool may_inform = m_action == Action::note ? by.reason.empty() : forces_outcome(m_action) && informed.size() == 1;
         if (!informed.empty() && !may_inform)
-            return base::invalid_argument(msg("informed: goes with a note without a comment, or as one sentence with a forced outcome"));
+            return base::invalid_argument(
+                msg("informed: allowed only in a note without a comment, or as one sentence with a forced outcome"));
         by.reason = events::request_reason(m_action, by.reason, informed);
         auto note = signed_note_of(by, imports_file() ? msg("pay file") : base::term(events::word(m_action)));
         if (!note) return note.error();
@@ -73,11 +74,11 @@ class ActionPipeline::Job {
         if (imports_file()) m_note.facts.action_kind = events::ActionKind::pay_file;
         const std::int64_t reminder_ns = m_note.look_again_ns = m_request.look_again_ns;
         if (reminder_ns != 0 && !events::is_remark(m_action))
-            return base::invalid_argument(msg("look_again_ns: goes with a note, a claim or a release"));
+            return base::invalid_argument(msg("look_again_ns: allowed only with a note, a claim or a release"));
         if (reminder_ns != 0 && (!concerns_payment() || reminder_ns < events::OperatorNote::look_no_more))
-            return base::invalid_argument(msg("look_again_ns: a time at which somebody should look at a payment again"));
+            return base::invalid_argument(msg("look_again_ns: invalid reminder time"));
         if (m_action == Action::note && m_note.reason.empty() && reminder_ns == 0)
-            return base::invalid_argument(msg("reason: a note needs words"));
+            return base::invalid_argument(msg("reason: a note must not be empty"));
         if (!concerns_payment()) return base::Ok{};
         if (!m_request.xid) return m_request.xid.error();
         m_xid = *m_request.xid;
@@ -95,7 +96,7 @@ class ActionPipeline::Job {
         m_received_ns = m_host.now_ns();
         if (m_action != Action::note) m_lock.emplace(m_serializer, m_xid, order_answer_most);
         if (m_action == Action::approve_request && !m_host.hub().catch_up())
-            return base::unavailable(msg("the cluster is busy, and what is known of the payment is seconds old; repeat it in a moment"));
+            return base::unavailable(msg("the cluster is busy and the payment's state may be out of date; try again in a moment"));
         if (auto loaded = load_payment(); !loaded) return loaded;
         if (const Action meant = meant_by(m_action, m_branch, *m_payment); meant != m_action) {
             m_action = meant;
@@ -104,9 +105,9 @@ class ActionPipeline::Job {
         m_note.facts = {
             .kind = events::note_kind(m_action), .comment = base::verbatim(as_typed(m_request.by.reason)), .informed = m_request.informed};
         if (!answers_request()) return base::Ok{};
-        if (!m_lock->acquired()) return base::unavailable(msg("somebody else is at work on this payment; look again, and repeat it then"));
-        if (!m_payment->request)
-            return base::failed_precondition(msg("nobody has asked for a forced outcome of this payment that needs a second person"));
+        if (!m_lock->acquired())
+            return base::unavailable(msg("another action on this payment is in progress; check its state, then try again"));
+        if (!m_payment->request) return base::failed_precondition(msg("this payment has no approval request"));
         return base::Ok{};
     }
 
@@ -158,7 +159,7 @@ class ActionPipeline::Job {
         return executed_reply(m_action, executed->steps, executed->missed);
     }
 
-    static ActionReply written_reply(NodeId node) { return {msg("done: written down at %1", node.name()), {node}}; }
+    static ActionReply written_reply(NodeId node) { return {msg("done: logged at %1", node.name()), {node}}; }
 
     Result<ActionReply> write_remark() {
         auto note = m_payment ? prepare_remark(m_host, m_serializer, *m_payment, m_action, m_note) : m_note;

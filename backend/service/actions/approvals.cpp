@@ -63,17 +63,17 @@ Text Approvals::approvers() const {
     const std::string& asker = m_payment.request ? m_payment.request->asked_by : m_note.actor;
     const bool by_owner = m_payment.request ? m_payment.request->owner : m_caller.owner;
     const Text names = m_users.who_may(Right::approve, asker);
-    if (!by_owner) return names.empty() ? msg("the owner of the cluster") : msg("%1 or %2", names, msg("the owner of the cluster"));
-    if (!m_users.practises()) return names.empty() ? msg("nobody yet has the right to") : names;
+    if (!by_owner) return names.empty() ? msg("the cluster owner") : msg("%1 or %2", names, msg("the cluster owner"));
+    if (!m_users.practises()) return names.empty() ? msg("none (no user has the approve permission)") : names;
     // Only the cluster's own token can act under another name.
-    const Text owner = m_caller.owner ? msg("you under another name, to practise") : msg("the owner of the cluster under another name");
+    const Text owner = m_caller.owner ? msg("you under another name (for practice)") : msg("the cluster owner under another name");
     return names.empty() ? owner : msg("%1, or %2", names, owner);
 }
 
-Text Approvals::how_to_approve() const { return msg("who may approve it: %1", approvers()); }
+Text Approvals::how_to_approve() const { return msg("approvers: %1", approvers()); }
 
 Text Approvals::declined_text() const {
-    return is_own_request() ? msg("done: the request is withdrawn") : msg("done: declined; nothing was forced");
+    return is_own_request() ? msg("done: request withdrawn") : msg("done: request declined; no outcome was forced");
 }
 
 ActionReply Approvals::cluster_wide_reply(Text text) const {
@@ -86,9 +86,9 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
     if (const auto& open = m_payment.request; open && open->stands()) {
         const std::string since = utc_second(open->asked_hlc);
         if (same_person(open->asked_by, m_note.actor) && open->kind() == asked.kind && open->branch == asked.branch)
-            return base::failed_precondition(msg("you have asked for this already, at %1; %2", since, how_to_approve()));
-        return base::failed_precondition(
-            msg("%1 has asked to %2, at %3; that has to be approved or declined first", open->asked_by, wanted(*open), since));
+            return base::failed_precondition(msg("you already requested this at %1; %2", since, how_to_approve()));
+        return base::failed_precondition(msg("%1 requested approval to %2 at %3; that request must be approved or declined first",
+                                             open->asked_by, wanted(*open), since));
     }
     const events::Evidence facts = evidence();  // read once, so that the answer names the facts that were logged even if a node changes
     const events::NoteFacts content{
@@ -96,8 +96,8 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
     if (const auto written = write(content, facts); !written) return written.error();
     const auto updated = m_serializer.with_recent_writes(m_host, std::make_shared<view::Transaction>(m_payment));
     const Approvals now(m_host, m_users, m_serializer, m_caller, *updated, m_note);
-    return provisional(base::failed_precondition(msg("the request is made: a forced outcome of more than %1 needs a second person; %2. It "
-                                                     "holds until one of these facts changes: %3",
+    return provisional(base::failed_precondition(msg("the request is made: a forced outcome of more than %1 requires four-eyes approval; "
+                                                     "%2. The request expires if any of these facts changes: %3",
                                                      base::text(above, true), now.how_to_approve(), events::text(facts)),
                                                  ReasonCode::approval_pending));
 }
@@ -107,9 +107,10 @@ Result<ActionReply> Approvals::replay_request(const events::ApprovalRequest& ask
     const bool newest = !request || (request->asked_by == m_note.actor && request->reason == m_note.reason &&
                                      request->kind() == asked.kind && request->branch == asked.branch);
     if (newest) return current_state();
-    if (is_forced(m_payment, asked)) return cluster_wide_reply(msg("done: it was approved"));
-    return provisional(base::failed_precondition(msg("not carried out, and %1 has asked to %2 since", request->asked_by, wanted(*request)),
-                                                 ReasonCode::request_superseded));
+    if (is_forced(m_payment, asked)) return cluster_wide_reply(msg("done: the request was approved"));
+    return provisional(
+        base::failed_precondition(msg("not carried out: superseded by a request from %1 to %2", request->asked_by, wanted(*request)),
+                                  ReasonCode::request_superseded));
 }
 
 Result<ActionReply> Approvals::replay_answer(Action answer, std::int64_t asked_hlc) const {
@@ -120,31 +121,30 @@ Result<ActionReply> Approvals::replay_answer(Action answer, std::int64_t asked_h
 
 Result<ActionReply> Approvals::current_state() const {
     const auto& request = m_payment.request;
-    if (!request) return base::unavailable(msg("the request is written down, and not known here yet; look again"));
+    if (!request) return base::unavailable(msg("the request is logged but not visible yet; try again"));
     if (request->end == End::approved) {
         if (is_forced(m_payment, {request->kind(), request->branch}))
-            return cluster_wide_reply(msg("done: %1 has approved it", request->ended_by));
+            return cluster_wide_reply(msg("done: approved by %1", request->ended_by));
         return provisional(base::failed_precondition(
-            msg("%1 has approved it, and it was not carried out; if it is still needed, it has to be asked for again", request->ended_by),
+            msg("approved by %1, but not carried out; submit a new request if it is still needed", request->ended_by),
             ReasonCode::approved_not_carried_out));
     }
     if (view::is_withdrawn(*request))
-        return base::failed_precondition(msg("not carried out: %1 has withdrawn the request", request->ended_by),
-                                         ReasonCode::request_withdrawn);
+        return base::failed_precondition(msg("not carried out: %1 withdrew the request", request->ended_by), ReasonCode::request_withdrawn);
     if (request->end == End::declined)
-        return base::failed_precondition(msg("not carried out: %1 has declined it: %2", request->ended_by, request->ended_reason),
+        return base::failed_precondition(msg("not carried out: %1 declined the request: %2", request->ended_by, request->ended_reason),
                                          ReasonCode::request_declined);
     if (!request->changed.empty())
-        return provisional(base::failed_precondition(msg("not carried out: the request has lapsed, for since then: %1", request->changed),
-                                                     ReasonCode::request_expired));
-    return provisional(base::failed_precondition(msg("the request is made, and nobody has answered it yet; %1", how_to_approve()),
-                                                 ReasonCode::approval_pending));
+        return provisional(base::failed_precondition(
+            msg("not carried out: the request expired because the evidence changed: %1", request->changed), ReasonCode::request_expired));
+    return provisional(
+        base::failed_precondition(msg("the request is made and is awaiting approval; %1", how_to_approve()), ReasonCode::approval_pending));
 }
 
 Result<> Approvals::check_same_request(std::int64_t asked_hlc) const {
     const view::ForceRequest& request = *m_payment.request;
     if (asked_hlc == 0 || asked_hlc == request.asked_hlc) return base::Ok{};
-    return base::failed_precondition(msg("that was another request; %1 has asked to %2, at %3: look again", request.asked_by,
+    return base::failed_precondition(msg("the request has changed: %1 requested approval to %2 at %3; review it again", request.asked_by,
                                          wanted(request), utc_second(request.asked_hlc)));
 }
 
@@ -153,22 +153,21 @@ Result<> Approvals::check_open(std::int64_t asked_hlc) const {
     const auto& request = m_payment.request;
     if (request->end == End::none) return base::Ok{};
     const std::string &by = request->ended_by, at = utc_second(request->ended_hlc);
-    if (view::is_withdrawn(*request)) return base::failed_precondition(msg("%1 has withdrawn it already, at %2", by, at));
-    return base::failed_precondition(request->end == End::approved ? msg("%1 has approved it already, at %2", by, at)
-                                                                   : msg("%1 has declined it already, at %2", by, at));
+    if (view::is_withdrawn(*request)) return base::failed_precondition(msg("%1 already withdrew the request at %2", by, at));
+    return base::failed_precondition(request->end == End::approved ? msg("%1 already approved the request at %2", by, at)
+                                                                   : msg("%1 already declined the request at %2", by, at));
 }
 
 Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
     if (const auto open = check_open(asked_hlc); !open) return open.error();
     const auto& request = m_payment.request;
     if (is_own_request())
-        return base::Error{base::ErrorCode::permission_denied,
-                           msg("you have asked for this, so somebody else has to approve it: %1", approvers())};
+        return base::Error{base::ErrorCode::permission_denied, msg("you cannot approve your own request; approvers: %1", approvers())};
     if (!request->changed.empty())
-        return base::failed_precondition(
-            msg("not carried out: the request has lapsed, for since then: %1; look again, and ask anew if it is still needed",
-                request->changed),
-            ReasonCode::request_expired);
+        return base::failed_precondition(msg("not carried out: the request expired because the evidence changed: %1; review the payment, "
+                                             "and submit a new request if it is still needed",
+                                             request->changed),
+                                         ReasonCode::request_expired);
     const std::optional<NodeId> branch = request->branch.empty() ? std::nullopt : std::optional(request->branch);
     const auto plan = plan_order(request->kind(), branch, request->reason, m_payment, m_host.nodes());
     if (!plan) return plan.error();
@@ -180,11 +179,10 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
     const events::OperatorNote order = events::with_facts({request->asked_by, {}, request->ticket, {}, {}}, std::move(facts));
     auto reply = execute_plan(m_host, request->kind(), order, m_payment, *plan);
     if (!reply)
-        return base::Error{
-            reply.error().code,
-            msg("approved, and not carried out: %1; if it is still needed, it has to be asked for again", reply.error().message),
-            ReasonCode::approved_not_carried_out};
-    reply->text = msg("%1, as %2 had asked", reply->text, request->asked_by);
+        return base::Error{reply.error().code,
+                           msg("approved, but not carried out: %1; submit a new request if it is still needed", reply.error().message),
+                           ReasonCode::approved_not_carried_out};
+    reply->text = msg("%1, as requested by %2", reply->text, request->asked_by);
     return reply;
 }
 
@@ -194,8 +192,9 @@ Result<ActionReply> Approvals::decline(std::int64_t asked_hlc) const {
     const bool own = is_own_request();
     if (!own && !has(m_caller.person, Right::approve))
         return base::Error{base::ErrorCode::permission_denied,
-                           msg("only who may approve can decline what %1 has asked for: %2", request->asked_by, approvers())};
-    if (!own && m_note.reason.empty()) return base::invalid_argument(msg("reason: %1 will ask; say why it is declined", request->asked_by));
+                           msg("only an approver can decline the request from %1; approvers: %2", request->asked_by, approvers())};
+    if (!own && m_note.reason.empty())
+        return base::invalid_argument(msg("reason: required to decline the request from %1", request->asked_by));
     const auto node = own ? write({.kind = events::NoteKind::withdrawal, .comment = m_note.reason}, {}) : write(m_note.facts, evidence());
     if (!node) return node.error();
     return ActionReply{declined_text(), {*node}};

@@ -19,8 +19,9 @@ bool is_order(const events::Event& event, const std::string& key) {
 }
 
 base::Error perhaps_written(NodeId node) {
-    return {base::ErrorCode::deadline_exceeded,
-            msg("node %1 went down while it wrote this down, and may have it; start it, then repeat this", node.name())};
+    return {
+        base::ErrorCode::deadline_exceeded,
+        msg("node %1 went down while logging this action, which may or may not be recorded; start the node, then try again", node.name())};
 }
 
 // The durable records with this key. The logs are searched if the payment predates the coordinator's incarnation, since they may hold more
@@ -67,7 +68,7 @@ bool same_words(const events::OperatorNote& a, const events::OperatorNote& b) {
 
 base::Error another_order(const events::OperatorNote& known) {
     return base::invalid_argument(
-        msg("idempotency_key: it belongs to another order for this payment, \"%1\" by %2; choose a new one per intent", known.action,
+        msg("idempotency_key: already used for another action on this payment, \"%1\" by %2; use a new key for each action", known.action,
             known.actor));
 }
 
@@ -116,21 +117,21 @@ Text with_first(const Text& text, const ExecutedAction& first, std::int64_t rece
     const Text time = msg("%1 s", std::to_string(tenths / 10) + "." + std::to_string(tenths % 10));
     switch (first.action) {
         case Action::abort:
-            return msg("%1; somebody was first: %2 aborted it %3 before you", text, first.by, time);
+            return msg("%1; %2 aborted it %3 before you", text, first.by, time);
         case Action::force_commit:
-            return msg("%1; somebody was first: %2 resolved it to COMMIT %3 before you", text, first.by, time);
+            return msg("%1; %2 forced COMMIT %3 before you", text, first.by, time);
         case Action::force_rollback:
-            return msg("%1; somebody was first: %2 resolved it to ROLLBACK %3 before you", text, first.by, time);
+            return msg("%1; %2 forced ROLLBACK %3 before you", text, first.by, time);
         case Action::forget:
-            return msg("%1; somebody was first: %2 had it forgotten %3 before you", text, first.by, time);
+            return msg("%1; %2 issued forget %3 before you", text, first.by, time);
         case Action::retry:
-            return msg("%1; somebody was first: %2 had it sent again %3 before you", text, first.by, time);
+            return msg("%1; %2 retried it %3 before you", text, first.by, time);
         case Action::refuse:
-            return msg("%1; somebody was first: %2 had it refused %3 before you", text, first.by, time);
+            return msg("%1; %2 requested a NO vote %3 before you", text, first.by, time);
         case Action::compensate:
-            return msg("%1; somebody was first: %2 compensated it %3 before you", text, first.by, time);
+            return msg("%1; %2 compensated it %3 before you", text, first.by, time);
         default:
-            return msg("%1; somebody was first: %2 delivered it %3 before you", text, first.by, time);
+            return msg("%1; %2 delivered the decision %3 before you", text, first.by, time);
     }
 }
 
@@ -219,7 +220,7 @@ Result<> CompetingAction::reject_duplicate(const OrderPlan& plan) const {
     constexpr std::int64_t simultaneous_ns = 2'000'000'000;
     if (!m_first || m_received_ns - m_first->ended_ns > simultaneous_ns || !covers_plan(*m_first, plan, std::equal_to<>()))
         return base::Ok{};
-    return base::failed_precondition(with_first(msg("it is done already"), *m_first, m_received_ns));
+    return base::failed_precondition(with_first(msg("already done"), *m_first, m_received_ns));
 }
 
 base::Error CompetingAction::explain(const base::Error& error, Action action, std::optional<NodeId> branch) const {
@@ -239,7 +240,7 @@ base::Error CompetingAction::with_cause(const base::Error& error, bool preempted
     const auto& last = m_payment.order;
     if (!last || last->actor.empty() || last->actor == m_actor) return error;
     if (last->action.empty() || last->facts.kind == events::NoteKind::remark || last->facts.kind == events::NoteKind::claim) return error;
-    return {error.code, msg("%1; the last order for it was \"%2\" by %3", error.message, last->action, last->actor), error.reason};
+    return {error.code, msg("%1; the last action on it was \"%2\" by %3", error.message, last->action, last->actor), error.reason};
 }
 
 }  // namespace indoubt::operators

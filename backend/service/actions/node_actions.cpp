@@ -9,21 +9,20 @@ namespace {
 
 base::Error no_faults(const Host& host) {
     return {base::ErrorCode::permission_denied,
-            msg("faults cannot be injected in the environment '%1'; they need a sandbox or a drill", host.facts().shape.environment)};
+            msg("faults cannot be injected in the environment '%1'; use a sandbox or drill environment", host.facts().shape.environment)};
 }
 
 }  // namespace
 
 Result<NodeFacts> control_node(Host& host, const Requester& by, const std::string& name, NodeAction action,
                                std::optional<base::Incarnation> seen) {
-    if (action == NodeAction{}) return base::invalid_argument(msg("action: one of start, stop, crash, restart, pause, resume"));
+    if (action == NodeAction{}) return base::invalid_argument(msg("action: must be start, stop, crash, restart, pause or resume"));
     const auto node = node_named(name, "node");
     if (!node) return node.error();
     const auto note = note_of(by, word_of(action));
     if (!note) return note.error();
     if (action == NodeAction::accept_loss && note->reason.empty())
-        return base::invalid_argument(
-            msg("reason: records of %1 that are gone cannot be had back afterwards; say why it goes on without them", node->name()));
+        return base::invalid_argument(msg("reason: required, because %1 cannot recover the lost records afterwards", node->name()));
     const bool injects_fault = action == NodeAction::crash || action == NodeAction::pause;
     if (injects_fault && !host.facts().faults_allowed) return no_faults(host);
     auto facts = host.control(*node, action, *note, seen);

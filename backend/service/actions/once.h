@@ -32,7 +32,8 @@ class OnceTable {
                 const auto [known, fresh] = m_entries.try_emplace(key);
                 if (fresh) break;
                 if (known->second.request != hash(request))
-                    return {base::invalid_argument(msg("idempotency_key: it belongs to another request; choose a new one per intent")), true};
+                    return {base::invalid_argument(msg("idempotency_key: already used for another request; use a new key for each "
+                                                       "request")), true};
                 if (known->second.done) return known->second.answer;
                 m_changed.wait(lock);
             }

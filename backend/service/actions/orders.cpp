@@ -18,14 +18,14 @@ const NodeFacts* facts_of(const std::vector<NodeFacts>& nodes, NodeId node) {
 base::Error unreachable(const std::vector<NodeFacts>& nodes, NodeId node, const Text& what) {
     const NodeFacts* facts = facts_of(nodes, node);
     const std::string name = node.name() + (facts && !facts->title.empty() ? " (" + facts->title + ")" : "");
-    if (!facts) return base::unavailable(msg("node %1 is not hosted here; %2", name, what));
+    if (!facts) return base::unavailable(msg("node %1 is not in this cluster; %2", name, what));
     if (facts->state == "suspended") return base::unavailable(msg("node %1 is suspended; resume it first: %2", name, what));
     return base::unavailable(msg("node %1 is down; start it first: %2", name, what));
 }
 
 // A branch that votes READ-ONLY leaves no record and is in doubt never.
 base::Error only_reads(NodeId node, const Text& so) {
-    return base::failed_precondition(msg("branch %1 of the payment only checks and changes nothing: %2", node.name(), so));
+    return base::failed_precondition(msg("branch %1 of the payment is read-only: %2", node.name(), so));
 }
 
 // "committed at 12:04:31 UTC": with its date, for an answer may be read days later.
@@ -39,14 +39,15 @@ Text ended_as(const view::Transaction& closed) { return since(closed.state == vi
 // A named branch that has ended by itself needs no order any more, and its node knows it no longer: what it is, is said here.
 std::optional<base::Error> over(Action action, const view::Transaction& transaction, const view::Branch& branch) {
     if (branch.phase == view::BranchPhase::forgotten)
-        return base::failed_precondition(msg("branch %1 was forced to %2 and is forgotten; nothing is left to do at %1, and its node's log keeps the orders", branch.node.name(), branch.heuristic == events::Heuristic::commit ? "COMMIT" : "ROLLBACK"));
+        return base::failed_precondition(msg("branch %1 was forced to %2 and has been forgotten; no action is needed at %1, and the "
+                                             "earlier actions remain in its log", branch.node.name(), branch.heuristic == events::Heuristic::commit ? "COMMIT" : "ROLLBACK"));
     if (view::compensated(transaction, branch))
-        return base::failed_precondition(msg("the damage at %1 is compensated already; nothing is left to do there", branch.node.name()));
+        return base::failed_precondition(msg("the heuristic damage at %1 is already compensated; no action is needed there", branch.node.name()));
     if (branch.heuristic != events::Heuristic::none || (action == Action::refuse && transaction.open())) return std::nullopt;
     const bool closed = !transaction.open();
     if (!closed && branch.phase != view::BranchPhase::committed && branch.phase != view::BranchPhase::aborted) return std::nullopt;
-    if (closed) return base::failed_precondition(msg("the payment is already %1; nothing is left to do at %2", ended_as(transaction), branch.node.name()));
-    return base::failed_precondition(msg("branch %1 has already %2; nothing is left to do at %1", branch.node.name(), since(branch.phase == view::BranchPhase::committed, branch.decided_hlc)));
+    if (closed) return base::failed_precondition(msg("the payment is already %1; no action is needed at %2", ended_as(transaction), branch.node.name()));
+    return base::failed_precondition(msg("branch %1 has already %2; no action is needed at %1", branch.node.name(), since(branch.phase == view::BranchPhase::committed, branch.decided_hlc)));
 }
 
 bool up(const std::vector<NodeFacts>& nodes, NodeId node) {
@@ -64,27 +65,31 @@ std::optional<OrderStep> proof_of(const view::Transaction& transaction) {
 Result<OrderPlan> abort_plan(const view::Transaction& transaction, const std::vector<NodeFacts>& nodes) {
     const NodeId coordinator = transaction.xid.coordinator;
     if (!transaction.open())
-        return base::failed_precondition(msg("the payment is already %1; nothing is left to abort", ended_as(transaction)));
+        return base::failed_precondition(msg("the payment is already %1; there is nothing to abort", ended_as(transaction)));
     if (const auto proof = proof_of(transaction)) {  // nothing to abort, and nothing to force: it only has to be told
         const std::string at = proof->proof_node.name();
         return base::failed_precondition(proof->kind == Action::deliver_commit
-            ? msg("COMMIT is decided, by record %1 at %2: it can no longer be aborted; `tx deliver` tells it to every branch that is in doubt, and forces nothing", proof->proof_lsn, at)
-            : msg("ABORT is decided, by record %1 at %2; `tx deliver` tells it to every branch that is in doubt, and forces nothing", proof->proof_lsn, at));
+            ? msg("the decision is COMMIT (record %1 at %2), so the payment can no longer be aborted; `tx deliver` delivers the "
+                  "decision to every in-doubt branch without forcing an outcome", proof->proof_lsn, at)
+            : msg("the decision is already ABORT (record %1 at %2); `tx deliver` delivers it to every in-doubt branch without forcing "
+                  "an outcome", proof->proof_lsn, at));
     }
     if (!up(nodes, coordinator))
         return unreachable(nodes, coordinator,
-                           msg("only the coordinator may abort, and only while it still collects votes; it may have decided already. If it stays away, each branch in doubt can be resolved on its own, with a reason"));
+                           msg("only the coordinator can abort, and only while it is collecting votes; it may already have decided. If "
+                               "it stays unavailable, resolve each in-doubt branch separately, with a reason"));
     return OrderPlan{{{coordinator, Action::abort}}, {}};
 }
 
 // A branch that did the opposite of the decision books what was decided (events/compensation.h). That moves money, so the branch has to be
 // named, and a reason given.
 Result<OrderPlan> compensation_plan(const view::Branch* branch, const std::string& reason, const std::vector<NodeFacts>& nodes) {
-    if (!branch) return base::invalid_argument(msg("branch: name the one that was forced against the decision; what was decided is booked there"));
+    if (!branch) return base::invalid_argument(msg("branch: specify the branch that was forced against the decision; the compensation "
+                                                   "is booked there"));
     const std::string at = branch->node.name();
     if (branch->heuristic == events::Heuristic::none) return base::failed_precondition(msg("the branch at %1 was not forced: there is nothing to compensate", at));
-    if (reason.empty()) return base::invalid_argument(msg("reason: branch %1 was forced; to book there what was decided needs one", at));
-    if (!up(nodes, branch->node)) return unreachable(nodes, branch->node, msg("the order goes to the node that owns the branch"));
+    if (reason.empty()) return base::invalid_argument(msg("reason: required to compensate the forced branch %1", at));
+    if (!up(nodes, branch->node)) return unreachable(nodes, branch->node, msg("the action runs on the node that owns the branch"));
     return OrderPlan{{{branch->node, Action::compensate}}, {}};
 }
 
@@ -114,7 +119,7 @@ Action meant_by(Action action, std::optional<NodeId> branch, const view::Transac
 Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const std::string& reason, const view::Transaction& transaction,
                              const std::vector<NodeFacts>& nodes) {
     if (branch && !transaction.branch(*branch))
-        return base::invalid_argument(msg("branch: %1 has no part in payment %2", branch->name(), transaction.xid.short_text()));
+        return base::invalid_argument(msg("branch: %1 is not a participant in payment %2", branch->name(), transaction.xid.short_text()));
     if (action == Action::abort) return abort_plan(transaction, nodes);
 
     if (branch && action != Action::retry && !(forces_outcome(action) && reason.empty()) && transaction.branch(*branch)->updater)
@@ -131,8 +136,8 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
     switch (action) {
         case Action::force_commit:
         case Action::force_rollback:
-            if (reason.empty()) return base::invalid_argument(msg("reason: a forced outcome needs one"));
-            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, msg("it holds nothing, and there is nothing to force"));
+            if (reason.empty()) return base::invalid_argument(msg("reason: required for a forced outcome"));
+            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, msg("it has no funds on hold, so there is nothing to force"));
             if (const auto stands = branch ? ruling(action, transaction, *transaction.branch(*branch)) : std::nullopt) steps.push_back(*stands);
             else add_branches(action, in_doubt);
             if (steps.empty()) return base::failed_precondition(msg("no branch of the payment is in doubt; there is nothing to force"));
@@ -140,24 +145,29 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
         case Action::forget:
             add_branches(Action::forget, [&](const view::Branch& part) { return view::forced_open(transaction, part); });
             if (reason.empty() && std::any_of(steps.begin(), steps.end(), [&](const OrderStep& step) { return transaction.branch(step.node)->damage; }))
-                return base::invalid_argument(msg("reason: what was forced contradicts the decision; forgetting that needs one (--reason), such as how it was made good"));
-            if (steps.empty()) return base::failed_precondition(msg("no branch of the payment was resolved by force and is still remembered; there is nothing to forget"));
+                return base::invalid_argument(msg("reason: required (--reason) to forget a forced outcome that contradicts the "
+                                                  "decision; state how it was compensated, for example"));
+            if (steps.empty()) return base::failed_precondition(msg("the payment has no remaining forced branch; there is nothing to "
+                                                                    "forget"));
             break;
         case Action::refuse:
-            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, msg("its refusal would prove nothing; ask a branch that moves money, or abort at the coordinator"));
+            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, msg("its NO vote would not determine the outcome; choose a branch that moves money, or abort at the coordinator"));
             add_branches(Action::refuse, [](const view::Branch& part) { return part.updater && (part.phase == view::BranchPhase::none || part.phase == view::BranchPhase::active); });
-            if (steps.empty()) return base::failed_precondition(msg("every branch that moves money has voted; a refusal comes too late"));
+            if (steps.empty()) return base::failed_precondition(msg("every branch that moves money has already voted; it is too late "
+                                                                    "for a NO vote"));
             break;
         case Action::deliver: {
             auto proof = proof_of(transaction);
             if (!proof)
-                return base::failed_precondition(msg("no decision record of this payment was seen on disk; without proof this would be a forced outcome, not a delivery"));
+                return base::failed_precondition(msg("no decision record for this payment was found on disk, so there is no decision to "
+                                                     "deliver"));
             add_branches(proof->kind, in_doubt);
             for (auto& step : steps) {
                 step.proof_lsn = proof->proof_lsn;
                 step.proof_node = proof->proof_node;
             }
-            if (steps.empty()) return base::failed_precondition(msg("no branch of the payment is in doubt; the decision has arrived everywhere"));
+            if (steps.empty()) return base::failed_precondition(msg("no branch of the payment is in doubt; all branches have the "
+                                                                    "decision"));
             break;
         }
         case Action::retry:
@@ -165,7 +175,8 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
             if (!branch && up(nodes, transaction.xid.coordinator) && transaction.decision != events::Outcome::none)
                 steps.push_back({transaction.xid.coordinator, Action::retry});
             add_branches(Action::retry, in_doubt);
-            if (steps.empty()) return base::failed_precondition(msg("nobody waits for an answer: no branch is in doubt, and no decision is under way"));
+            if (steps.empty()) return base::failed_precondition(msg("there is nothing to retry: no branch is in doubt, and no decision "
+                                                                    "is being delivered"));
             break;
         case Action::abort:
         case Action::note:
@@ -176,11 +187,11 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
         case Action::decline_request:
         case Action::compensate:
         case Action::deliver_commit:
-        case Action::deliver_abort: return base::invalid_argument(msg("action: name what to do"));  // planned above, only written down, or a step itself
+        case Action::deliver_abort: return base::invalid_argument(msg("action: required"));  // planned above, only written down, or a step itself
     }
     // One named branch must be there; of several, those that are up are served, and the others named by the coverage.
     const auto reachable = std::count_if(steps.begin(), steps.end(), [&](const OrderStep& step) { return up(nodes, step.node); });
-    if (reachable == 0) return unreachable(nodes, steps.front().node, msg("the order goes to the node that owns the branch"));
+    if (reachable == 0) return unreachable(nodes, steps.front().node, msg("the action runs on the node that owns the branch"));
     OrderPlan plan;
     plan.one_branch = branch.has_value();
     for (auto& step : steps) {
@@ -195,16 +206,16 @@ Text done_text(Action action, const std::vector<OrderStep>& steps) {
     for (const OrderStep& step : steps) nodes.push_back(step.node);
     const Text where = names_of(nodes);
     const bool ruled = !steps.empty() && forces_outcome(action) && steps.front().proof_lsn > 0;
-    if (ruled) return msg("done: %1 stands. What %2 did is damage now, and can be compensated", action == Action::force_commit ? "COMMIT" : "ROLLBACK", where);
+    if (ruled) return msg("done: the outcome is %1. The result at %2 is now heuristic damage and can be compensated", action == Action::force_commit ? "COMMIT" : "ROLLBACK", where);
     switch (action) {
-        case Action::abort: return msg("done: %1 aborts it", where);
+        case Action::abort: return msg("done: aborted by %1", where);
         case Action::force_commit: return msg("done: forced COMMIT at %1", where);
         case Action::force_rollback: return msg("done: forced ROLLBACK at %1", where);
         case Action::forget: return msg("done: forgotten at %1", where);
-        case Action::retry: return msg("done: asked or sent again at %1", where);
-        case Action::refuse: return msg("done: %1 has refused, on disk", where);
-        case Action::deliver: return msg("done: the proved decision was delivered to %1", where);
-        case Action::compensate: return msg("done: %1 has booked what was decided; the damage there is compensated", where);
+        case Action::retry: return msg("done: retried at %1", where);
+        case Action::refuse: return msg("done: %1 has logged a NO vote", where);
+        case Action::deliver: return msg("done: the logged decision was delivered to %1", where);
+        case Action::compensate: return msg("done: compensated the heuristic damage at %1", where);
         case Action::note:
         case Action::claim:
         case Action::unmask:

@@ -23,16 +23,15 @@ std::optional<base::Error> claimed_just_now(Host& host, const ActionSerializer& 
             since_hlc = std::max(since_hlc, event.hlc);
     }
     if (host.now_ns() - since_hlc > just_now_ns) return std::nullopt;
-    return base::failed_precondition(
-        msg("%1 has claimed it just now; to take it over, claim it again in a moment", transaction.claimed_by));
+    return base::failed_precondition(msg("%1 has just claimed it; to take it over, claim it again in a moment", transaction.claimed_by));
 }
 
 // Only the operator who holds the claim can release it.
 Result<> may_release(const view::Transaction& transaction, const std::string& actor) {
     const std::string& owner = transaction.claimed_by;
     if (owner == actor) return base::Ok{};
-    if (owner.empty()) return base::failed_precondition(msg("nobody has claimed it: there is nothing to release"));
-    return base::failed_precondition(msg("%1 has claimed it, and releases it; to take it over, claim it", owner));
+    if (owner.empty()) return base::failed_precondition(msg("the payment is not claimed: there is nothing to release"));
+    return base::failed_precondition(msg("only %1, who claimed it, can release it; to take it over, claim it", owner));
 }
 
 }  // namespace
@@ -40,7 +39,7 @@ Result<> may_release(const view::Transaction& transaction, const std::string& ac
 Result<events::OperatorNote> prepare_remark(Host& host, const ActionSerializer& serializer, const view::Transaction& transaction,
                                             Action action, events::OperatorNote note) {
     if (note.look_again_ns > 0 && note.look_again_ns <= host.now_ns())
-        return base::invalid_argument(msg("look_again_ns: that time is over; name one that is ahead"));
+        return base::invalid_argument(msg("look_again_ns: the reminder time must be in the future"));
     if (note.look_again_ns > 0 && action != Action::claim && !transaction.open() && !transaction.forced_open() &&
         !view::waits_for_a_person(transaction))
         return base::failed_precondition(msg("the payment has finished and needs no further work; to set a reminder, claim it"));

@@ -14,7 +14,7 @@ constexpr auto leader_pause = std::chrono::milliseconds(50);
 
 // Prefers a payment that is still scheduled, and otherwise the one that left the schedule last.
 Result<view::ScheduledRow> scheduled_named(const view::View& view, const std::string& name) {
-    if (name.empty()) return base::invalid_argument(msg("payment: name it by its idempotency key, or by a reference"));
+    if (name.empty()) return base::invalid_argument(msg("payment: specify an idempotency key or a reference"));
     if (auto row = view.scheduled(name)) return *row;
     std::vector<view::ScheduledRow> waiting, over;
     for (auto& row : view.scheduled())
@@ -22,11 +22,11 @@ Result<view::ScheduledRow> scheduled_named(const view::View& view, const std::st
     if (waiting.size() > 1) {
         std::vector<Text> keys;
         for (std::size_t i = 0; i < std::min<std::size_t>(waiting.size(), 4); ++i) keys.push_back(base::verbatim(waiting[i].key()));
-        return base::failed_precondition(msg("'%1' fits %2 payments that wait; name one by its key: %3", name, waiting.size(),
+        return base::failed_precondition(msg("'%1' matches %2 scheduled payments; specify one by its key: %3", name, waiting.size(),
                                              base::join(keys) + (waiting.size() > 4 ? " ..." : "")));
     }
     if (!waiting.empty()) return waiting.front();
-    if (over.empty()) return base::not_found(msg("no payment that waits for its day fits '%1'", name));
+    if (over.empty()) return base::not_found(msg("no scheduled payment matches '%1'", name));
     return *std::max_element(over.begin(), over.end(), [](const auto& a, const auto& b) { return a.over_hlc < b.over_hlc; });
 }
 
@@ -44,14 +44,14 @@ view::TransactionPtr begun_as(const view::View& view, const std::string& key) {
 
 base::Error paid_already(const Xid& xid) {
     return base::failed_precondition(
-        msg("it waits no more: it was paid on its day, as %1; only a payment the other way gives the money back", xid.short_text()));
+        msg("the scheduled payment was already executed as %1; only a reverse payment can return the money", xid.short_text()));
 }
 
 }  // namespace
 
 Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name) {
     if (by.actor.empty()) return actor_missing();
-    if (by.reason.empty()) return base::invalid_argument(msg("reason: whoever waits for this money will ask; say why it is not paid"));
+    if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
     const auto note = note_of(by, msg("withdraw parked"));
     if (!note) return note.error();
     const auto named = [&] {
@@ -65,7 +65,7 @@ Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, con
     if (const auto begun = begun_as(payments, row->key())) {
         if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)
             return paid_already(begun->xid);
-        return base::failed_precondition(msg("its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it"));
+        return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
     }
     const auto until = host.clock().now() + order_answer_most;
     for (;;) {
@@ -73,7 +73,7 @@ Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, con
         if (auto sent = host.withdraw_scheduled(row->key(), *note, std::move(first.callback)); !sent) return sent.error();
         if (first.future.wait_for(until - host.clock().now()) != std::future_status::ready)
             return base::Error{base::ErrorCode::deadline_exceeded,
-                               msg("the order was taken and is not answered yet; look again before repeating it")};
+                               msg("the action was accepted but has not completed yet; check the result before retrying")};
         const auto answer = first.future.get();
         if (answer.code == base::ErrorCode::ok) break;
         const bool no_leader = answer.refusal == events::Refusal::not_leader || answer.refusal == events::Refusal::deposed;

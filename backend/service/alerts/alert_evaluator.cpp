@@ -94,7 +94,7 @@ Result<> AlertEvaluator::load() {
     const auto text = security::read_private_file(m_path, rules::book_bytes_max, security::Holds::settings);
     auto book = text ? rules::read_book(*text) : Result<rules::Book>(text.error());
     if (!book) {
-        m_unreadable = {book.error().code, msg("%1. No rule rings until %2 is mended, or moved away", book.error().message, m_path),
+        m_unreadable = {book.error().code, msg("%1. No alert rule can fire until %2 is repaired or removed", book.error().message, m_path),
                         book.error().reason};
         return m_unreadable;
     }
@@ -188,7 +188,7 @@ void AlertEvaluator::judge() {
                 {{name, turn.since_ns, turn.firing, turn.text, rules::counted(kept.rule, turn.since_ns)}, kept.rule.notify_via});
         });
     if (m_test_until != 0 && m_host.now_ns() > m_test_until) {
-        end_alert(test_alert_rule, m_test_since, msg("the test is over"));
+        end_alert(test_alert_rule, m_test_since, msg("the test has finished"));
         m_test_until = 0;
     }
 }
@@ -283,7 +283,7 @@ void AlertEvaluator::take_up() {
         if (!alert.firing) {
             notify_via = heard;
         } else if (kept == m_gauges.end() && name != schedule_alert_rule) {
-            end_alert(name, alert.since_ns, msg("there is no such rule any more"));
+            end_alert(name, alert.since_ns, msg("the rule no longer exists"));
         } else {
             if (kept != m_gauges.end()) kept->second.gauge.resume(alert.since_ns);
             for (const rules::ChannelKind channel :
@@ -380,7 +380,7 @@ Text AlertEvaluator::unreadable() {
 Result<> AlertEvaluator::record(const events::OperatorNote& by, Text action) {
     auto note = std::make_shared<events::OperatorNote>(by);
     note->action = std::move(action);
-    if (!write(note, Repeat::no)) return base::unavailable(msg("no node is up that could write down who ordered it; start one first"));
+    if (!write(note, Repeat::no)) return base::unavailable(msg("no node is up to log this action; start one first"));
     return base::Ok{};
 }
 
@@ -429,7 +429,7 @@ Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorN
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };
     if (std::ranges::none_of(known->rules, [&](const Standing& one) { return named(one.rule); }))
-        return base::not_found(msg("no rule is called \"%1\"; `indoubtctl alert-rule list` has them", name));
+        return base::not_found(msg("alert rule \"%1\" does not exist; `indoubtctl alert-rule list` shows all rules", name));
     if (auto written = record(by, msg("remove rule \"%1\"", name)); !written) return written;
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;
@@ -446,10 +446,10 @@ Result<Text> AlertEvaluator::test(rules::ChannelKind channel, const std::string&
     const auto known = list();
     if (!known) return known.error();
     const std::string who = actor.empty() ? "somebody" : actor;
-    const events::Alert alert{test_alert_rule, m_host.now_ns(), true, msg("\"%1\" tries whether alerts arrive here", who), {}};
+    const events::Alert alert{test_alert_rule, m_host.now_ns(), true, msg("test notification sent by \"%1\"", who), {}};
     if (channel == rules::ChannelKind::window) {
         if (!write(std::make_shared<const events::OperatorNote>(events::note_of(alert)), Repeat::yes))
-            return base::unavailable(msg("no node is up that could tell the windows"));
+            return base::unavailable(msg("no node is up to notify the consoles"));
         std::lock_guard lock(m_mutex);
         m_test_since = alert.since_ns;
         m_test_until = alert.since_ns + test_lasts_ns;

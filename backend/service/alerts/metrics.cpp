@@ -50,16 +50,16 @@ class Page {
 
 void tell_payments(Page& page, const rules::Totals& totals) {
     page.metric("indoubt_payments_total", "counter",
-                "Payments that are over, by how they ended. Refused ones include those that were turned away before they began.");
+                "Finished payments by outcome. The refused outcome counts aborted payments and those rejected before they began.");
     page.value(label("outcome", "committed"), totals.committed);
     page.value(label("outcome", "refused"), totals.refused);
     page.metric("indoubt_refusals_total", "counter",
-                "Payments that were refused, by why. Those turned away never began: no coordinator took them.");
+                "Aborted and rejected payments by reason. Rejected payments never reached a coordinator.");
     for (const auto& [refusal, count] : totals.refusals)
         page.value(label("reason", refusal == events::Refusal::none ? "other" : events::word(refusal)), count);
     if (totals.turned_away != 0) page.value(label("reason", "turned away"), totals.turned_away);
     page.metric("indoubt_payment_seconds", "histogram",
-                "What committed payments took, from their begin until all branches had it on disk.");
+                "Duration of committed payments, from their start until all branches logged the commit.");
     std::uint64_t up_to = 0;
     for (std::size_t i = 0; i < totals.took.size(); ++i) {
         up_to += totals.took[i];
@@ -85,18 +85,18 @@ std::string metrics_text(Host& host, const rules::Totals& totals) {
     });
     Page page;
     tell_payments(page, totals);
-    page.gauge("indoubt_payments_open", "Payments that are not over.", counters.open);
-    page.gauge("indoubt_payments_in_doubt", "Payments of which a branch has said YES and knows no outcome.", counters.in_doubt);
+    page.gauge("indoubt_payments_open", "Payments that have not finished.", counters.open);
+    page.gauge("indoubt_payments_in_doubt", "Payments with a branch that voted YES and has not received the decision.", counters.in_doubt);
     page.gauge("indoubt_payments_stuck", "Payments that have been in doubt for more than two seconds.", counters.stuck);
-    page.gauge("indoubt_payments_blocked", "Payments in doubt of which nobody in reach knows the outcome.", counters.blocked);
+    page.gauge("indoubt_payments_blocked", "In-doubt payments whose outcome no reachable node knows.", counters.blocked);
     page.gauge("indoubt_payments_damaged", "Payments with a forced outcome that contradicts the decision.", counters.damage);
-    page.metric("indoubt_node_up", "gauge", "1 for a node that is up, else 0.");
+    page.metric("indoubt_node_up", "gauge", "Whether the node is up (1) or not (0).");
     for (const auto& node : host.nodes()) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
-    page.metric("indoubt_log_syncs_total", "counter", "Times that a node's log was forced to disk.");
+    page.metric("indoubt_log_syncs_total", "counter", "Number of times the node's log was synced to disk.");
     for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
-    page.metric("indoubt_alert", "gauge", "1 for each alert rule that rings.");
+    page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
-    page.gauge("indoubt_alerts", "Alert rules that ring.", alerts.size());
+    page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());
     return page.take();
 }
 

@@ -62,7 +62,7 @@ class Trial {
         m_trial.missing = view::incomplete_text(m_trial.complete_until, view::local_zone);
         if (m_unfiltered != 0) {
             const Text left_out =
-                msg("payments that were rejected before they began are left out, because only their number is stored: %1", m_unfiltered);
+                msg("payments that were rejected before they began are excluded, because only their count is stored: %1", m_unfiltered);
             m_trial.missing = m_trial.missing.empty() ? left_out : msg("%1 %2", m_trial.missing, left_out);
         }
         return std::move(m_trial);
@@ -93,7 +93,7 @@ class Trial {
         Host::Past past = m_host.past_payment(row.xid, false);
         if (!past.complete && std::exchange(m_may_wait, false)) past = m_host.past_payment(row.xid, true);
         if (!past.complete) {
-            const Text detail = msg("the records of payment %1 cannot all be read", row.xid.short_text());
+            const Text detail = msg("some records of payment %1 cannot be read", row.xid.short_text());
             m_trial.complete_until =
                 view::earlier_of(m_trial.complete_until, {row.begun_hlc, view::CompleteUntil::Reason::unreadable_log, 0, detail});
         }
@@ -194,8 +194,10 @@ Result<RuleTrial> try_rule(Host& host, const rules::Rule& rule, const TrialLimit
     const view::Filter filter = view::Filter::parse(rule.filter).value();
     const rules::Measure measure = rules::read_limit(rule.when).value().measure;
     if (const std::string term = view::unlogged_term(filter, measure == rules::Measure::age); !term.empty())
-        return base::invalid_argument(msg(
-            "filter: \"%1\" is a temporary state that the history does not store. The rule can be added, but not tried on the past", term));
+        return base::invalid_argument(
+            msg("filter: \"%1\" is a temporary state that the history does not store. The rule can be added, but not tested against the "
+                "history",
+                term));
     host.journal().sync();
     const std::int64_t until = host.now_ns();
     auto reading = host.history().read(PaymentHistory::Needs::payments, [&gone] { return gone.load(); });

@@ -18,18 +18,18 @@ constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
 
 base::Error damaged(const std::filesystem::path& file, const Text& why) {
     return base::data_loss(
-        msg("the file %1, which says who may do what here, is damaged: %2. Put back a copy; or move it away, and the cluster's own token "
-            "is the only one, and no forced outcome needs a second person",
+        msg("the users file %1 is damaged: %2. Restore it from a copy, or remove it, which leaves only the owner token and disables "
+            "four-eyes approval",
             file.string(), why));
 }
 
 Text fault_of(const v1::PeopleFile& file) {
     for (const auto& known : file.people()) {
-        if (known.person().name().empty()) return msg("somebody has no name");
+        if (known.person().name().empty()) return msg("a user has no name");
         if (known.token_hash().size() != hash_digits) return msg("%1 has no token", known.person().name());
     }
     for (const auto& amount : file.second_above())
-        if (!base::Currency::parse_any(amount.currency())) return msg("\"%1\" is no currency", amount.currency());
+        if (!base::Currency::parse_any(amount.currency())) return msg("\"%1\" is not a currency", amount.currency());
     return {};
 }
 
@@ -47,9 +47,9 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
     if (!parsed.ok()) return damaged(path, base::verbatim(std::string(parsed.message())));
     if (file.version() > file_version)
-        return base::failed_precondition(msg("a newer version of this program wrote %1; start the cluster with that one", path.string()),
+        return base::failed_precondition(msg("%1 was written by a newer version; start the cluster with that version", path.string()),
                                          base::ReasonCode::data_too_new);
-    if (file.version() == 0) return damaged(path, msg("it names no version"));
+    if (file.version() == 0) return damaged(path, msg("the version is missing"));
     if (const Text fault = fault_of(file); !fault.empty()) return damaged(path, fault);
     Users::State state;
     for (const auto& known : file.people()) state.people.push_back({from_message(known.person()), known.token_hash()});

@@ -17,14 +17,16 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
     const auto found = metadata.find(grpc::string_ref(security::token_header.data(), security::token_header.size()));
     const auto turn_away = [](const Text& why) { return Admission{to_status({base::ErrorCode::unauthenticated, why}), {}}; };
     if (found == metadata.end())
-        return turn_away(msg("this call carries no token; send metadata 'authorization: Bearer TOKEN' with the content of the cluster's token file"));
+        return turn_away(msg("the call has no token; send the metadata 'authorization: Bearer TOKEN' with the content of the cluster's "
+                             "token file"));
     const std::string_view given(found->second.data(), found->second.size());
     if (!given.starts_with(security::token_scheme))
         return turn_away(msg("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file"));
     const std::string_view token = given.substr(security::token_scheme.size());
     if (security::same_token(token, m_token)) return {grpc::Status::OK, Users::owner()};
     if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
-    return turn_away(msg("the token is not this cluster's; it is written anew at each start: read the token file again. If it is a person's own, they were removed or have a new one"));
+    return turn_away(msg("the token is not valid for this cluster. The owner token changes at each start, so read the token file again. "
+                         "A user's token may have been revoked or rotated"));
 }
 
 Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {

@@ -25,7 +25,7 @@ Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& reque
     }
     if (request.has_state()) {
         if (!v1::AccountState_IsValid(request.state()))
-            return base::invalid_argument(msg("state: one of open, no payments out, frozen, closing, closed"));
+            return base::invalid_argument(msg("state: must be open, no payments out, frozen, closing or closed"));
         settings.state = static_cast<events::AccountState>(request.state());
     }
     if (request.has_floor_minor()) settings.floor_minor = request.floor_minor();
@@ -108,7 +108,7 @@ Result<> clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::Cle
 
 Result<> change_users(Host& host, Users& users, const v1::ChangePeopleRequest& request, v1::ChangePeopleReply& reply) {
     if (request.change() == v1::PEOPLE_CHANGE_UNSPECIFIED || !v1::PeopleChange_IsValid(request.change()))
-        return base::invalid_argument(msg("change: name what to change"));
+        return base::invalid_argument(msg("change: required"));
     view::UserChange change;
     change.change = static_cast<view::UserChange::Change>(request.change());
     change.person = from_message(request.person());

@@ -61,7 +61,7 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
         const auto until = std::chrono::steady_clock::now() + delivery_timeout;
         while (!m_gone && !hub.catch_up() && hub.watermark() < m_asked_hlc)
             if (std::chrono::steady_clock::now() >= until)
-                return Finish(to_status(base::unavailable(msg("the cluster has not told all of its state"))));
+                return Finish(to_status(base::unavailable(msg("the cluster's state has not been received completely"))));
         if (m_gone) return Finish(grpc::Status::CANCELLED);
         const std::int64_t watermark = hub.watermark();  // before the view is taken: it has at least that
         const view::View view = hub.snapshot();

@@ -87,7 +87,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
         session.flush();
         if (!accepted) m_shared->finish(to_status(accepted.error()));
     }
-    void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the caller gave up; the payment goes its way"}); }
+    void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the call was cancelled; the payment continues"}); }
     void OnDone() override { delete this; }
 
   private:

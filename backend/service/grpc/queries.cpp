@@ -74,7 +74,7 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     host.hub().catch_up();
     auto events = host.hub().events_of(*xid);
     if (!tells_beginning(events)) add_past(host, *xid, events);
-    if (events.empty()) return to_status(base::not_found(msg("no event of payment %1 is kept here", xid->short_text())));
+    if (events.empty()) return to_status(base::not_found(msg("no events of payment %1 are available", xid->short_text())));
     std::size_t first = 0;
     if (!request.page_token().empty()) {
         const auto after = PageToken(request.page_token()).position();

@@ -57,11 +57,11 @@ Status several_fit(Host& host, const std::string& text, const std::vector<Xid>& 
     std::vector<Text> several;
     for (const Xid& xid : found) several.push_back(with_beginning(host, xid));
     return to_status(base::failed_precondition(
-        msg("'%1' fits more than one payment: %2", text, base::join(several) + (found.size() >= named_most ? " ..." : ""))));
+        msg("'%1' matches more than one payment: %2", text, base::join(several) + (found.size() >= named_most ? " ..." : ""))));
 }
 
 Status only_one(Host& host, const std::string& text, const std::vector<Xid>& found, v1::ResolveReferenceReply& reply) {
-    if (found.empty()) return to_status(base::not_found(msg("no payment fits '%1'", text)));
+    if (found.empty()) return to_status(base::not_found(msg("no payment matches '%1'", text)));
     if (found.size() > 1) return several_fit(host, text, found);
     to_message(found.front(), *reply.mutable_xid());
     return Status::OK;
@@ -153,12 +153,11 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
     // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
     const bool has_open = std::ranges::any_of(found.payments, [](const auto& one) { return one->open() || one->forced_open(); });
     if (found.timed_out && !has_open)
-        return to_status(
-            base::unavailable(msg("the search for other payments called '%1' took too long; try again, or use the XID", text)));
+        return to_status(base::unavailable(msg("the search for other payments matching '%1' timed out; try again, or use the XID", text)));
     if (!found.searched && !found.in_memory) return to_status(found.searched.error());
     const auto has_key = [&](const auto& one) { return one->payment->idempotency_key == text; };
     if (!found.searched && !has_open && std::ranges::none_of(found.payments, has_key))
-        return to_status(base::unavailable(msg("the history is incomplete, so other payments may also be called '%1'; use the XID", text)));
+        return to_status(base::unavailable(msg("the history is incomplete, so other payments may also match '%1'; use the XID", text)));
     for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
     *reply.mutable_xid() = reply.matches(0);
     return Status::OK;
@@ -187,8 +186,8 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
                          const GivenUp& given_up) {
     const std::string& text = request.text();
     if (text.empty())
-        return to_status(base::invalid_argument(
-            msg("text: name a payment by its XID, whole or short (7f3a..91c2), or by a reference that fits one payment")));
+        return to_status(
+            base::invalid_argument(msg("text: specify a full or short XID (7f3a..91c2), or a reference that matches one payment")));
     const auto only_match = [&](const Status& status) {
         if (status.ok() && request.exact()) *reply.add_matches() = reply.xid();
         return status;

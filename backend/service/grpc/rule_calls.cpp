@@ -125,7 +125,8 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
-    if (!request.has_rule() && !request.has_ways()) return to_status(base::invalid_argument(msg("rule: name a rule, or ways, to be set")));
+    if (!request.has_rule() && !request.has_ways())
+        return to_status(base::invalid_argument(msg("rule: specify a rule or notification channels")));
     if (request.has_rule()) {
         auto given = rules::from_message(request.rule());
         if (!given) return to_status(given.error());

@@ -56,10 +56,10 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     }
     reply.set_matched(matched);
     if (const std::int64_t lost_ns = view.scheduled_lost_ns(); lost_ns != 0)
-        to_fields(msg("records of %1 are lost: payments that it had taken since %2 for a later day may be missing here; submit again those "
-                      "that were not paid",
-                      host.facts().shape.coordinator.name(), events::date_text(events::day_of_ns(lost_ns))),
-                  reply.mutable_missing(), reply.mutable_missing_ids());
+        to_fields(
+            msg("%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed",
+                host.facts().shape.coordinator.name(), events::date_text(events::day_of_ns(lost_ns))),
+            reply.mutable_missing(), reply.mutable_missing_ids());
     return Status::OK;
 }
 

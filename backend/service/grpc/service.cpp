@@ -279,7 +279,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         auto* call = new WorkerCall;
         const bool queued = worker.run([this, call, context, caller = std::move(admitted.caller), work = std::move(work)]() mutable {
             // Nobody waits any more: a question is not worth answering, and an act not yet begun is not begun.
-            if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the caller gave up before the call began"));
+            if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the call was cancelled before it began"));
             else if (const Text gone = m_users.why_gone(caller); !gone.empty()) call->Finish(to_status({base::ErrorCode::unauthenticated, gone}));
             else if constexpr (std::is_invocable_v<Work, const Caller&>) call->Finish(work(caller));
             else call->Finish(work());

@@ -67,7 +67,7 @@ grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const 
     const auto note = note_of(requester_of(request), msg("set up settlement"));
     if (!note) return to_status(note.error());
     if (!v1::SettlementAction_IsValid(request.action()) || request.action() == v1::SETTLEMENT_ACTION_UNSPECIFIED)
-        return to_status(base::invalid_argument(msg("action: one of agent, fund, cap, close window, settle, credit, guarantee, repay")));
+        return to_status(base::invalid_argument(msg("action: must be agent, fund, cap, close window, settle, credit, guarantee or repay")));
     SettlementOrder asked{.action = static_cast<SettlementOrder::Action>(request.action()),
                           .currency = request.amount().currency(),
                           .cover = request.cover(),

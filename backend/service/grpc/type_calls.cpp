@@ -47,7 +47,7 @@ grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListT
 grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
     auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
-    if (by->reason.empty()) return to_status(base::invalid_argument(msg("reason: say why the types change; the audit keeps it")));
+    if (by->reason.empty()) return to_status(base::invalid_argument(msg("reason: required to change payment types")));
     const auto book = types::read_types(request.text(), types::built_in());
     if (!book) return to_status(book.error());
     host.hub().catch_up();

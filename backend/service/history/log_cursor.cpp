@@ -184,12 +184,11 @@ Text LogCursor::missing() const {
     Text words;
     const auto say = [&words](const Text& what) { words = words.empty() ? what : msg("%1; %2", words, what); };
     for (const Damage& one : m_damaged)
-        say(one.first == one.last
-                ? msg("record %1 of node %2 is damaged and is missing here", one.first, one.node.name())
-                : msg("records %1 to %2 of node %3 are damaged and are missing here", one.first, one.last, one.node.name()));
+        say(one.first == one.last ? msg("record %1 of node %2 is damaged and was skipped", one.first, one.node.name())
+                                  : msg("records %1 to %2 of node %3 are damaged and were skipped", one.first, one.last, one.node.name()));
     std::vector<Text> names;
     for (const NodeId node : m_unread) names.push_back(base::verbatim(node.name()));
-    if (!names.empty()) say(msg("the logs of nodes that are not up are not read: %1; what they wrote is missing here", base::join(names)));
+    if (!names.empty()) say(msg("records are missing from nodes that are not up: %1", base::join(names)));
     return words;
 }
 

@@ -11,7 +11,7 @@ Text names_of(const std::vector<NodeId>& nodes) {
     return base::join_and(names);
 }
 
-base::Error unknown_payment(const Xid& xid) { return base::not_found(msg("no payment %1 is known here", xid.short_text())); }
+base::Error unknown_payment(const Xid& xid) { return base::not_found(msg("payment %1 not found", xid.short_text())); }
 
 std::string utc_second(std::int64_t hlc) { return view::utc_text(hlc).substr(0, 19).replace(10, 1, " ") + " UTC"; }
 
@@ -19,13 +19,13 @@ Text whose_log_is_missing(const Host& host) {
     std::vector<NodeId> away;
     for (const auto& node : host.nodes())
         if (node.state != view::word(view::NodeState::up)) away.push_back(node.node);
-    if (away.empty()) return msg("not every node's log could be asked: the indexes of one are not ready");
-    if (away.size() == 1) return msg("not every node's log could be asked: %1 is not up", names_of(away));
-    return msg("not every node's log could be asked: %1 are not up", names_of(away));
+    if (away.empty()) return msg("not all logs could be searched: a node is still indexing its log");
+    if (away.size() == 1) return msg("not all logs could be searched: %1 is not up", names_of(away));
+    return msg("not all logs could be searched: %1 are not up", names_of(away));
 }
 
 base::Error not_all_asked(const Host& host) {
-    return base::unavailable(msg("it is not in memory, and %1; try again in a few seconds", whose_log_is_missing(host)));
+    return base::unavailable(msg("the payment is not in memory, and %1; try again in a few seconds", whose_log_is_missing(host)));
 }
 
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {
@@ -55,7 +55,7 @@ PastTransaction find_payment(Host& host, const Xid& xid) {
 Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& given_up, const read_model::VisitPayment& visit) {
     const auto failure = [&](const base::Error& error) {
         const bool late = given_up && given_up();
-        return base::unavailable(late ? msg("the search of the history took too long; try again") : error.message);
+        return base::unavailable(late ? msg("the history search timed out; try again") : error.message);
     };
     auto reading = host.history().read(PaymentHistory::Needs::payments, given_up);
     if (!reading) return failure(reading.error());
@@ -63,8 +63,8 @@ Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& g
     if (!scanned) return failure(scanned.error());
     if (reading->has_every_payment()) return base::Ok{};
     if (reading->caught_up() && reading->complete_until().reason == view::CompleteUntil::Reason::unreadable_log)
-        return base::unavailable(msg("it is not in memory, and %1; this lasts until that log is repaired or restored", view::cause_text(reading->complete_until())));
-    return base::unavailable(msg("it is not in memory, and %1; try again in a few seconds", view::cause_text(reading->complete_until())));
+        return base::unavailable(msg("the payment is not in memory, and %1; repair or restore that log", view::cause_text(reading->complete_until())));
+    return base::unavailable(msg("the payment is not in memory, and %1; try again in a few seconds", view::cause_text(reading->complete_until())));
 }
 
 }  // namespace indoubt::operators

@@ -101,7 +101,7 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
     for (const auto& place : begin) between += place.lsn - std::min(place.lsn, lsn_at(from, place.node));
     if (between > folded_records_max) {
         moment.missing =
-            msg("the state before these events is not known yet: the history is still being read, %1 records are left up to here", between);
+            msg("the state before these events is not yet known: the history is still being read (%1 records remaining)", between);
     } else {
         if (goes_on)
             fold.go_on(earlier);

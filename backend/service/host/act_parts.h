@@ -27,7 +27,7 @@ inline base::Error in_field(const std::string& field, const base::Error& error) 
 inline Text cut_to(const Text& text, std::size_t bytes_max) { return text.substr(0, base::beginning(text.english(), bytes_max).size()); }
 
 inline Result<> fits(const char* field, const std::string& text, std::size_t most) {
-    if (text.size() > most) return base::invalid_argument(msg("%1: has %2 bytes, at most %3 are allowed", field, text.size(), most));
+    if (text.size() > most) return base::invalid_argument(msg("%1: has %2 bytes; the limit is %3", field, text.size(), most));
     if (!base::valid_utf8(text)) return base::invalid_argument(msg("%1: is not valid UTF-8", field));
     return base::Ok{};
 }
@@ -65,7 +65,7 @@ inline Result<events::OperatorNote> note_of(const Requester& by, Text action) {
     return note;
 }
 
-inline base::Error actor_missing() { return base::invalid_argument(msg("actor: an order needs a name that stands for it")); }
+inline base::Error actor_missing() { return base::invalid_argument(msg("actor: an operator name is required")); }
 
 // The same as note_of(), for an action that must not be anonymous.
 inline Result<events::OperatorNote> signed_note_of(const Requester& by, Text action) {
@@ -106,9 +106,10 @@ inline Result<Text> await_answer(std::future<runtime::OutAnswer>& future, std::c
 }
 
 inline Result<> await_answer(std::future<runtime::OutAnswer>& future, NodeId node, std::chrono::nanoseconds timeout) {
-    const auto answer = await_answer(future, timeout,
-                                     {base::ErrorCode::deadline_exceeded,
-                                      msg("node %1 took the order and has not answered; look again before repeating it", node.name())});
+    const auto answer =
+        await_answer(future, timeout,
+                     {base::ErrorCode::deadline_exceeded,
+                      msg("node %1 accepted the action but has not responded; check the result before retrying", node.name())});
     return answer ? Result<>(base::Ok{}) : answer.error();
 }
 

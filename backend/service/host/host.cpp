@@ -6,8 +6,9 @@ namespace indoubt::operators {
 base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here) {
     const Text own =
         here.tag() == 0 ? msg("have 32 digits") : msg("begin with %1", Xid{here.coordinator, 1, 1, here.tag()}.text().substr(0, 8));
-    return base::invalid_argument(msg(
-        "this XID belongs to another cluster: %1; those of this one %2; name the cluster that issued it with --connect", xid.text(), own));
+    return base::invalid_argument(
+        msg("the XID %1 belongs to another cluster (XIDs of this cluster %2); select the cluster that issued it with --connect", xid.text(),
+            own));
 }
 
 std::int64_t Host::appended_hlc() {

@@ -19,12 +19,13 @@ std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payme
 }
 
 base::Error not_written_yet(NodeId node) {
-    return {base::ErrorCode::deadline_exceeded, msg("node %1 has not written it down yet; look again before repeating it", node.name())};
+    return {base::ErrorCode::deadline_exceeded,
+            msg("node %1 has not logged the action yet; check the result before retrying", node.name())};
 }
 
 Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note) {
     const auto node = writer_of(host, payment);
-    if (!node) return base::unavailable(msg("no node that could write it down is up; start one first"));
+    if (!node) return base::unavailable(msg("no node is up to log this action; start one first"));
     auto first = first_answer();
     auto sent = host.remark(*node, xid, std::make_shared<events::OperatorNote>(std::move(note)), std::move(first.callback));
     if (!sent) return sent.error();

@@ -13,7 +13,8 @@
 
 namespace indoubt::operators {
 
-inline base::Error bad_page_token() { return base::invalid_argument(msg("page_token: give the next_page_token of the page before, as it was")); }
+inline base::Error bad_page_token() { return base::invalid_argument(msg("page_token: pass the next_page_token of the previous page "
+                                                                        "unchanged")); }
 inline constexpr std::size_t page_bytes_max = 3u << 20;  // gRPC's receive cap is 4 MiB
 // The number of rows in a page, given the limit of the request. No row is smaller than 16 bytes, so by default the size ends a page first.
 inline std::size_t page_rows(std::uint64_t limit, std::size_t most = page_bytes_max / 16) { return limit == 0 ? 1000 : static_cast<std::size_t>(std::min<std::uint64_t>(limit, most)); }

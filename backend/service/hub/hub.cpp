@@ -68,7 +68,7 @@ std::vector<events::Event> presumed_aborts(const view::View& view, const events:
 events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
     auto note = std::make_shared<events::Note>();
     note->count = count;
-    note->text = msg("the view fell behind: %1 trace events were left out", count);
+    note->text = msg("the view fell behind: %1 trace events were dropped", count);
     events::Event gap;
     gap.node = at.node;
     gap.incarnation = at.incarnation;

@@ -56,11 +56,10 @@ Result<> pays_no_account_of_its_own(const events::Payment& payment) {
             if (from.kind != events::LegKind::debit || from.node != to.node || from.account != to.account || from.bank != to.bank) continue;
             if (to.kind == events::LegKind::credit)
                 return base::invalid_argument(
-                    msg("payment.legs: account %1 at %2 would pay itself; name another creditor", from.name(), from.node.name()));
+                    msg("payment.legs: account %1 at %2 would pay itself; specify another creditor", from.name(), from.node.name()));
             if (to.kind == events::LegKind::fee)
-                return base::invalid_argument(
-                    msg("payment.legs: account %1 at %2 would pay the fee to itself; name another account for the fee", from.name(),
-                        from.node.name()));
+                return base::invalid_argument(msg("payment.legs: account %1 at %2 would pay the fee to itself; specify another fee account",
+                                                  from.name(), from.node.name()));
         }
     return base::Ok{};
 }
@@ -141,7 +140,7 @@ Result<> settle_bank(Host& host, const view::AccountRow& account, const std::str
         msg("set account"), found->empty() ? msg("the first payment that names its bank") : msg("the banks that its payments have named"));
     auto first = first_answer();
     if (auto sent = host.set_account(account.node, account.account, settings, note, std::move(first.callback)); !sent) return sent;
-    const Text late = msg("node %1 has not yet written down whose account %2 is; try again", account.node.name(), account.account);
+    const Text late = msg("node %1 has not yet logged the bank of account %2; try again", account.node.name(), account.account);
     if (const auto answer = await_answer(first.future, answer_most, base::unavailable(late)); !answer) return answer.error();
     host.hub().catch_up();
     return base::Ok{};

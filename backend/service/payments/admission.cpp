@@ -21,13 +21,15 @@ bool needs_expansion(const events::Payment& payment) { return payment.legs.empty
 Result<> validate_and_sign(PaymentRequest& request) {
     events::Payment& payment = request.payment;
     if (payment.idempotency_key.empty())
-        return base::invalid_argument(msg("payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice"));
+        return base::invalid_argument(
+            msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));
     const bool typed = needs_expansion(payment);
     if (!payment.follows.empty() && !typed)
         return base::invalid_argument(
-            msg("payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment"));
+            msg("payment.follows: specify the type and omit the legs; they are derived from the remaining amount of the original payment"));
     if (typed && request.has_amount && payment.amount.minor <= 0)
-        return base::invalid_argument(msg("payment.amount: must be more than zero; a follow-up without an amount takes all that is left"));
+        return base::invalid_argument(
+            msg("payment.amount: must be greater than zero; a follow-up without an amount uses the full remaining amount"));
     if (payment.expires_at_ns != 0 && !typed)
         return base::invalid_argument(msg("payment.expires_at_ns: only an authorisation that can be released may have an expiry"));
     for (const events::Leg& leg : payment.legs)
@@ -36,7 +38,7 @@ Result<> validate_and_sign(PaymentRequest& request) {
         if (auto valid = events::validate(payment); !valid) return valid;
     // A payment with a malformed date would be paid at once.
     if (const std::string& date = payment.execution_date; !date.empty() && !events::day_of(date))
-        return base::invalid_argument(msg("payment.execution_date: \"%1\" is no day; write it as YYYY-MM-DD, such as 2026-12-31", date));
+        return base::invalid_argument(msg("payment.execution_date: \"%1\" is not a valid date; use YYYY-MM-DD, such as 2026-12-31", date));
     if (request.user) payment.by = std::move(*request.user);
     return base::Ok{};
 }
@@ -50,7 +52,7 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
     if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
     return aborted_with(
         events::Refusal::suspected_duplicate,
-        msg("%1; nothing was taken now. If it is to be paid all the same, submit it with another key", withdrawn_words(*row->over)));
+        msg("%1; this submission was not accepted. To pay anyway, submit it with another key", withdrawn_words(*row->over)));
 }
 
 // The checks of steps 4 and 5 that a preview reports.
@@ -69,9 +71,9 @@ Result<ledger::Verdict> predict_vote(const view::View& view, const events::Payme
         if (!account) {
             const view::NodeRow* node = view.node(leg.node);
             if (!node || node->state == view::NodeState::down || node->state == view::NodeState::unknown)
-                return base::unavailable(
-                    msg("node %1 is not up, and whether it has the account %2 cannot be told; nothing was taken, try again when it is back",
-                        leg.node.name(), leg.name()));
+                return base::unavailable(msg(
+                    "node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up",
+                    leg.node.name(), leg.name()));
             return wording::unknown_account(leg.name());
         }
         if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
@@ -164,9 +166,8 @@ Result<> PaymentAdmission::resolve(events::PaymentPtr payment, std::optional<eve
 Result<> PaymentAdmission::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
     payment = m_cleared.with_positions(std::move(payment));
     if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
-        return base::invalid_argument(
-            msg("payment.legs: with a leg for what each bank owes the others there are %1, and a payment has at most %2",
-                payment->legs.size(), base::limits::legs_max));
+        return base::invalid_argument(msg("payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2",
+                                          payment->legs.size(), base::limits::legs_max));
     if (const auto day = events::day_of(payment->execution_date); day && *day > m_host.today()) {
         const auto verdict = m_host.hub().with_view([&](const view::View& view) { return predict_vote(view, *payment); });
         if (!verdict) return verdict.error();

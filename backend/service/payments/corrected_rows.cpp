@@ -42,7 +42,7 @@ std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& 
     };
     const view::View now = hub.snapshot();
     for (const view::ScheduledRow& row : now.scheduled())
-        if (!row.over) tell(*row.payment(), msg("which waits until %1. Withdraw that one if this replaces it", row.due()));
+        if (!row.over) tell(*row.payment(), msg("scheduled for %1. Cancel that payment if this one replaces it", row.due()));
     for (std::size_t i = now.size(); i-- > 0 && !rows.empty();) {
         const view::Transaction& one = now.at(i);
         if (!one.payment || one.decision != events::Outcome::commit) continue;

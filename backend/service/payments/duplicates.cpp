@@ -109,10 +109,10 @@ class Pairing {
     void suspect(RepeatedFiles& files) {
         constexpr Window close{-events::repeat_days, events::repeat_days}, whenever{-any, any};
 
-        constexpr const char *other_date = translatable("the same ids, accounts and amount, and an execution date at most 5 days away"),
+        constexpr const char *other_date = translatable("the same ids, accounts and amount, and execution dates at most 5 days apart"),
                              *late = translatable("the same ids, accounts and amount, and it was due before that payment was made"),
-                             *no_date = translatable("the same ids, accounts and amount, and no execution date that tells them apart"),
-                             *same_row = translatable("the same row of the same file, and no execution date that tells them apart");
+                             *no_date = translatable("the same ids, accounts and amount, and no execution date to distinguish them"),
+                             *same_row = translatable("the same row of the same file, and no execution date to distinguish them");
         step(DuplicateKind::suspected, other_date, close, By::ids, dated, with_date);
         step(DuplicateKind::suspected, late, {1, any}, By::ids, dated, stands_in);
         step(DuplicateKind::suspected, no_date, whenever, By::ids, all, without_date);
@@ -130,8 +130,8 @@ class Pairing {
         // From here on the ids differ, or there are none. A file that was written anew has new instruction ids; without a reference the
         // end-to-end id stands for it.
         constexpr const char *reference = translatable("the same accounts, amount and reference within 5 days"),
-                             *nothing = translatable(
-                                 "the same accounts and amount within 5 days, and neither ids nor a reference that tell them apart"),
+                             *nothing =
+                                 translatable("the same accounts and amount within 5 days, and no ids or reference to distinguish them"),
                              *repeated = translatable("the same accounts and amount within 5 days, in a file that repeats an earlier one");
         const auto refers = [](const Likeness& like) { return !like.reference.empty(); };
         const auto no_reference = [](const Likeness& like) { return like.reference.empty(); };
@@ -236,7 +236,7 @@ class Pairing {
     // can be paired.
     void step(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
         if (!m_at_any_bank) return pair(repeat, why, window, by, row_fits, paid_fits);
-        constexpr const char* no_bank = translatable("the same account numbers and amount, and only one of the two names the bank");
+        constexpr const char* no_bank = translatable("the same account numbers and amount, and only one of the two specifies the bank");
         pair(repeat, no_bank, window, by, row_fits, [&](const EarlierPayment& paid) { return lacks_bank(paid.like) && paid_fits(paid); });
         pair(
             repeat, no_bank, window, by, [&](const Likeness& row) { return lacks_bank(row) && row_fits(row); }, paid_fits);

@@ -27,27 +27,28 @@ Progress answer_of_scheduled(const Judged& judged) {
     const std::string day = events::date_text(earlier.paid);
     const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
     if (earlier.over && judged.repeat == DuplicateKind::tried_before)
-        return {.stage = Progress::Stage::applied, .xid = {}, .text = msg("a new try: on %1 it was not paid: %2", day, earlier.over->text)};
+        return {.stage = Progress::Stage::applied,
+                .xid = {},
+                .text = msg("retry of a payment that was not paid on %1: %2", day, earlier.over->text)};
     if (earlier.over)
         return suspected_answer(judged, msg("suspected duplicate of \"%1\" for %2, %3", name, day, withdrawn_words(*earlier.over)));
     if (judged.repeat == DuplicateKind::paid_before) {
         Progress progress = applied_answer(judged);
         progress.parked_until = day;
         progress.duplicate = true;
-        progress.text = msg("it was taken before: kept until %1, and paid on that day", day);
+        progress.text = msg("already accepted: scheduled for %1", day);
         return progress;
     }
     const Text why = base::term(judged.why);
-    if (earlier.file.empty())
-        return suspected_answer(judged, msg("suspected duplicate of \"%1\", which waits until %2: %3", name, day, why));
-    return suspected_answer(judged, msg("suspected duplicate of \"%1\", which waits until %2, from %3: %4", name, day, earlier.file, why));
+    if (earlier.file.empty()) return suspected_answer(judged, msg("suspected duplicate of \"%1\", scheduled for %2: %3", name, day, why));
+    return suspected_answer(judged, msg("suspected duplicate of \"%1\", scheduled for %2, from %3: %4", name, day, earlier.file, why));
 }
 
 }  // namespace
 
 Text withdrawn_words(const events::Record& over) {
-    if (!over.order) return msg("which may have been withdrawn: %1", over.text);
-    return msg("withdrawn by %1 on %2: %3", over.order->actor, events::date_text(events::day_of_ns(over.at_ns)), over.text);
+    if (!over.order) return msg("which may have been cancelled: %1", over.text);
+    return msg("cancelled by %1 on %2: %3", over.order->actor, events::date_text(events::day_of_ns(over.at_ns)), over.text);
 }
 
 Progress answer_of(const Judged& judged) {
@@ -59,12 +60,12 @@ Progress answer_of(const Judged& judged) {
     if (!earlier.decided) {
         progress.stage = Progress::Stage::failed;
         progress.code = base::ErrorCode::unavailable;
-        progress.text = msg("this may be %1, which is under way and not decided yet; nothing was paid now", name);
+        progress.text = msg("possible duplicate of %1, which is still in progress; no new payment was made", name);
     } else if (judged.repeat == DuplicateKind::paid_before) {
         progress.xid = earlier.xid;
         progress.outcome = events::Outcome::commit;
         progress.duplicate = true;
-        progress.text = msg("this payment was made before");
+        progress.text = msg("this payment was already made");
     } else {
         const std::string day = events::date_text(earlier.paid);
         const Text why = base::term(judged.why);

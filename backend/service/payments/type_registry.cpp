@@ -88,7 +88,7 @@ types::Remainder left_before(const view::TransactionPtr& continued, std::vector<
 
 base::Error key_was_used(const std::string& key, const Xid& other) {
     return base::invalid_argument(
-        msg("idempotency_key: \"%1\" was used for another payment, %2; nothing was paid now. Look at that one before you pay again under a "
+        msg("idempotency_key: \"%1\" was used for another payment, %2; no new payment was made. Check that payment before you retry with a "
             "new key",
             key, other.short_text()));
 }
@@ -104,9 +104,9 @@ const types::Type* release_type(const types::Book& book, std::string_view author
 // Rejects fields of the request that the type would otherwise ignore.
 Result<> uses_all_fields(const types::Book& book, const types::Type& type, const events::Payment& payment) {
     if (type.begins() && !type.asks_payer() && !payment.debtor.account.empty())
-        return base::invalid_argument(msg("payment.debtor.account: the type %1 has no payer; leave it out", type.name));
+        return base::invalid_argument(msg("payment.debtor.account: must be omitted, because the type %1 has no debtor", type.name));
     if (type.begins() && !type.asks_payee() && !payment.creditor.account.empty())
-        return base::invalid_argument(msg("payment.creditor.account: the type %1 has no payee; leave it out", type.name));
+        return base::invalid_argument(msg("payment.creditor.account: must be omitted, because the type %1 has no creditor", type.name));
     if (payment.expires_at_ns == 0) return base::Ok{};
     if (!type.begins() || !type.reserves() || !release_type(book, type.name))
         return base::invalid_argument(msg("payment.expires_at_ns: only an authorisation that can be released may have an expiry"));
@@ -122,9 +122,9 @@ Text wants_a_wallet(const view::View& view, const types::Type& type, const types
         return row && row->kind != events::AccountKind::wallet;
     };
     if (types::pays_a_wallet(type.name) && is_none(asked.payee))
-        return msg("a top-up goes to a wallet, and account %1 is none; make a transfer", asked.payee->party.account);
+        return msg("a top-up must credit a wallet, and account %1 is not a wallet; use a transfer", asked.payee->party.account);
     if (types::takes_from_a_wallet(type.name) && is_none(asked.payer))
-        return msg("a withdrawal comes from a wallet, and account %1 is none; make a transfer", asked.payer->party.account);
+        return msg("a withdrawal must debit a wallet, and account %1 is not a wallet; use a transfer", asked.payer->party.account);
     return {};
 }
 
@@ -166,7 +166,7 @@ Result<types::Book> TypeRegistry::read() {
     const auto text = security::read_private_file(m_path, types::file_bytes_max, security::Holds::settings);
     auto loaded = text ? types::read_types(*text, types::built_in()) : Result<types::Book>(text.error());
     if (!loaded)
-        return base::data_loss(msg("the payment types in %1 cannot be read: %2; `indoubtctl type load` with a right file mends it", m_path,
+        return base::data_loss(msg("the payment types in %1 cannot be read: %2; load a valid file with `indoubtctl type load`", m_path,
                                    loaded.error().message));
     return *(m_loaded = std::move(loaded).value());
 }
@@ -208,16 +208,17 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
         std::vector<std::string> names;
         for (const auto& one : types->types) names.push_back(one.name);
         const std::string near = base::nearest(payment.type, names);
-        return progress(failed_with(
-            base::invalid_argument(near.empty() ? msg("there is no payment type \"%1\"; `indoubtctl type list` has them", payment.type)
-                                                : msg("there is no payment type \"%1\"; did you mean %2?", payment.type, near))));
+        return progress(failed_with(base::invalid_argument(
+            near.empty() ? msg("there is no payment type \"%1\"; `indoubtctl type list` shows all types", payment.type)
+                         : msg("there is no payment type \"%1\"; did you mean %2?", payment.type, near))));
     }
     if (!types::is_reason_code(payment.reason_code))
-        return progress(failed_with(base::invalid_argument(msg("reason_code: four letters or digits, such as AC04"))));
+        return progress(failed_with(base::invalid_argument(msg("reason_code: must be four letters or digits, such as AC04"))));
     payment.type = type->name;
     if (type->begins() != payment.follows.empty())
-        return progress(failed_with(base::invalid_argument(type->begins() ? msg("%1 continues no payment", type->name)
-                                                                          : msg("%1 continues a payment: say which", type->name))));
+        return progress(
+            failed_with(base::invalid_argument(type->begins() ? msg("%1 is not a follow-up type", type->name)
+                                                              : msg("%1 is a follow-up type: specify the original payment", type->name))));
     if (const auto used = uses_all_fields(*types, *type, payment); !used) return progress(failed_with(used.error()));
     Worker& worker = type->begins() ? m_worker : m_follow_ups;
     const bool begins = type->begins();
@@ -253,7 +254,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
     types::Asked asked;
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
         if (!wanted) return base::Ok{};
-        if (party.account.empty()) return base::invalid_argument(msg("%1: empty; %2 needs it", field, type->name));
+        if (party.account.empty()) return base::invalid_argument(msg("%1: required for the type %2", field, type->name));
         auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, {}, party, field); });
         if (!account) return account.error();
         const auto kind = &party == &payment.debtor ? events::LegKind::debit : events::LegKind::credit;
@@ -300,13 +301,13 @@ Result<> TypeRegistry::start_follow_up(const std::string& follows, const Progres
 Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     // One that waits for its day has not begun, so nobody would count it, and the rest could be taken twice.
     if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
-        return base::invalid_argument(msg("execution_date: a payment that continues another one is made at once; leave out the date"));
+        return base::invalid_argument(msg("execution_date: a follow-up is executed immediately; omit the date"));
     // What is left can be counted only from a view that shows every follow-up that was started.
     std::erase_if(m_unaccepted, [](const auto& one) { return one.second.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
     if (m_unaccepted.contains(payment.follows))
-        return base::unavailable(msg("an earlier follow-up of this payment still waits for the coordinator; try again"));
+        return base::unavailable(msg("an earlier follow-up of this payment is still waiting for the coordinator; try again"));
     const auto number = types::follow_up_number(payment.idempotency_key, payment.follows);
-    if (!m_host.hub().catch_up() && !number) return base::unavailable(msg("the service is behind with its events; try again"));
+    if (!m_host.hub().catch_up() && !number) return base::unavailable(msg("the service is behind in processing events; try again"));
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
     if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
@@ -320,8 +321,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     for (const auto& one : *follow_ups) {
         if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
         if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
-            return number ? base::failed_precondition(
-                                msg("somebody has continued this payment at the same moment; look at what is left of it, and try again"))
+            return number ? base::failed_precondition(msg(
+                                "another follow-up of this payment was submitted concurrently; check the remaining amount, then try again"))
                           : key_was_used(payment.idempotency_key, one->xid);
         const auto as_duplicate = [progress, xid = one->xid](Progress answer) {
             answer.duplicate = answer.duplicate || answer.xid == xid;
@@ -333,7 +334,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     const ChainLink link = with_rest(*before, *follow_ups);
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
         return base::invalid_argument(
-            msg("payment.idempotency_key: the next payment that continues this one has the key \"%1\"", link.left.next_key()));
+            msg("payment.idempotency_key: the next follow-up of this payment must use the key \"%1\"", link.left.next_key()));
     if (!number && !m_host.key_is_unused(payment.idempotency_key)) {
         const auto other = payment_with_key(m_host, payment.idempotency_key);
         if (!other) return other.error();
@@ -346,7 +347,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
                                        std::pair(&payment.creditor, back ? &continued.debtor : &continued.creditor)})
         if (!given->account.empty() && given->account != known->account)
             return base::invalid_argument(
-                msg("payment.follows: a follow-up uses the accounts of the payment that it continues, not %1", given->account));
+                msg("payment.follows: a follow-up uses the accounts of the original payment, not %1", given->account));
     if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
     if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
     types::Asked asked;
@@ -387,8 +388,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
         const auto reserves = [&](const events::Leg& leg) { return events::gives(leg.kind) && leg.node == bank && leg.account == *own; };
         if (!asked.left || std::ranges::none_of(asked.left->payment->legs, reserves))
-            return base::failed_precondition(
-                msg("%1 takes from %2, and continues no payment that has reserved money there", type.name, *own));
+            return base::failed_precondition(msg("%1 debits %2, but does not follow a payment that reserved funds there", type.name, *own));
     }
     auto filled = types::fill(type, std::move(asked));
     if (!filled) return filled.error();

@@ -37,7 +37,7 @@ constexpr std::int64_t again_after_ns = 5 * 60'000'000'000;
 Result<events::Amount> amount_to_move(const SettlementOrder& order) {
     const auto currency = Currency::parse(order.currency);
     if (!currency) return in_field("amount", currency.error());
-    if (order.amount_minor.value_or(0) <= 0) return base::invalid_argument(msg("amount: it must be above zero"));
+    if (order.amount_minor.value_or(0) <= 0) return base::invalid_argument(msg("amount: must be greater than zero"));
     return events::Amount{*order.amount_minor, *currency};
 }
 
@@ -59,7 +59,8 @@ Result<> names_are_free(const view::View& view, NodeId agent) {
                   std::pair(agent, events::due_account(agent, bank, currency)),
                   std::pair(agent, events::money_account(agent, bank, currency))})
                 if (const auto row = view.account(node, name); row && !is_of_bank(row->kind))
-                    return base::failed_precondition(msg("the bank needs the name %1 for itself, and a customer's account has it", name));
+                    return base::failed_precondition(
+                        msg("the name %1 is reserved for the bank's own account, but a customer account uses it", name));
     return base::Ok{};
 }
 
@@ -97,7 +98,7 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
         auto first = first_answer();
         done = m_host.open_accounts(node, lines, by, std::move(first.callback));
         if (!done) break;
-        const Text late = msg("node %1 has not answered; the same call again opens only what is missing", node.name());
+        const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
         if (const auto answer = await_answer(first.future, order_answer_most, base::unavailable(late)); !answer) done = answer.error();
         if (!done) break;
     }
@@ -109,9 +110,9 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
 Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
     const NodeId now = m_host.hub().with_view(clearing::agent_of);
     if (!now.empty() && now != agent)
-        return base::failed_precondition(msg("the banks keep their settlement accounts at %1 already, and money lies there", now.name()));
+        return base::failed_precondition(msg("the settlement accounts are already at %1 and hold funds", now.name()));
     if (!m_host.facts().shape.participates(agent))
-        return base::invalid_argument(msg("bank: %1 keeps no accounts; name one of the participants", agent.name()));
+        return base::invalid_argument(msg("bank: %1 has no accounts; specify a participant", agent.name()));
     if (auto free = m_host.hub().with_view([&](const view::View& view) { return names_are_free(view, agent); }); !free) return free.error();
     return open_accounts(agent, by);
 }
@@ -137,7 +138,7 @@ Progress SettlementScheduler::pay(events::Payment payment, const std::string& ac
     std::unique_lock lock(shared->mutex);
     if (!shared->changed.wait_for(lock, payment_most, [&] { return shared->over; }) && shared->last.xid.empty())
         return failed_with(
-            base::unavailable(msg("the coordinator has not answered, so it is unknown whether the settlement payment was made")));
+            base::unavailable(msg("the coordinator did not respond, so it is unknown whether the settlement payment was made")));
     return shared->last;
 }
 
@@ -149,7 +150,8 @@ Result<> SettlementScheduler::close(const clearing::Standing& standing, const st
     for (const clearing::Window& window : closed_windows(m_host, standing.agent, standing.currency))
         if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8)))
             next = static_cast<int>(std::strtol(window.number.c_str() + 8, nullptr, 10)) + 1;
-    if (next > windows_a_day) return base::failed_precondition(msg("99 windows were closed today; the next one can be closed tomorrow"));
+    if (next > windows_a_day)
+        return base::failed_precondition(msg("the limit of 99 windows a day is reached; the next one can be closed tomorrow"));
     const std::string number = clearing::window_number(day, next);
     auto payment = clearing::close_window(standing.agent, standing.currency, number, due, standing.cut_hlc);
     const events::Amount amount = payment.amount;
@@ -164,7 +166,7 @@ Result<> SettlementScheduler::settle(const clearing::Standing& standing, const s
     if (due.empty()) return base::Ok{};
     const auto closed = closed_windows(m_host, standing.agent, standing.currency);
     if (closed.empty())
-        return base::unavailable(msg("the log of node %1 does not tell which window is due; try again", standing.agent.name()));
+        return base::unavailable(msg("cannot determine from the log of node %1 which window is due; try again", standing.agent.name()));
     auto payment = clearing::settle(standing.agent, standing.currency, closed.back().number, due);
     const events::Amount amount = payment.amount;
     const Progress paid = pay(std::move(payment), actor);
@@ -196,7 +198,8 @@ Result<bool> SettlementScheduler::cover_lack(const clearing::Standing& standing,
     if (order.amount_minor && order.currency != amount.currency.code()) return true;
     if (order.amount_minor && amount.minor > *order.amount_minor)
         return base::failed_precondition(
-            msg("the banks lack %1 by now, and that is more than the guarantee fund was to pay; look again", base::text(amount, true)));
+            msg("the shortfall is now %1, which is more than the guarantee fund was asked to pay; check the positions again",
+                base::text(amount, true)));
     const auto accounts = guarantee(standing.agent, standing.currency, standing.short_of_money());
     if (!accounts) return accounts.error();
     const std::string key = "cover/" + amount.currency.code() + "/" + std::to_string(standing.cut_hlc);
@@ -232,7 +235,7 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     const auto view = m_host.hub().snapshot();
     if (clearing::agent_of(view).empty()) return not_set_up();
     const auto standing = clearing::standing_of(view, currency);
-    if (!standing) return base::failed_precondition(msg("nobody has an account in %1", currency.code()));
+    if (!standing) return base::failed_precondition(msg("there are no accounts in %1", currency.code()));
     const auto key = key_of_order("guarantee/", order, m_host.now_ns());
     if (!key) return key.error();
     if (!bank.empty()) {
@@ -264,11 +267,11 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     events::OperatorNote by = order.note;
     const auto currency = Currency::parse(order.currency);
     if (!currency) return in_field("amount", currency.error());
-    if (bound_minor < 0) return base::invalid_argument(msg("amount: it must not be below zero"));
+    if (bound_minor < 0) return base::invalid_argument(msg("amount: must not be negative"));
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
     if (agent.empty()) return not_set_up();
     const bool cap = order.action == SettlementOrder::Action::set_cap;
-    if (!cap && by.reason.empty()) return base::invalid_argument(msg("reason: name the collateral; the audit keeps it"));
+    if (!cap && by.reason.empty()) return base::invalid_argument(msg("reason: required; describe the collateral"));
     const NodeId keeper = cap ? bank : agent;
     const std::string account = cap ? events::clearing_account(bank, *currency) : events::money_account(agent, bank, *currency);
     const auto row = m_host.hub().with_view([&](const view::View& view) { return view.account(keeper, account); });
@@ -318,7 +321,7 @@ Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& o
 }
 
 base::Error SettlementScheduler::not_set_up() {
-    return base::failed_precondition(msg("nobody has set up settlement; `settle agent` names the bank where the others keep money for it"));
+    return base::failed_precondition(msg("settlement is not set up; choose the settlement agent with `settle agent`"));
 }
 
 SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission)
@@ -367,7 +370,7 @@ void SettlementScheduler::close_by_itself(bool first_try) {
 }
 
 Result<view::View> SettlementScheduler::view_to_act_on() {
-    if (!m_host.hub().catch_up()) return base::unavailable(msg("the cluster is busy, and what is owed is not known up to now; try again"));
+    if (!m_host.hub().catch_up()) return base::unavailable(msg("the cluster is busy and the positions may be out of date; try again"));
     auto view = m_host.hub().snapshot();
     if (clearing::agent_of(view).empty()) return not_set_up();
     return view;
@@ -378,11 +381,9 @@ Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency curr
     const auto standing = clearing::standing_of(view, currency);
     if (!standing) return base::Ok{};
     if (standing->closing)
-        return base::unavailable(
-            msg("a window or a settlement in %1 is under way, and nobody has decided it yet; try again", currency.code()));
+        return base::unavailable(msg("closing or settling a window in %1 is still in progress; try again", currency.code()));
     if (standing->apart)
-        return base::failed_precondition(
-            msg("what the banks owe in %1 does not sum to zero: records of a bank were lost", currency.code()));
+        return base::failed_precondition(msg("the positions in %1 do not sum to zero: a bank has lost records", currency.code()));
     if (step == Step::close) return close(*standing, order.actor, made);
     const auto covered = cover_lack(*standing, order, made);
     if (!covered) return covered.error();
@@ -401,7 +402,7 @@ Result<> SettlementScheduler::carry_out(Step step, const SettlementOrder& order,
     m_host.hub().catch_up();
     if (step == Step::close && !failed && !first_unpaid(made)) m_unclosed.clear();  // a person has done what was put off
     if (failed && !made.empty())
-        return base::Error{failed->code, msg("%1. That has not held up the rest: look at the positions", failed->message)};
+        return base::Error{failed->code, msg("%1. The rest was not affected: check the positions", failed->message)};
     if (failed) return *failed;
     if (step == Step::settle && !first_unpaid(made)) m_again_at_ns = 0;
     return base::Ok{};
