@@ -51,6 +51,10 @@ class ShellContactTest : public QObject {
         };
         QTRY_COMPARE_WITH_TIMEOUT(claims(), QString(), 3000);
         QTRY_VERIFY2_WITH_TIMEOUT(map->asText().count(QStringLiteral("not known")) == 4, qPrintable(map->asText()), 3000);
+        QVERIFY(window.context().commands->run(QStringLiteral("payments.export")));
+        QVERIFY(!window.findChild<QWidget*>(QStringLiteral("exportDialog")));
+        QCOMPARE(window.findChild<console::widgets::Notice*>(QStringLiteral("notice"))->text(),
+                 QStringLiteral("Cannot export: the cluster is not responding."));
         window.context().navigator->open(QStringLiteral("desk"));
         emit window.context().feed->secondPassed();
         tests::drainEvents();

@@ -284,7 +284,8 @@ void PaymentPages::succeed(Lane& lane, const PaymentSource& asked, const view::C
 void PaymentPages::fail(Lane& lane, const base::Error& error) {
     lane.busy = false;
     lane.failed = lane.due = true;
-    lane.notice = m_answered ? tr("The list is out of date. %1").arg(errorText(error)) : errorText(error);
+    const QString why = m_context.feed->outOfTouch() ? tr("The cluster is not responding.") : errorText(error);
+    lane.notice = m_answered ? tr("The list is out of date. %1").arg(why) : why;
     lane.rest.start(std::max(failed_rest_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
 }
 
