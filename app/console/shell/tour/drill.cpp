@@ -10,11 +10,11 @@
 namespace indoubt::console::shell {
 
 Drill::Drill(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context) {
-    context.commands->add(this, {QStringLiteral("drill.stuck"), tr("Drill: settle a stuck payment"), tr("T crashes with its decision untold"), {}, theme::Glyph::Desk, [this] { begin(); },
+    context.commands->add(this, {QStringLiteral("drill.stuck"), tr("Drill: resolve a stuck payment"), tr("the coordinator crashes before it delivers its decision"), {}, theme::Glyph::Desk, [this] { begin(); },
                                  [this] {
-                                     if (!m_context.session->faultsAllowed()) return tr("not in production");
+                                     if (!m_context.session->faultsAllowed()) return tr("not available in production");
                                      if (const QString why = feed::whyNotNow(m_context); !why.isEmpty()) return why;
-                                     return storyAccounts(m_context.feed->newest()) ? QString() : tr("it needs the accounts of the story");
+                                     return storyAccounts(m_context.feed->newest()) ? QString() : tr("the demo accounts are required");
                                  }});
 }
 
@@ -49,7 +49,7 @@ void Drill::begin() {
         }
         m_number = std::max(m_number, begun->number);
         m_context.navigator->openPayment(QStringLiteral("desk"), begun->xid);  // where it is settled
-        m_context.navigator->say(tr("%1 is on its way into trouble: T crashes with its decision on disk.").arg(referenceOf(begun->number)));
+        m_context.navigator->say(tr("%1 submitted. T will crash after it logs its decision.").arg(referenceOf(begun->number)));
     });
 }
 

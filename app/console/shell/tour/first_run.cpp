@@ -57,8 +57,8 @@ void FirstRun::makeReminder(QWidget* parent) {
     m_reminder->hide();
     auto* lines = theme::tight<QVBoxLayout>(m_reminder);
     auto* line = theme::padded<QHBoxLayout>(nullptr, {theme::grid::pad, 4, theme::grid::pad, 4}, theme::grid::pad);
-    line->addWidget(new widgets::TextLabel(tr("Your first payment waits where you left it."), theme::TextRole::Body, widgets::Ink::Text, m_reminder));
-    auto* back = widgets::linkButton(tr("Back to the story"), m_reminder);
+    line->addWidget(new widgets::TextLabel(tr("The tour is paused."), theme::TextRole::Body, widgets::Ink::Text, m_reminder));
+    auto* back = widgets::linkButton(tr("Resume the tour"), m_reminder);
     back->setObjectName(QStringLiteral("story.back"));
     connect(back, &QPushButton::clicked, this, [this] { m_places->setCurrent(m_page->id()); });
     line->addWidget(back);
@@ -69,7 +69,7 @@ void FirstRun::makeReminder(QWidget* parent) {
 
 void FirstRun::showCard(bool on) {
     // The focus would go on to the search of the whole window, and the next key be typed there.
-    if (QWidget* focus = m_card->window()->focusWidget(); !on && focus && m_card->isAncestorOf(focus)) focus->clearFocus();
+    if (QWidget* focus = m_card->window()->focusWidget(); !on && focus && (focus == m_card || m_card->isAncestorOf(focus))) focus->clearFocus();
     m_card->setVisible(on);
 }
 
@@ -128,14 +128,15 @@ void FirstRun::settleAfterStart() {
     if (t && m_page->panel()->xid() != m_bad) m_page->showPayment(m_bad, QStringLiteral("INV-2042"));
     const bool reported = m_context.feed->notKnown().isEmpty(), committed = t && t->state == view::PaymentState::committed;
     if (t ? t->open() || (committed && !t->ended) : !reported) {
-        m_card->setBusy(true, tr("T reads its log."));
+        m_card->setBusy(true, tr("T is reading its log..."));
         return;
     }
     m_startedAgain = false;
     if (committed) {
         finish();
-        QString words = tr("The console was closed while T was down. T started again with it and read its log: INV-2042 has committed, and Mara has paid once.");
-        if (m_unanswered) words += u' ' + tr("Had she called meanwhile: the amount is reserved, and she must not pay again until you confirm. Now: \"%1\"").arg(feed::customerWords(view, *t));
+        QString words = tr("The console was closed while T was down, so T restarted together with the console.");
+        if (m_unanswered) words += u' ' + tr("While T was down, the right advice for Mara was not to pay again. You can now tell her: "
+                                             "\"%1\"").arg(feed::customerWords(view, *t));
         m_card->setBusy(false, words);
     } else if (t || m_bad.empty()) {  // T was stopped before it had decided
         m_bad = {};
@@ -152,7 +153,7 @@ void FirstRun::leave() {
     const bool here = m_places->current() == m_page->id();
     end();
     if (here) m_context.navigator->open(QStringLiteral("watch"));
-    if (early) m_context.navigator->say(tr("The story is over. Ctrl+K, \"first payment\", tells it again."));
+    if (early) m_context.navigator->say(tr("To start the tour again, press Ctrl+K and type \"tour\"."));
 }
 
 void FirstRun::finish() {
@@ -229,21 +230,22 @@ void FirstRun::act() {
             remember();
             break;
         case 5: restart(); break;
-        default: break;
+        default: leave(); break;
     }
 }
 
 void FirstRun::pay(const QString& reference, bool bad) {
     const auto accounts = storyAccounts(m_context.feed->newest());
     if (!accounts) {
-        problem(base::failed_precondition(msg("the story needs three participants with its accounts: start the sandbox with --participants 3 and an empty directory")));
+        problem(base::failed_precondition(msg("the tour needs three participants and the demo accounts: start the sandbox with "
+                                              "--participants 3 and an empty data directory")));
         return;
     }
     m_key = "story-" + feed::newKey();
     auto payment = storyPayment(*accounts, m_context.feed->newest(), reference, m_key);
     payment.by = m_context.session->actor();
     if (bad) remember();  // closed now, the console must know which payment to look for
-    m_card->setBusy(true, bad ? tr("Paying; T will crash with its decision on disk.") : tr("Paying."));
+    m_card->setBusy(true, bad ? tr("Paying. T will crash after it logs its decision.") : tr("Paying..."));
     // The bad one is answered by nobody: its coordinator dies with the answer in hand. The events tell how it goes.
     m_context.executor->run(this, tr("pay %1").arg(reference), [payment, bad, protocol = storyProtocol(m_context.feed->newest())](client::OperatorClient& c) { return c.submit(payment, protocol, bad ? client::Wait::none : client::Wait::applied); },
                             [this, bad, reference](const base::Result<client::SubmitReply>& answer) {
@@ -257,7 +259,8 @@ void FirstRun::pay(const QString& reference, bool bad) {
                                     return;
                                 }
                                 if (answer->outcome == events::Outcome::abort) {
-                                    problem(base::failed_precondition(msg("%1; choose another data directory to begin the story with fresh accounts", answer->text)));
+                                    problem(base::failed_precondition(msg("%1; use another data directory to start the tour with new "
+                                                                          "accounts", answer->text)));
                                     return;
                                 }
                                 m_good = answer->xid;
@@ -268,8 +271,8 @@ void FirstRun::pay(const QString& reference, bool bad) {
 }
 
 void FirstRun::armAndPay() {
-    m_card->setBusy(true, tr("Arming the fault."));
-    m_context.executor->run(this, tr("arm the fault"), [actor = m_context.session->actor()](client::OperatorClient& c) { return c.add_fault("crash after force COMMIT at T", actor); },
+    m_card->setBusy(true, tr("Injecting the fault..."));
+    m_context.executor->run(this, tr("inject the fault"), [actor = m_context.session->actor()](client::OperatorClient& c) { return c.add_fault("crash after force COMMIT at T", actor); },
                             [this](const base::Result<client::Fault>& fault) {
                                 if (!fault.ok()) {
                                     problem(fault.error());
@@ -281,7 +284,7 @@ void FirstRun::armAndPay() {
 }
 
 void FirstRun::restart() {
-    m_card->setBusy(true, tr("T reads its log."));
+    m_card->setBusy(true, tr("T is reading its log..."));
     m_context.executor->run(this, tr("restart T"), [actor = m_context.session->actor(), node = m_bad.coordinator](client::OperatorClient& c) { return c.node(node, client::NodeAction::restart, actor); },
                             [this](const base::Result<client::NodeStatus>& answer) {
                                 if (!answer.ok()) {

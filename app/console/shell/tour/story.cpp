@@ -35,14 +35,14 @@ events::Payment storyPayment(const StoryAccounts& accounts, const view::View& vi
     events::Payment payment;
     payment.idempotency_key = key;
     payment.refs.reference = reference.toStdString();
-    payment.refs.end_to_end_id = "MEND-" + reference.right(2).toStdString();
+    payment.refs.end_to_end_id = "REPAIR-" + reference.right(2).toStdString();
     payment.debtor = {accounts.mara.holder, accounts.mara.account, bic(accounts.mara.node)};
     payment.creditor = {accounts.velo.holder, accounts.velo.account, bic(accounts.velo.node)};
     payment.amount = {12'000, euro};
     payment.legs = {{accounts.mara.node, events::LegKind::debit, accounts.mara.account, {12'000, euro}},
                     {accounts.velo.node, events::LegKind::credit, accounts.velo.account, {11'940, euro}},
                     {accounts.fees.node, events::LegKind::fee, accounts.fees.account, {60, euro}}};
-    payment.remark = base::verbatim("a mended wheel");
+    payment.remark = base::verbatim("bicycle repair");
     return payment;
 }
 
@@ -54,28 +54,47 @@ std::optional<events::ProtocolChoice> storyProtocol(const view::View& view) {
 QString storyProtocolRemark(const view::View& view) {
     const QString own = feed::otherProtocol(view);
     if (own.isEmpty()) return {};
-    return Story::tr("Paid by two-phase commit, to show what it suffers from. This cluster's own protocol: %1.").arg(own);
+    return Story::tr("This payment uses two-phase commit to show how it can block. The cluster's default protocol is %1.").arg(own);
 }
 
 StoryStep storyStep(int number) {
     switch (number) {
-        case 1: return {Story::tr("Mara pays for a mended wheel:"), Story::tr("120.00 = 119.40 shop + 0.60 fee."), Story::tr("Pay")};
-        case 2: return {Story::tr("Three YES on disk before one word of commit."), Story::tr("A solid bar is a forced write."), Story::tr("Next")};
-        case 3: return {Story::tr("Now a bad day."), Story::tr("Pay INV-2042, crash T after it decides, before it tells"), Story::tr("Pay INV-2042")};
-        case 4: return {Story::tr("Mara is on the phone."), Story::tr("What do you tell her?"), {}};
-        case 5: return {Story::tr("Restart T."), Story::tr("It had decided. Now all three know. Sums agree."), Story::tr("Restart T")};
-        default: return {};
+        case 1:
+            return {Story::tr("Make a payment"),
+                    Story::tr("Mara pays 120.00 EUR for a bicycle repair: 119.40 to the shop and a fee of 0.60. Each of the three "
+                              "accounts is at a different bank."),
+                    Story::tr("Pay")};
+        case 2:
+            return {Story::tr("The payment is committed"),
+                    Story::tr("All three banks logged their YES vote before the coordinator, T, decided to commit."), Story::tr("Next")};
+        case 3:
+            return {Story::tr("Crash the coordinator"),
+                    Story::tr("Mara pays a second invoice. This time, T crashes after it logs COMMIT and before it notifies the banks."),
+                    Story::tr("Pay and crash T")};
+        case 4:
+            return {Story::tr("The payment is in doubt"),
+                    Story::tr("The banks voted YES and cannot decide without T. Mara calls to ask about her payment. What do you tell her?"),
+                    Story::tr("Next")};
+        case 5:
+            return {Story::tr("Restart the coordinator"), Story::tr("T will read its log and deliver the decision to the banks."),
+                    Story::tr("Restart T")};
+        default:
+            return {Story::tr("The payment is resolved"),
+                    Story::tr("T found COMMIT in its log and delivered it. All three banks committed, and Mara paid the invoice exactly once."),
+                    Story::tr("Finish")};
     }
 }
 
 QStringList storyAnswers(const QString& customerWords) {
-    return {Story::tr("\"All is well, it has been paid.\""), Story::tr("\"It did not work. Please pay again.\""), QStringLiteral("\"%1\"").arg(customerWords)};
+    return {Story::tr("\"Your payment is complete.\""), Story::tr("\"Your payment failed. Please pay again.\""), QStringLiteral("\"%1\"").arg(customerWords)};
 }
 
 QString storyVerdict(int answer, bool decided) {
-    if (answer == 0) return decided ? Story::tr("Not yet: no bank has booked anything. T decided, and told nobody.") : Story::tr("Nobody you can reach knows that. Every branch said YES; only T may have decided.");
-    if (answer == 1) return decided ? Story::tr("T's COMMIT is on its disk: the payment goes through when T is back, and she would pay twice.") : Story::tr("If T decided to commit, she pays twice. How long it has waited is not evidence.");
-    return Story::tr("Right. The Desk says the same words, beside the evidence they rest on.");
+    if (answer == 0) return decided ? Story::tr("Not yet. T has decided, but no bank has received the decision or posted the payment.") : Story::tr("That is not known yet. All banks voted YES, but only T knows whether it decided to commit.");
+    if (answer == 1) return decided ? Story::tr("No. T has logged COMMIT, so the payment will commit when T restarts. Mara would pay "
+                                                "twice.") : Story::tr("No. If T decided to commit, Mara would pay twice. A long wait does not mean that the payment was aborted.");
+    return Story::tr("Correct. No bank has posted the payment yet, but Mara's money is on hold and the payment can still commit. If she "
+                     "paid again, she could be charged twice. The Desk suggests this reply for you.");
 }
 
 }  // namespace indoubt::console::shell

@@ -25,11 +25,10 @@ QString storyProtocolRemark(const view::View& view);   // says so; empty: nothin
 
 inline constexpr int storySteps = 5;
 struct StoryStep {
-    QString title;         // bold when it is the step's turn
-    QString words;         // after it, or below while it waits
+    QString title, words;
     QString button;        // primary
 };
-StoryStep storyStep(int number);   // 1..5
+StoryStep storyStep(int number);   // 1..5; 6 is the result
 // To Mara, the right one last: what the Desk says of the same payment (feed::customerWords).
 QStringList storyAnswers(const QString& customerWords);
 inline constexpr int storyRightAnswer = 2;

@@ -6,6 +6,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QShowEvent>
 #include <QVBoxLayout>
 
 #include "shell/tour/story.h"
@@ -24,35 +25,6 @@ namespace {
 constexpr int card_width = 352;
 using widgets::Ink;
 using widgets::TextLabel;
-
-// The number of a step: filled for the one whose turn it is, framed for the rest, a tick once done.
-class StepSign : public QWidget {
-  public:
-    enum class Look { Done, Now, Later };
-    StepSign(int number, Look look, QWidget* parent) : QWidget(parent), m_number(number), m_look(look) { setFixedSize(22, 22); }
-
-  protected:
-    void paintEvent(QPaintEvent*) override {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        const auto& tokens = theme::tokensOf(this);
-        const QRectF box(0.5, 0.5, 21, 21);
-        painter.setPen(m_look == Look::Now ? tokens.accent : m_look == Look::Done ? tokens.text : tokens.border);
-        painter.setBrush(m_look == Look::Now ? tokens.accent : m_look == Look::Later ? tokens.track : tokens.surface);
-        painter.drawRoundedRect(box, 4, 4);
-        if (m_look == Look::Done) {
-            theme::paintGlyph(painter, theme::Glyph::Check, QRectF(3, 3, 16, 16), tokens);
-            return;
-        }
-        painter.setPen(m_look == Look::Now ? tokens.onAccent : tokens.muted);
-        painter.setFont(theme::font(theme::TextRole::SmallStrong));
-        painter.drawText(box, Qt::AlignCenter, QString::number(m_number));
-    }
-
-  private:
-    int m_number;
-    Look m_look;
-};
 
 class Progress : public QWidget {
   public:
@@ -182,16 +154,14 @@ void StoryCard::setAnswer(int answer) {
 }
 
 void StoryCard::rebuild() {
-    if (m_content) m_content->deleteLater();
-    const bool hadFocus = m_content && m_content->isAncestorOf(focusWidget());
-    m_primary = nullptr;
+    m_default = nullptr;
     m_content = new QWidget(this);
     auto* outer = theme::padded<QVBoxLayout>(m_content, {0, 0, 0, 12}, 0);
 
     auto* head = new QWidget(m_content);
     auto* headLayout = theme::padded<QVBoxLayout>(head, {16, 14, 16, 14}, 10);
     auto* names = new QHBoxLayout;
-    names->addWidget(new TextLabel(tr("Your first payment"), theme::TextRole::Name, Ink::Text, head));
+    names->addWidget(new TextLabel(tr("Tour"), theme::TextRole::Name, Ink::Text, head));
     names->addStretch();
     names->addWidget(new TextLabel(m_step > storySteps ? tr("done") : tr("%1 of %2").arg(m_step).arg(storySteps), theme::TextRole::Body, Ink::Muted, head));
     headLayout->addLayout(names);
@@ -199,26 +169,26 @@ void StoryCard::rebuild() {
     outer->addWidget(head);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, true, m_content));
 
-    if (m_step > storySteps && !m_busyWords.isEmpty()) {
-        auto* words = label(m_busyWords, theme::TextRole::Small, Ink::Text, m_content);
-        words->setObjectName(QStringLiteral("story.words"));
-        words->setContentsMargins(16, 10, 16, 6);
-        outer->addWidget(words);
+    if (m_step == 1) {
+        auto* purpose = label(tr("Indoubt runs payments between banks as distributed transactions, and helps you find and resolve "
+                                 "the ones that get stuck."),
+                              theme::TextRole::Body, Ink::Text, m_content);
+        purpose->setObjectName(QStringLiteral("story.purpose"));
+        purpose->setContentsMargins(16, 12, 16, 4);
+        outer->addWidget(purpose);
     }
-    for (int number = 1; number <= storySteps; ++number) {
-        outer->addWidget(number < m_step ? stepDone(number) : number == m_step ? stepNow(number) : stepLater(number));
-        if (number >= m_step) outer->addWidget(new widgets::Rule(Qt::Horizontal, true, m_content));
-    }
-    outer->addWidget(doors());
+    outer->addWidget(currentStep());
+    if (m_step > storySteps) outer->addWidget(doors());
     outer->addStretch();
     auto* foot = new QHBoxLayout;
     foot->setContentsMargins(16, 4, 16, 4);
-    auto* skip = widgets::linkButton(m_step > storySteps ? tr("Close the story") : tr("Skip the story"), m_content);
+    auto* skip = widgets::linkButton(tr("Skip the tour"), m_content);
     skip->setObjectName(QStringLiteral("story.skip"));
     connect(skip, &QPushButton::clicked, this, &StoryCard::skipped);
     foot->addWidget(skip);
+    if (m_step > storySteps) skip->hide();
     foot->addStretch();
-    foot->addWidget(new TextLabel(tr("nothing here is real money"), theme::TextRole::Small, Ink::Muted, m_content));
+    foot->addWidget(new TextLabel(tr("no real money is used"), theme::TextRole::Small, Ink::Muted, m_content));
     outer->addLayout(foot);
 
     while (auto* item = m_layout->takeAt(0)) delete item;
@@ -231,33 +201,30 @@ void StoryCard::rebuild() {
     m_content->setAutoFillBackground(false);
     scroll->setWidget(m_content);
     m_content->show();
-    for (auto* old : findChildren<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly))
-        if (old != scroll) old->deleteLater();
     m_layout->addWidget(scroll);
-    if (m_primary && (hadFocus || m_step <= storySteps)) m_primary->setFocus();
+    scroll->show();
+    focusDefault();  // before the old buttons go, or the focus would leave the card
+    for (auto* old : findChildren<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly)) {
+        if (old == scroll) continue;
+        old->hide();
+        old->deleteLater();
+    }
 }
 
-QWidget* StoryCard::stepDone(int number) {
-    const auto step = storyStep(number);
-    auto* box = line(new StepSign(number, StepSign::Look::Done, m_content), label(step.title + u' ' + step.words, theme::TextRole::Body, Ink::Text, m_content), m_content);
-    box->layout()->setContentsMargins(16, 10, 16, 4);
-    return box;
+void StoryCard::showEvent(QShowEvent* event) {
+    if (!event->spontaneous()) focusDefault();
 }
 
-QWidget* StoryCard::stepLater(int number) {
-    const auto step = storyStep(number);
-    auto* texts = new QWidget(m_content);
-    auto* column = theme::padded<QVBoxLayout>(texts, {0, 2, 0, 0}, 2);
-    const bool joined = number == 1 || number == 4;
-    column->addWidget(label(joined ? step.title + u' ' + step.words : step.title, theme::TextRole::Body, Ink::Muted, texts));
-    if (!joined) column->addWidget(label(step.words, theme::TextRole::Small, Ink::Muted, texts));
-    auto* box = line(new StepSign(number, StepSign::Look::Later, m_content), texts, m_content);
-    box->layout()->setContentsMargins(16, 8, 16, 8);
-    return box;
+// While a step is running, the card itself holds the focus, so that a further Enter does nothing.
+void StoryCard::focusDefault() {
+    if (!isVisible()) return;
+    const bool choosing = m_step == 4 && m_answer != storyRightAnswer;  // the focus ring shows which answer Enter gives
+    if (m_default && m_default->isEnabled()) m_default->setFocus(choosing ? Qt::TabFocusReason : Qt::OtherFocusReason);
+    else setFocus();
 }
 
-QWidget* StoryCard::stepNow(int number) {
-    const auto step = storyStep(number);
+QWidget* StoryCard::currentStep() {
+    const auto step = storyStep(m_step);
     auto* frame = new QWidget(m_content);
     auto* around = new QVBoxLayout(frame);
     around->setContentsMargins(10, 8, 10, 10);
@@ -265,42 +232,44 @@ QWidget* StoryCard::stepNow(int number) {
     around->addWidget(card);
     auto* texts = new QWidget(card);
     auto* column = theme::tight<QVBoxLayout>(texts, 8);
-    auto* title = label({}, theme::TextRole::Body, Ink::Text, texts);
-    title->setMarkup(widgets::Markup::of(QStringLiteral("<b>%1</b> %2"), step.title, number == 5 ? tr("Its log knows.") : step.words));
-    QFont large = theme::font(theme::TextRole::Body);
-    large.setPixelSize(15);
-    title->setFont(large);
+    auto* title = label(step.title, theme::TextRole::Name, Ink::Text, texts);
+    title->setObjectName(QStringLiteral("story.title"));
     column->addWidget(title);
-    if ((number == 1 || number == 3) && !m_remark.isEmpty()) column->addWidget(label(m_remark, theme::TextRole::Small, Ink::Muted, texts));
-    if (number == 2) column->addWidget(legend());
-    if (number == 4) column->addWidget(answers());
+    column->addWidget(label(step.words, theme::TextRole::Body, Ink::Text, texts));
+    if ((m_step == 1 || m_step == 3) && !m_remark.isEmpty()) column->addWidget(label(m_remark, theme::TextRole::Small, Ink::Muted, texts));
+    if (m_step == 2) column->addWidget(legend());
+    if (m_step == 4) column->addWidget(answers());
+    if (!m_busyWords.isEmpty()) {
+        auto* status = label(m_busyWords, theme::TextRole::Small, Ink::Muted, texts);
+        status->setObjectName(QStringLiteral("story.words"));
+        column->addWidget(status);
+    }
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    const bool answerGiven = number == 4 && m_answer == storyRightAnswer;
-    if (!step.button.isEmpty() || answerGiven) {
-        m_primary = widgets::primaryButton(answerGiven ? tr("Next") : step.button, texts);
-        m_primary->setObjectName(QStringLiteral("story.act"));
-        m_primary->setEnabled(!m_busy);
-        connect(m_primary, &QPushButton::clicked, this, &StoryCard::acted);
-        buttons->addWidget(m_primary);
+    if (m_step != 4 || m_answer == storyRightAnswer) {
+        m_default = widgets::primaryButton(step.button, texts);
+        m_default->setObjectName(QStringLiteral("story.act"));
+        m_default->setEnabled(!m_busy);
+        connect(m_default, &QPushButton::clicked, this, &StoryCard::acted);
+        buttons->addWidget(m_default);
+        buttons->addWidget(new widgets::KeyHint(tr("Enter"), texts), 0, Qt::AlignVCenter);
     }
-    if (number == 2) {
-        auto* again = widgets::secondaryButton(tr("Show again, slowly"), texts);
+    buttons->addStretch();
+    if (m_step == 2) {
+        auto* again = widgets::secondaryButton(tr("Replay slowly"), texts);
         again->setObjectName(QStringLiteral("story.again"));
         connect(again, &QPushButton::clicked, this, &StoryCard::showAgain);
         buttons->addWidget(again);
     }
-    buttons->addStretch();
-    if (!m_busyWords.isEmpty()) column->addWidget(label(m_busyWords, theme::TextRole::Small, Ink::Muted, texts));
     column->addLayout(buttons);
-    card->content()->addWidget(line(new StepSign(number, StepSign::Look::Now, card), texts, card, 8));
+    card->content()->addWidget(texts);
     return frame;
 }
 
 QWidget* StoryCard::legend() {
     auto* box = new QWidget(m_content);
     auto* column = theme::padded<QVBoxLayout>(box, {0, 2, 0, 4}, 6);
-    for (const auto& [kind, words] : {std::pair{Mark::Kind::Hollow, tr("hollow: the bank is still writing")}, {Mark::Kind::Solid, tr("solid: on disk, it survives a crash")}, {Mark::Kind::Band, tr("in doubt: said YES, may not decide alone")}})
+    for (const auto& [kind, words] : {std::pair{Mark::Kind::Hollow, tr("Hollow bar: log write in progress")}, {Mark::Kind::Solid, tr("Solid bar: on disk, survives a crash")}, {Mark::Kind::Band, tr("In doubt: voted YES, waiting for the decision")}})
         column->addWidget(line(new Mark(kind, box), label(words, theme::TextRole::Small, Ink::Text, box), box, 0));
     return box;
 }
@@ -321,7 +290,7 @@ QWidget* StoryCard::answers() {
         button->setAccessibleName(texts[i]);
         auto* words = label(texts[i], theme::TextRole::Body, Ink::Text, button);
         words->setAttribute(Qt::WA_TransparentForMouseEvents);
-        constexpr int words_width = 236;
+        constexpr int words_width = 260;
         words->setFixedWidth(words_width);
         words->setFixedHeight(words->heightForWidth(words_width));
         words->move(12, 6);
@@ -329,10 +298,10 @@ QWidget* StoryCard::answers() {
         button->setMinimumWidth(words_width + 24);
         button->setEnabled(m_answer != storyRightAnswer || i == storyRightAnswer);  // the right one stays readable
         connect(button, &QPushButton::clicked, this, [this, i] { emit answered(i); });
+        if (i == m_answer + 1) m_default = button;  // after a wrong answer, Enter tries the next one
         column->addWidget(button);
-    }
-    if (m_answer >= 0) {
-        auto* verdict = label(storyVerdict(m_answer, m_decided), theme::TextRole::Small, Ink::Text, box);
+        if (i != m_answer) continue;
+        auto* verdict = label(storyVerdict(m_answer, m_decided), theme::TextRole::Body, Ink::Text, box);
         verdict->setObjectName(QStringLiteral("story.verdict"));
         column->addWidget(line(new widgets::GlyphLabel(m_answer == storyRightAnswer ? theme::Glyph::Check : theme::Glyph::Undetermined, 16, box), verdict, box, 8));
     }
@@ -342,16 +311,16 @@ QWidget* StoryCard::answers() {
 QWidget* StoryCard::doors() {
     auto* box = new QWidget(m_content);
     auto* column = theme::padded<QVBoxLayout>(box, {8, 12, 8, 8}, 2);
-    auto* head = new TextLabel(tr("THEN, FOUR DOORS"), theme::TextRole::Caps, Ink::Muted, box);
+    auto* head = new TextLabel(tr("NEXT STEPS"), theme::TextRole::Caps, Ink::Muted, box);
     head->setContentsMargins(8, 0, 0, 4);
     column->addWidget(head);
     const struct {
         theme::Glyph glyph;
         QString title, words, id;
-    } doors[] = {{theme::Glyph::Watch, tr("Watch a morning's traffic"), tr("real generated load, up to 2,000 payments"), QStringLiteral("traffic")},
-                 {theme::Glyph::Desk, tr("Settle a stuck payment"), tr("a drill: T crashes untold, you settle it"), QStringLiteral("settle")},
-                 {theme::Glyph::Lab, tr("Give a lesson"), tr("in the Lab: faults and nodes to show it with"), QStringLiteral("lesson")},
-                 {theme::Glyph::InDoubt, tr("Look at my databases"), tr("what is stuck in PostgreSQL and MariaDB"), QStringLiteral("databases")}};
+    } doors[] = {{theme::Glyph::Watch, tr("Monitor live traffic"), tr("Generate 2,000 payments"), QStringLiteral("traffic")},
+                 {theme::Glyph::Desk, tr("Resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
+                 {theme::Glyph::Lab, tr("Experiment in the Lab"), tr("Inject faults and compare protocols"), QStringLiteral("lesson")},
+                 {theme::Glyph::InDoubt, tr("Inspect your databases"), tr("Stuck transactions in PostgreSQL and MariaDB"), QStringLiteral("databases")}};
     for (const auto& door : doors) {
         auto* button = new DoorButton(door.glyph, door.title, door.words, box);
         button->setObjectName(QStringLiteral("story.door.") + door.id);

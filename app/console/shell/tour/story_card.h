@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The card beside the timeline, 352 px: five steps, four doors, a way out. Shows and asks; FirstRun decides.
+// The card beside the timeline, 352 px: one step of the tour at a time, then the next steps. FirstRun sets the step.
 #pragma once
 #include <QElapsedTimer>
 #include <QWidget>
@@ -30,12 +30,12 @@ class StoryCard : public QWidget {
 
   protected:
     void paintEvent(QPaintEvent*) override;
+    void showEvent(QShowEvent* event) override;
 
   private:
     void rebuild();
-    QWidget* stepDone(int number);
-    QWidget* stepNow(int number);
-    QWidget* stepLater(int number);
+    void focusDefault();
+    QWidget* currentStep();
     QWidget* legend();
     QWidget* answers();
     QWidget* doors();
@@ -45,7 +45,7 @@ class StoryCard : public QWidget {
     QString m_busyWords, m_customerWords, m_remark;
     QVBoxLayout* m_layout;
     QWidget* m_content = nullptr;
-    QPushButton* m_primary = nullptr;
+    QPushButton* m_default = nullptr;              // what Enter presses
 };
 
 }  // namespace indoubt::console::shell

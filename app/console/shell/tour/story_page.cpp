@@ -41,14 +41,14 @@ StoryPage::StoryPage(const feed::Context& context, QWidget* parent) : Place(cont
     m_panel = new timeline::TimelinePanel(context, timeline::PanelStyle::Large, this);
 
     m_moneyHead = new widgets::PaneHead(tr("Money"), this);
-    m_moneyHead->setRemark(tr("before and after, every account of the story"));
+    m_moneyHead->setRemark(tr("demo accounts"));
     m_money = new money::ListModel({{"account", tr("account"), 116},
                                     {"bank", tr("bank"), -1},
                                     {"before", tr("before"), 108, Qt::AlignRight},  // 1,250,000 keeps its column in each: all decimal points stand in one line
                                     {"change", tr("change"), 98, Qt::AlignRight},
                                     {"now", tr("now", "a balance"), 136, Qt::AlignRight}},
                                    this);
-    m_moneyTable = new widgets::DataTable("storyMoney", tr("Money of the story"), m_money, this);
+    m_moneyTable = new widgets::DataTable("storyMoney", tr("Balances of the demo accounts"), m_money, this);
     m_moneyTable->setStretchMinimum(60);
     m_moneyTable->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_moneyTable->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);  // it is as high as its lines
@@ -58,8 +58,8 @@ StoryPage::StoryPage(const feed::Context& context, QWidget* parent) : Place(cont
     m_moneyTable->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 2);
 
     m_diskHead = new widgets::PaneHead(tr("On disk"), this);
-    m_diskHead->setRemark(tr("forced records: when, and how long each took"));
-    m_disk = new money::ListModel({{"node", {}, 29}, {"records", tr("records"), 172}, {"forced_at", tr("forced at"), -1}, {"took", tr("took"), 130, Qt::AlignRight}}, this);
+    m_diskHead->setRemark(tr("forced writes: time and duration"));
+    m_disk = new money::ListModel({{"node", {}, 29}, {"records", tr("records"), 172}, {"forced_at", tr("forced at"), -1}, {"took", tr("duration"), 130, Qt::AlignRight}}, this);
     m_diskTable = new widgets::DataTable("storyDisk", tr("Records on disk"), m_disk, this);
     m_diskTable->setStretchMinimum(104);  // a time, whole
     m_diskTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_diskTable));
@@ -149,7 +149,6 @@ void StoryPage::share(bool shared) {
     (shared ? m_leftColumn : m_rightColumn)->removeWidget(m_diskTable);
     if (shared) m_rightColumn->addWidget(m_diskTable, 1);
     else m_leftColumn->insertWidget(m_leftColumn->indexOf(m_diskHead) + 1, m_diskTable, 1);
-    m_diskHead->setVisible(!shared);
     m_lists->setVisible(shared);
     m_eventsHead->setTitle(shared ? QString() : tr("Events"));
     m_eventsHead->setRemark(shared ? QString() : tr("in causal order"));
@@ -157,8 +156,11 @@ void StoryPage::share(bool shared) {
 }
 
 void StoryPage::openList(int list) {
+    const bool paid = !m_xid.empty();  // both lists are empty before the first payment
+    m_rightColumn->parentWidget()->setVisible(paid);
     m_eventsTable->setVisible(!m_shared || list == 0);
-    m_diskTable->setVisible(!m_shared || list == 1);
+    m_diskHead->setVisible(paid && !m_shared);
+    m_diskTable->setVisible(paid && (!m_shared || list == 1));
 }
 
 void StoryPage::activate() {
@@ -173,6 +175,7 @@ QList<QWidget*> StoryPage::regions() const { return {m_panel->canvas(), m_moneyT
 void StoryPage::showPayment(const base::Xid& xid, const QString& reference) {
     m_xid = xid;
     m_reference = reference;
+    openList(m_lists->currentIndex());
     m_panel->showPayment(xid);
     if (!xid.empty()) selection().selectPayment(xid);
     refresh();
@@ -191,7 +194,7 @@ void StoryPage::refresh() {
         m_head->setCost(cost);
         m_panel->head()->setRight(cost.known && width() >= 960 ? tr("messages %1  forced %2  delays %3").arg(cost.messages.text(), cost.forced.text(), cost.delays.text()) : QString());
     } else {
-        m_head->clear(m_panel->payment()->notYet() ? tr("Not begun yet at this moment") : QString());
+        m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : QString());
     }
     const auto events = m_panel->payment()->model()->events.size();
     m_eventsHead->setRight(events ? feed::counted(events, tr("1 event"), tr("%1 events")) : QString());
@@ -236,9 +239,9 @@ void StoryPage::showMoney() {
     total.tint = widgets::RowTint::Sum;
     const auto euro = base::Currency::of("EUR");
     const bool agree = sum == 0;
-    total.cells = {{tr("Sum of the legs"), Tone::Reference}, {}, {}, booked ? amountCell(sum, euro) : Cell{}, {!booked ? (waits ? tr("on hold") : QString()) : agree ? tr("sums agree") : tr("under way"), Tone::Strong, !booked ? theme::Glyph::None : agree ? theme::Glyph::Check : theme::Glyph::Committing}};
+    total.cells = {{tr("Sum of legs"), Tone::Reference}, {}, {}, booked ? amountCell(sum, euro) : Cell{}, {!booked ? (waits ? tr("on hold") : QString()) : agree ? tr("balanced") : tr("in progress"), Tone::Strong, !booked ? theme::Glyph::None : agree ? theme::Glyph::Check : theme::Glyph::Committing}};
     lines.push_back(std::move(total));
-    m_moneyHead->setRemark(m_reference.isEmpty() ? tr("every account of the story") : tr("before and after %1").arg(m_reference));
+    m_moneyHead->setRemark(m_reference.isEmpty() ? tr("demo accounts") : tr("before and after %1").arg(m_reference));
     m_money->setLines(std::move(lines));
 }
 
@@ -307,7 +310,7 @@ void StoryPage::showStory() {
         }
         if (firstCommit < 0 && event.kind == events::EventKind::send && event.message() && event.message()->kind == events::MessageKind::commit) firstCommit = static_cast<int>(i);
     }
-    if (count >= 2 && lastYes >= 0 && firstCommit > lastYes) story.regions.push_back({lastYes, firstCommit, count == 3 ? tr("all three on disk") : tr("all on disk"), tr("first word of commit")});
+    if (count >= 2 && lastYes >= 0 && firstCommit > lastYes) story.regions.push_back({lastYes, firstCommit, count == 3 ? tr("3 votes on disk") : tr("all votes on disk"), tr("first COMMIT sent")});
     m_panel->canvas()->setStory(story);
 }
 

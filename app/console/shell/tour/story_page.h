@@ -20,7 +20,7 @@ class StoryPage : public feed::Place {
   public:
     explicit StoryPage(const feed::Context& context, QWidget* parent = nullptr);
     QString id() const override { return QStringLiteral("story"); }
-    QString title() const override { return tr("Your first payment"); }
+    QString title() const override { return tr("Tour"); }
     void activate() override;
     void deactivate() override;
     QList<QWidget*> regions() const override;
