@@ -21,28 +21,28 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
     connect(&m_many, &feed::ManyOrders::finished, this, &ClusterCommands::sayOrdered);
     connect(context.navigator, &feed::Navigator::remedyRequested, this, &ClusterCommands::remedy);
     auto* commands = context.commands;
-    commands->add(this, {QStringLiteral("fault.clear"), tr("Heal all: take away every fault"), tr("held messages go on"), QStringLiteral("Ctrl+Shift+H"), theme::Glyph::FaultTag,
+    commands->add(this, {QStringLiteral("fault.clear"), tr("Remove all faults"), tr("also releases held messages"), QStringLiteral("Ctrl+Shift+H"), theme::Glyph::FaultTag,
                          [this] {
-                             m_context.executor->run(this, tr("heal all"), [actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(std::nullopt, actor); },
+                             m_context.executor->run(this, tr("remove all faults"), [actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(std::nullopt, actor); },
                                                      [this](const base::Result<std::size_t>& answer) {
                                                          if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
-                                                         else m_context.navigator->say(*answer == 0 ? tr("There was no fault.") : feed::counted(*answer, tr("1 fault taken away."), tr("%1 faults taken away.")));
+                                                         else m_context.navigator->say(*answer == 0 ? tr("No faults to remove.") : feed::counted(*answer, tr("1 fault removed."), tr("%1 faults removed.")));
                                                      });
                          },
                          [this] { return past(); }});
-    commands->add(this, {QStringLiteral("cause.retry"), tr("Ask again: everything that is stuck"), tr("forces nothing"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return past(); }});
-    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver again: every decision that somebody waits for"), tr("forces nothing"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return past(); }});
+    commands->add(this, {QStringLiteral("cause.retry"), tr("Retry all stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return past(); }});
+    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all pending decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return past(); }});
     const auto selected = [this] {
         if (const QString several = desk::whyNotOne(m_context); !several.isEmpty()) return several;
         return m_context.selection->xid().empty() ? tr("no payment is selected") : past();
     };
-    commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator again for the selected payment"), {}, {}, theme::Glyph::Send,
+    commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator about the selected payment"), {}, {}, theme::Glyph::Send,
                          [this] { order(m_context.selection->xid(), client::Action::retry, qs(feed::reason::asked_in_console)); }, selected});
-    commands->add(this, {QStringLiteral("payment.abort"), tr("Abort the selected payment at the coordinator"), tr("safe while it collects votes"), {}, theme::Glyph::Aborting,
+    commands->add(this, {QStringLiteral("payment.abort"), tr("Abort the selected payment at the coordinator"), tr("safe while votes are being collected"), {}, theme::Glyph::Aborting,
                          [this] { confirmAbort(m_context.selection->xid()); },
                          [this, selected] {
                              const auto t = m_context.feed->view().find(m_context.selection->xid());
-                             return t && !t->open() ? tr("it is %1").arg(feed::stateWord(*t)) : selected();
+                             return t && !t->open() ? tr("its state is %1").arg(feed::stateWord(*t)) : selected();
                          }});
 }
 
@@ -74,13 +74,13 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
                                        }});
     };
     using view::NodeState;
-    const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("not in production"); };
-    add("crash", tr("Crash %1"), theme::Glyph::Crash, NodeAction::crash, tr("%1 has crashed: what it had not synced is gone."),
-        [=, this] { return !sandbox().isEmpty() ? sandbox() : state() == NodeState::down ? tr("it is down") : QString(); });
-    add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 is back and has read its log."), [=] { return state() == NodeState::up ? tr("it is up") : QString(); });
+    const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("not available in production"); };
+    add("crash", tr("Crash %1"), theme::Glyph::Crash, NodeAction::crash, tr("%1 crashed. Writes that were not on disk are lost."),
+        [=, this] { return !sandbox().isEmpty() ? sandbox() : state() == NodeState::down ? tr("the node is down") : QString(); });
+    add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 restarted and recovered from its log."), [=] { return state() == NodeState::up ? tr("the node is running") : QString(); });
     add("pause", tr("Suspend %1"), theme::Glyph::Suspended, NodeAction::pause, tr("%1 is suspended."),
-        [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("it is not up") : QString(); });
-    add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 goes on."), [=] { return state() != NodeState::suspended ? tr("it is not suspended") : QString(); });
+        [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("the node is not running") : QString(); });
+    add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 resumed."), [=] { return state() != NodeState::suspended ? tr("the node is not suspended") : QString(); });
 }
 
 void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QString& done) {
@@ -119,13 +119,13 @@ void ClusterCommands::order(const base::Xid& xid, client::Action action, const Q
 void ClusterCommands::remedy(const QString& command, const QString& cause) {
     const bool asks = command == QLatin1String("cause.retry");
     if (!asks && command != QLatin1String("cause.deliver")) return m_context.navigator->run(command);
-    if (const QString why = past(); !why.isEmpty()) return m_context.navigator->say(tr("Not now: %1.").arg(why), true);
+    if (const QString why = past(); !why.isEmpty()) return m_context.navigator->say(tr("Not available: %1.").arg(why), true);
     orderStuck(asks ? client::Action::retry : client::Action::deliver, cause);
 }
 
 void ClusterCommands::orderStuck(client::Action action, const QString& ofCause) {
     const auto busy = [this] {
-        if (m_many.running()) m_context.navigator->say(tr("Still at it: %1 of %2 payments.").arg(feed::countText(m_many.over()), feed::countText(m_many.all())));
+        if (m_many.running()) m_context.navigator->say(tr("In progress: %1 of %2 payments.").arg(feed::countText(m_many.over()), feed::countText(m_many.all())));
         return m_many.running();
     };
     if (busy()) return;
@@ -138,7 +138,7 @@ void ClusterCommands::orderStuck(client::Action action, const QString& ofCause) 
     }
     if (stuck.empty()) {
         const QString notKnown = m_context.feed->notKnown();
-        m_context.navigator->say(notKnown.isEmpty() ? (ofCause.isEmpty() ? tr("Nothing is stuck.") : tr("Nothing waits for it any more.")) : notKnown, !notKnown.isEmpty());
+        m_context.navigator->say(notKnown.isEmpty() ? (ofCause.isEmpty() ? tr("Nothing is stuck.") : tr("No payments are affected any more.")) : notKnown, !notKnown.isEmpty());
         return;
     }
     const batch::Wanted wanted{action, m_context.session->actor()};
@@ -147,7 +147,7 @@ void ClusterCommands::orderStuck(client::Action action, const QString& ofCause) 
                                        if (busy()) return;  // asked for twice at once
                                        m_ordered = *wanted.order;
                                        const bool asks = m_ordered == client::Action::retry;
-                                       m_many.start(asks ? tr("ask again") : tr("deliver again"), wanted, summary.groups(),
+                                       m_many.start(asks ? tr("retry") : tr("deliver decisions"), wanted, summary.groups(),
                                                     {wanted.actor, asks ? feed::reason::asked_for_all : feed::reason::passed_on, {}, feed::newKey()});
                                    });
 }
@@ -162,11 +162,11 @@ void ClusterCommands::sayOrdered() {
     }
     const bool asks = m_ordered == client::Action::retry;
     if (left.payments > 0)
-        m_context.navigator->say((asks ? tr("Asked for %1; %2 not possible: %3") : tr("Delivered for %1; %2 not possible: %3")).arg(feed::countText(done), feed::countText(left.payments), left.why()), true);
+        m_context.navigator->say((asks ? tr("Retried %1; %2 not possible: %3") : tr("Delivered %1; %2 not possible: %3")).arg(feed::countText(done), feed::countText(left.payments), left.why()), true);
     else if (asks)
-        m_context.navigator->say(feed::counted(done, tr("Asked again for 1 payment."), tr("Asked again for %1 payments.")));
+        m_context.navigator->say(feed::counted(done, tr("Retried 1 payment."), tr("Retried %1 payments.")));
     else
-        m_context.navigator->say(feed::counted(done, tr("Delivered for 1 payment."), tr("Delivered for %1 payments.")));
+        m_context.navigator->say(feed::counted(done, tr("Delivered the decision for 1 payment."), tr("Delivered the decisions for %1 payments.")));
 }
 
 }  // namespace indoubt::console::shell

@@ -14,19 +14,21 @@ namespace indoubt::console::shell {
 
 FileImport::FileImport(imports::FileRun& file, const ClusterConnection& cluster, Workspace& workspace)
     : QObject(&workspace), m_file(file), m_workspace(workspace) {
-    auto* drop = new FileDrop([&cluster] { return cluster.live() && !cluster.closing() ? QString() : tr("no cluster"); }, this);
+    auto* drop = new FileDrop([&cluster] { return cluster.live() && !cluster.closing() ? QString() : tr("not connected"); }, this);
     connect(drop, &FileDrop::dropped, &file, &imports::FileRun::open);
     connect(&file, &imports::FileRun::opened, this, [&file, &workspace] {
         workspace.openPlace(QStringLiteral("watch"));
         if (file.busy())
-            workspace.notice()->say(tr("%1 is being paid; what you have opened waits until then.").arg(file.name()), theme::Glyph::Clock);
+            workspace.notice()->say(tr("%1 is being imported. The new file will open when it finishes.").arg(file.name()),
+                                    theme::Glyph::Clock);
     });
     connect(&file, &imports::FileRun::finished, this, [&file, &workspace] {
         if (workspace.showsFile() && workspace.watchPlace()->isVisible()) return;
         const auto paid = in(file.totals(), imports::Standing::Paid).payments + in(file.totals(), imports::Standing::Kept).payments;
         const auto all = file.file()->orders.size();
-        workspace.notice()->offer(tr("%1 is done: %2 of %3 taken.").arg(file.name(), feed::countText(paid), feed::countText(all)),
-                                  theme::Glyph::Check, tr("Show it"), [&workspace] { workspace.showFile(); });
+        workspace.notice()->offer(
+            tr("Import of %1 finished: %2 of %3 accepted.").arg(file.name(), feed::countText(paid), feed::countText(all)),
+            theme::Glyph::Check, tr("Show"), [&workspace] { workspace.showFile(); });
     });
 }
 

@@ -32,11 +32,12 @@ void without_a_screen(QtMsgType type, const QMessageLogContext&, const QString& 
     if (type != QtFatalMsg) return;
     const QByteArray display = qgetenv("WAYLAND_DISPLAY").isEmpty() ? qgetenv("DISPLAY") : qgetenv("WAYLAND_DISPLAY");
     if (qEnvironmentVariableIsSet("QT_QPA_PLATFORM"))
-        std::fprintf(stderr, "indoubt: no window can be opened with QT_QPA_PLATFORM=%s: %s\n", qgetenv("QT_QPA_PLATFORM").constData(), text.section(QLatin1Char('\n'), 0, 0).toUtf8().constData());
+        std::fprintf(stderr, "indoubt: cannot open a window with QT_QPA_PLATFORM=%s: %s\n", qgetenv("QT_QPA_PLATFORM").constData(), text.section(QLatin1Char('\n'), 0, 0).toUtf8().constData());
     else if (display.isEmpty())
-        std::fprintf(stderr, "indoubt: there is no display here (DISPLAY and WAYLAND_DISPLAY are not set). Without one: indoubtd, a cluster, and indoubtctl, the same in a terminal.\n");
+        std::fprintf(stderr, "indoubt: no display (DISPLAY and WAYLAND_DISPLAY are not set). To work without one, run indoubtd and use "
+                             "indoubtctl.\n");
     else
-        std::fprintf(stderr, "indoubt: the display %s cannot be reached. Without one: indoubtd, a cluster, and indoubtctl, the same in a terminal.\n", display.constData());
+        std::fprintf(stderr, "indoubt: cannot connect to display %s. To work without one, run indoubtd and use indoubtctl.\n", display.constData());
     std::_Exit(2);
 }
 

@@ -113,7 +113,7 @@ void MainWindow::restartCluster() {
 
 // The change waits until the menu or palette that asked for it has returned, because it deletes them.
 void MainWindow::chooseLanguage(Language language) {
-    if (m_parts->executor.ordersToGo() > 0) return m_parts->navigator.say(tr("Not now: payments are getting their orders, and would go without."), true);
+    if (m_parts->executor.ordersToGo() > 0) return m_parts->navigator.say(tr("Cannot change the language while a bulk action is running."), true);
     rememberLanguage(language);
     if (QThread::currentThread()->loopLevel() > 1) QTimer::singleShot(10, this, [this, language] { chooseLanguage(language); });
     else QTimer::singleShot(0, this, [this, language] { speak(language); });

@@ -103,7 +103,7 @@ QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
         if (items.size() < shown_most) items << itemOf(*t);
     if (!m_found.notice().isEmpty()) say(m_found.notice());
     else if (!m_found.answered()) say(Palette::tr("Searching..."));
-    else if (m_found.size() > shown_most) say(Palette::tr("More than %1; type on to narrow them").arg(shown_most));
+    else if (m_found.size() > shown_most) say(Palette::tr("More than %1 results. Keep typing to narrow the search").arg(shown_most));
     return items;
 }
 
@@ -132,7 +132,7 @@ QString CommandProvider::inOtherLanguage(const QString& text) {
     return known != m_otherNames.constEnd() ? *known : *m_otherNames.insert(text, m_otherLanguage->of(text));
 }
 
-QString CommandProvider::heading() const { return Palette::tr("Actions"); }
+QString CommandProvider::heading() const { return Palette::tr("Commands"); }
 
 QList<widgets::PaletteItem> CommandProvider::search(const QString& query) {
     QList<widgets::PaletteItem> items;

@@ -28,52 +28,54 @@ WindowCommands::WindowCommands(const feed::Context& context, const ClusterConnec
 
 void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files, DatabaseCommands* databases) {
     auto& commands = *m_context.commands;
-    const auto live = [this] { return m_cluster.live() ? QString() : tr("no cluster"); };
+    const auto live = [this] { return m_cluster.live() ? QString() : tr("not connected"); };
     const auto act = [this, live] { return m_cluster.live() ? feed::insideSentence(m_context.session->whyNot(&view::Person::act)) : live(); };
     int number = 0;
     for (const QString& id : m_workspace.placeIds())
         commands.add(this, {QStringLiteral("open.") + id, tr("Open %1").arg(m_workspace.places()->place(id)->title()), {}, QStringLiteral("Ctrl+%1").arg(++number), theme::Glyph::None, [this, id] { m_workspace.openPlace(id); }, live});
     commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context) : live(); }});
-    commands.add(this, {QStringLiteral("payment.file"), tr("Pay a file"), tr("pain.001 or CSV; it is shown before it pays"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, act});
-    commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("none is open"); }});
-    commands.add(this, {QStringLiteral("time.pause"), tr("Pause the view, or go on"), tr("the cluster runs on"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
+    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001 or CSV, with a preview"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, act});
+    commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("no file is open"); }});
+    commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});
-    commands.add(this, {QStringLiteral("time.go"), tr("Go to a time"), tr("any, back to the first record"), QStringLiteral("Ctrl+G"), theme::Glyph::Clock, [this] { askForTime(m_context, m_workspace.window()); }, live});
-    commands.add(this, {QStringLiteral("time.first"), tr("To the first event"), {}, {}, theme::Glyph::StepFirst, [this] { m_context.feed->scrubToFirst(); }, live});
-    commands.add(this, {QStringLiteral("time.replay"), tr("Replay this payment slowly"), tr("event by event, in every place"), {}, theme::Glyph::StepForward, [this] { m_context.feed->play(m_context.selection->xid()); }, [this, live] { return m_cluster.live() && m_context.selection->xid().empty() ? tr("no payment is chosen") : live(); }});
-    commands.add(this, {QStringLiteral("time.back"), tr("One event back"), {}, {}, theme::Glyph::StepBack, [this] { m_context.feed->stepEvents(-1); }, live});
-    commands.add(this, {QStringLiteral("time.forward"), tr("One event on"), {}, {}, theme::Glyph::StepForward, [this] { m_context.feed->stepEvents(1); }, [this, live] { return m_cluster.live() && m_context.feed->newEvents() == 0 && !m_context.feed->isFar() ? tr("this is the newest") : live(); }});
+    commands.add(this, {QStringLiteral("time.go"), tr("Go to a time"), tr("any point in the history"), QStringLiteral("Ctrl+G"), theme::Glyph::Clock, [this] { askForTime(m_context, m_workspace.window()); }, live});
+    commands.add(this, {QStringLiteral("time.first"), tr("First event"), {}, {}, theme::Glyph::StepFirst, [this] { m_context.feed->scrubToFirst(); }, live});
+    commands.add(this, {QStringLiteral("time.replay"), tr("Replay this payment slowly"), tr("event by event, in all views"), {}, theme::Glyph::StepForward, [this] { m_context.feed->play(m_context.selection->xid()); }, [this, live] { return m_cluster.live() && m_context.selection->xid().empty() ? tr("no payment is selected") : live(); }});
+    commands.add(this, {QStringLiteral("time.back"), tr("Previous event"), {}, {}, theme::Glyph::StepBack, [this] { m_context.feed->stepEvents(-1); }, live});
+    commands.add(this, {QStringLiteral("time.forward"), tr("Next event"), {}, {}, theme::Glyph::StepForward, [this] { m_context.feed->stepEvents(1); }, [this, live] { return m_cluster.live() && m_context.feed->newEvents() == 0 && !m_context.feed->isFar() ? tr("already at the latest event") : live(); }});
     commands.add(this, {QStringLiteral("copy.ticket"), tr("Copy ticket text"), tr("reference, parties, amount, state, evidence"), QStringLiteral("Ctrl+Shift+C"), theme::Glyph::Copy, [this] { copyTicket(); },
                         [this] { return m_context.selection->xid().empty() ? tr("no payment is selected") : desk::whyNotOne(m_context); }});
-    commands.add(this, {QStringLiteral("window.tearoff"), tr("Open this place in its own window"), {}, {}, theme::Glyph::TearOff, [this] { m_workspace.places()->tearOff(m_workspace.places()->current()); }, live});
+    commands.add(this, {QStringLiteral("window.tearoff"), tr("Open this view in a separate window"), {}, {}, theme::Glyph::TearOff, [this] { m_workspace.places()->tearOff(m_workspace.places()->current()); }, live});
     databases->addCommands();
-    commands.add(this, {QStringLiteral("help.keys"), tr("All keys"), {}, QStringLiteral("F1"), theme::Glyph::None,
+    commands.add(this, {QStringLiteral("help.keys"), tr("Keyboard shortcuts"), {}, QStringLiteral("F1"), theme::Glyph::None,
                         [this] {
                             auto* sheet = new KeysSheet(m_context.session->singleKeys(), m_context.session->databases(), m_workspace.window());
                             sheet->setAttribute(Qt::WA_DeleteOnClose);
                             connect(sheet, &KeysSheet::singleKeysChanged, m_context.session, &feed::Session::setSingleKeys);
                             sheet->open();
                         }, {}});
-    commands.add(this, {QStringLiteral("story.begin"), tr("Your first payment: show the story"), {}, {}, theme::Glyph::Timeline, [this] {
+    commands.add(this, {QStringLiteral("story.begin"), tr("Start the tour"), {}, {}, theme::Glyph::Timeline, [this] {
                             // One that was left for another payment goes on where it stood.
                             if (m_workspace.firstRun()->unfinished() && m_workspace.places()->current() != QLatin1String("story")) m_workspace.places()->setCurrent(QStringLiteral("story"));
                             else m_workspace.firstRun()->begin();
                         },
-                        [this, act] { return m_context.session->environment() == theme::Environment::Sandbox ? act() : tr("only in the sandbox"); }});
-    for (const auto& [choice, label] : {std::pair{theme::ThemeChoice::System, tr("Colours: as the system")}, {theme::ThemeChoice::Light, tr("Colours: light")}, {theme::ThemeChoice::Dark, tr("Colours: dark")}})
+                        [this, act] { return m_context.session->environment() == theme::Environment::Sandbox ? act() : tr("available only in the sandbox"); }});
+    for (const auto& [choice, label] : {std::pair{theme::ThemeChoice::System, tr("Theme: system")}, {theme::ThemeChoice::Light, tr("Theme: light")}, {theme::ThemeChoice::Dark, tr("Theme: dark")}})
         commands.add(this, {QStringLiteral("theme.") + nameOf(choice), label, {}, {}, theme::Glyph::None, [choice = choice] {
                                 theme::Theme::installed()->setChoice(choice);
                                 QSettings().setValue(QStringLiteral("view/theme"), nameOf(choice));
                             }, {}});
-    commands.add(this, {QStringLiteral("view.larger"), tr("Everything larger"), {}, QStringLiteral("Ctrl++"), theme::Glyph::None, [this] { zoom(1); }, {}});
-    commands.add(this, {QStringLiteral("view.smaller"), tr("Everything smaller"), {}, QStringLiteral("Ctrl+-"), theme::Glyph::None, [this] { zoom(-1); }, {}});
-    commands.add(this, {QStringLiteral("view.usual"), tr("Everything in its usual size"), {}, QStringLiteral("Ctrl+0"), theme::Glyph::None, [this] { zoom(0); }, {}});
-    commands.add(this, {QStringLiteral("view.full"), tr("Fill the screen, or leave it again"), {}, QStringLiteral("F11"), theme::Glyph::None, [this] { fillScreen(); }, {}});
+    commands.add(this, {QStringLiteral("view.larger"), tr("Zoom in"), {}, QStringLiteral("Ctrl++"), theme::Glyph::None, [this] { zoom(1); }, {}});
+    commands.add(this, {QStringLiteral("view.smaller"), tr("Zoom out"), {}, QStringLiteral("Ctrl+-"), theme::Glyph::None, [this] { zoom(-1); }, {}});
+    commands.add(this, {QStringLiteral("view.usual"), tr("Reset zoom"), {}, QStringLiteral("Ctrl+0"), theme::Glyph::None, [this] { zoom(0); }, {}});
+    commands.add(this, {QStringLiteral("view.full"), tr("Toggle full screen"), {}, QStringLiteral("F11"), theme::Glyph::None, [this] { fillScreen(); }, {}});
     // Each by its own name: whoever reads only that one must find it.
-    for (const auto& [language, label] : {std::pair{Language::System, tr("Language: as the system")}, {Language::English, QStringLiteral("English")}, {Language::Chinese, QStringLiteral("简体中文")}})
+    for (const auto& [language, label] : {std::pair{Language::System, tr("Language: system")}, {Language::English, QStringLiteral("English")}, {Language::Chinese, QStringLiteral("简体中文")}})
         commands.add(this, {QStringLiteral("language.") + nameOf(language), label, language == Language::System ? QString() : tr("Language"), {}, theme::Glyph::None, [this, language = language] { emit languageChosen(language); }, {}});
-    commands.add(this, {QStringLiteral("zone.local"), tr("Times: local"), {}, {}, theme::Glyph::Clock, [this] { m_context.session->setZone(feed::Zone::Local); }, {}});
-    commands.add(this, {QStringLiteral("zone.utc"), tr("Times: UTC"), {}, {}, theme::Glyph::Clock, [this] { m_context.session->setZone(feed::Zone::Utc); }, {}});
+    commands.add(this, {QStringLiteral("zone.local"), tr("Time zone: local"), {}, {}, theme::Glyph::Clock, [this] { m_context.session->setZone(feed::Zone::Local); }, {}});
+    commands.add(this, {QStringLiteral("zone.utc"), tr("Time zone: UTC"), {}, {}, theme::Glyph::Clock, [this] { m_context.session->setZone(feed::Zone::Utc); }, {}});
+    commands.add(this, {QStringLiteral("app.quit"), tr("Quit"), {}, QStringLiteral("Ctrl+Q"), theme::Glyph::None,
+                        [this] { m_workspace.window()->close(); }, {}});
 }
 
 void WindowCommands::addShortcuts() {
@@ -92,6 +94,7 @@ void WindowCommands::addShortcuts() {
     key(QKeySequence(QStringLiteral("Ctrl+F")), [this] {
         if (auto* place = m_workspace.places()->currentPlace()) place->focusFilter();
     });
+    key(QKeySequence(QStringLiteral("Ctrl+Q")), command("app.quit"), Qt::ApplicationShortcut);
     key(QKeySequence(Qt::Key_F1), command("help.keys"));
     key(QKeySequence(Qt::Key_F6), [this] { m_workspace.places()->nextRegion(); });
     key(QKeySequence(Qt::Key_F8), command("time.pause"), Qt::ApplicationShortcut);
@@ -118,7 +121,7 @@ void WindowCommands::addShortcuts() {
 
 void WindowCommands::zoom(int direction) {
     const bool changed = changeZoom(direction);
-    m_workspace.notice()->say(changed ? tr("Everything is drawn at %1 %.").arg(zoomPercent()) : tr("%1 % is the limit.").arg(zoomPercent()));
+    m_workspace.notice()->say(changed ? tr("Zoom: %1%.").arg(zoomPercent()) : tr("Zoom is at its limit of %1%.").arg(zoomPercent()));
 }
 
 // Of the window in front: a place may have one of its own.
@@ -132,7 +135,7 @@ void WindowCommands::copyTicket() {
     const auto t = m_context.feed->view().find(m_context.selection->xid());
     if (!t) return;
     widgets::copyText(feed::ticketText(m_context, t->xid));
-    m_workspace.notice()->say(tr("The ticket text of %1 is on the clipboard.").arg(feed::referenceText(*t)));
+    m_workspace.notice()->say(tr("Ticket text for %1 copied to the clipboard.").arg(feed::referenceText(*t)));
 }
 
 }  // namespace indoubt::console::shell

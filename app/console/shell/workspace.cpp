@@ -154,7 +154,7 @@ void Workspace::connectNavigator() {
     connect(navigator, &feed::Navigator::commandRequested, this, [this](const QString& id) {
         if (m_context.commands->run(id)) return;
         if (const auto command = m_context.commands->find(id); command && command->whyNot)
-            m_notice->say(tr("Not now: %1.").arg(command->whyNot()), theme::Glyph::Undetermined);
+            m_notice->say(tr("Not available: %1.").arg(command->whyNot()), theme::Glyph::Undetermined);
     });
 }
 
@@ -212,7 +212,7 @@ void Workspace::openStartPlace() {
     const bool sandbox = m_context.session->environment() == theme::Environment::Sandbox && m_cluster.bundled();
     if (!sandbox || !m_firstRun->beginOrGoOn(m_cluster.host()->dataDirectory(), m_cluster.options().freshStory)) openPlace(startPlace());
     if (m_firstRun->unfinished() && m_places->current() != QLatin1String("story"))
-        m_notice->offer(tr("Your first payment waits where you left it."), theme::Glyph::Timeline, tr("Back to the story"),
+        m_notice->offer(tr("The tour is paused."), theme::Glyph::Timeline, tr("Resume the tour"),
                         [this] { m_places->setCurrent(QStringLiteral("story")); });
 }
 

@@ -131,6 +131,10 @@ class ShellHandsTest : public QObject {
         QVERIFY(console.press(QStringLiteral("dialog.safe")));
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("closeDialog")));
         QVERIFY(console.client().info().ok());
+
+        console.keys(Qt::Key_Q, Qt::ControlModifier);
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("closeDialog")));
+        QVERIFY(console.window().isVisible() && console.window().live());
     }
 };
 

@@ -50,15 +50,15 @@ widgets::DialogFrame* CloseGuard::newDialog(const char* name, const QString& tit
 
 void CloseGuard::askAboutFile() {
     auto& file = m_parts.file;
-    auto* dialog = newDialog("leaveFileDialog", tr("Stop paying %1?").arg(file.name()), tr("Go on paying"), tr("Stop and close"));
+    auto* dialog = newDialog("leaveFileDialog", tr("Stop importing %1?").arg(file.name()), tr("Continue import"), tr("Stop and close"));
     if (!dialog) return;
-    dialog->addWords(
-        tr("%1 of %2 payments are done. What has begun ends; the rest is not begun. Open the file again to pay it: nothing is paid twice.")
-            .arg(feed::countText(file.done()), feed::countText(file.toDo())));
+    dialog->addWords(tr("%1 of %2 payments are finished. Payments in progress will finish, and no new ones will start. To pay the rest, "
+                        "open the file again. Nothing is paid twice.")
+                         .arg(feed::countText(file.done()), feed::countText(file.toDo())));
     connect(&file, &imports::FileRun::finished, dialog, &QDialog::reject);
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, &file] {
         disconnect(&file, nullptr, dialog, nullptr);
-        dialog->setBusy(true, tr("What has begun ends."));
+        dialog->setBusy(true, tr("Finishing the work in progress..."));
         connect(&file, &imports::FileRun::changed, dialog, [this, dialog, &file] {
             if (file.busy()) return;
             dialog->accept();
@@ -71,10 +71,10 @@ void CloseGuard::askAboutFile() {
 
 void CloseGuard::askAboutBulkAction() {
     auto& executor = m_parts.executor;
-    auto* dialog = newDialog("leaveOrdersDialog", tr("Stop in the middle?"), tr("Go on"), tr("Stop and close"));
+    auto* dialog = newDialog("leaveOrdersDialog", tr("Stop the bulk action?"), tr("Continue"), tr("Stop and close"));
     if (!dialog) return;
     const auto words = [&executor] {
-        return tr("%1 are getting their orders. What is under way is carried out; the others get none.")
+        return tr("The bulk action has %1 left. Actions in progress will finish, and the rest will be skipped.")
             .arg(feed::counted(executor.ordersToGo(), tr("1 payment"), tr("%1 payments")));
     };
     auto* label = dialog->addWords(words());
@@ -84,7 +84,7 @@ void CloseGuard::askAboutBulkAction() {
     });
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, &executor] {
         disconnect(&executor, nullptr, dialog, nullptr);
-        dialog->setBusy(true, tr("What has begun ends."));
+        dialog->setBusy(true, tr("Finishing the work in progress..."));
         const auto leave = [this, dialog, &executor] {
             if (executor.ordersToGo() > 0 || !dialog->isVisible()) return;
             dialog->accept();
@@ -100,8 +100,8 @@ void CloseGuard::askAboutBulkAction() {
 void CloseGuard::askAboutInDoubt(std::uint64_t payments) {
     auto* dialog = newDialog("closeDialog", tr("Stop the cluster?"), tr("Keep the cluster running"), tr("Stop the cluster"));
     if (!dialog) return;
-    dialog->addWords(tr("It runs in this window and ends with it. %1, with what is on hold and locked, until it is started again. Whoever "
-                        "else is connected to it loses it.")
+    dialog->addWords(tr("Closing this window stops the cluster and disconnects its other clients. %1 until the cluster starts again. Holds "
+                        "and locks stay in place.")
                          .arg(feed::counted(payments, tr("1 payment stays in doubt"), tr("%1 payments stay in doubt"))));
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
         dialog->accept();

@@ -39,30 +39,31 @@ QWidget* block(const QString& title, const QList<KeyLine>& lines, QWidget* paren
 
 KeysSheet::KeysSheet(bool singleKeys, bool databases, QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("keysSheet"));
-    setWindowTitle(tr("Keys"));
+    setWindowTitle(tr("Keyboard shortcuts"));
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(24, 20, 24, 16);
     auto* columns = new QHBoxLayout;
     columns->setSpacing(32);
     auto* left = new QVBoxLayout;
     auto* right = new QVBoxLayout;
-    QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment, run an action")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter here")}};
+    QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment or run a command")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter this view")}};
     if (databases) everywhere[1] = {tr("Ctrl+1 .. 4"), tr("Watch, Desk, Timeline, Log")};
-    else everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Pay a file")};
-    everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Selection before, after")}, {tr("Ctrl+C"), tr("Copy the row")},
-                                 {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open what the news is about; Esc closes it")}, {tr("Ctrl++, Ctrl+-"), tr("Everything larger, smaller; Ctrl+0 as usual")}, {tr("F11"), tr("Fill the screen")}, {tr("F1"), tr("This sheet")}};
-    left->addWidget(block(tr("Everywhere"), everywhere, this));
-    right->addWidget(block(tr("Time"), {{tr("F8"), tr("Pause the view; the cluster runs on")}, {tr("End"), tr("Back to live; in a list or a text its end")}, {tr("Ctrl+G"), tr("Go to a time")}}, this));
-    right->addWidget(block(tr("Timeline and lists, while they have focus"), {{tr("j k"), tr("Rows")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
+    else everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Import a payment file")};
+    everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next selection")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
+                                 {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Keyboard shortcuts")},
+                                 {tr("Ctrl+Q"), tr("Quit")}};
+    left->addWidget(block(tr("General"), everywhere, this));
+    right->addWidget(block(tr("Time"), {{tr("F8"), tr("Pause the view; the cluster keeps running")}, {tr("End"), tr("Back to live; in a list or text, go to the end")}, {tr("Ctrl+G"), tr("Go to a time")}}, this));
+    right->addWidget(block(tr("Timeline and lists (when focused)"), {{tr("j k"), tr("Next or previous row")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
-    right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("From the list: the next step of this payment")}, {tr("Ctrl+Shift+K"), tr("Claim this payment, release it or take it over; claim all that are chosen")}}, this));
-    if (!databases) right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Take away every fault")}}, this));
+    right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("Go from the list to the recommended action")}, {tr("Ctrl+Shift+K"), tr("Claim, release or take over the selection")}}, this));
+    if (!databases) right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);
     columns->addLayout(right);
     outer->addLayout(columns);
-    auto* letters = new QCheckBox(tr("Single letters work while the timeline or a list has focus"), this);
+    auto* letters = new QCheckBox(tr("Enable single-letter shortcuts in the timeline and lists"), this);
     letters->setChecked(singleKeys);
     connect(letters, &QCheckBox::toggled, this, &KeysSheet::singleKeysChanged);
     auto* foot = new QHBoxLayout;

@@ -36,14 +36,14 @@ static events::Party partyOf(const view::AccountRow& account, const view::View& 
 }
 
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key) {
-    if (draft.from.account.empty() || draft.to.account.empty()) return base::invalid_argument(msg("choose both accounts"));
+    if (draft.from.account.empty() || draft.to.account.empty()) return base::invalid_argument(msg("select both accounts"));
     if (draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument(msg("the accounts must differ"));
     if (draft.from.currency != draft.to.currency) return base::invalid_argument(msg("both accounts must have the same currency"));
-    if (draft.amountMinor <= 0) return base::invalid_argument(msg("the amount must be more than nothing"));
+    if (draft.amountMinor <= 0) return base::invalid_argument(msg("the amount must be greater than zero"));
     if (draft.feeMinor < 0 || draft.feeMinor >= draft.amountMinor) return base::invalid_argument(msg("the fee must be less than the amount"));
-    if (draft.feeMinor > 0 && draft.fee.account.empty()) return base::invalid_argument(msg("choose the account that takes the fee"));
-    if (draft.feeMinor > 0 && draft.fee.node == draft.from.node && draft.fee.account == draft.from.account) return base::invalid_argument(msg("whoever pays cannot take the fee: choose another account for it"));
-    if (draft.feeMinor > 0 && draft.fee.currency != draft.from.currency) return base::invalid_argument(msg("the fee's account must have the same currency"));
+    if (draft.feeMinor > 0 && draft.fee.account.empty()) return base::invalid_argument(msg("select the account that receives the fee"));
+    if (draft.feeMinor > 0 && draft.fee.node == draft.from.node && draft.fee.account == draft.from.account) return base::invalid_argument(msg("the fee account must differ from the debtor's account"));
+    if (draft.feeMinor > 0 && draft.fee.currency != draft.from.currency) return base::invalid_argument(msg("the fee account must have the same currency"));
     events::Payment payment;
     payment.idempotency_key = key;
     payment.refs.reference = draft.reference;
@@ -64,8 +64,8 @@ base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::V
 }
 
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client::PaymentType& type, const view::View& view, const std::string& key) {
-    if ((type.asks_payer && draft.from.account.empty()) || (type.asks_payee && draft.to.account.empty())) return base::invalid_argument(msg("choose both accounts"));
-    if (draft.amountMinor <= 0) return base::invalid_argument(msg("the amount must be more than nothing"));
+    if ((type.asks_payer && draft.from.account.empty()) || (type.asks_payee && draft.to.account.empty())) return base::invalid_argument(msg("select both accounts"));
+    if (draft.amountMinor <= 0) return base::invalid_argument(msg("the amount must be greater than zero"));
     const bool both = type.asks_payer && type.asks_payee;
     if (both && draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument(msg("the accounts must differ"));
     if (both && draft.from.currency != draft.to.currency) return base::invalid_argument(msg("both accounts must have the same currency"));
@@ -99,13 +99,13 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     setWindowTitle(widgets::titleText(tr("New payment: %1 %2").arg(widgets::EnvironmentBand::environmentWord(session->environment()), session->cluster())));
     m_type = new QComboBox(this);
     m_type->setObjectName(QStringLiteral("newPayment.type"));
-    m_type->setAccessibleName(tr("Type of payment"));
+    m_type->setAccessibleName(tr("Payment type"));
     m_type->addItem(feed::localized(types::title("transfer")));
     m_from = new imports::AccountBox(tr("From account"), this);
     m_from->setObjectName(QStringLiteral("newPayment.from"));
     m_to = new imports::AccountBox(tr("To account"), this);
     m_to->setObjectName(QStringLiteral("newPayment.to"));
-    m_feeTo = new imports::AccountBox(tr("Fee to account"), this);
+    m_feeTo = new imports::AccountBox(tr("Fee account"), this);
     m_feeTo->setObjectName(QStringLiteral("newPayment.feeTo"));
     m_amount = new QLineEdit(this);
     m_amount->setObjectName(QStringLiteral("newPayment.amount"));
@@ -116,13 +116,13 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_reference = new QLineEdit(this);
     m_reference->setObjectName(QStringLiteral("newPayment.reference"));
     m_reference->setMaxLength(35);
-    m_reference->setPlaceholderText(tr("such as INV-2043"));
+    m_reference->setPlaceholderText(tr("e.g. INV-2043"));
     m_expires = new QLineEdit(this);
     m_expires->setObjectName(QStringLiteral("newPayment.expires"));
-    m_expires->setPlaceholderText(tr("never, or 7d, or tomorrow 9:00"));
+    m_expires->setPlaceholderText(tr("optional, e.g. 7d or tomorrow 9:00"));
     m_day = new DayField(this);
     m_day->setObjectName(QStringLiteral("newPayment.day"));
-    m_day->setAccessibleName(tr("Pay on"));
+    m_day->setAccessibleName(tr("Execution date"));
     m_protocol = new QComboBox(this);
     m_protocol->setObjectName(QStringLiteral("newPayment.protocol"));
     m_protocol->setAccessibleName(tr("Commit protocol"));
@@ -149,7 +149,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     form->addRow(tr("&Reference"), m_reference);
     form->addRow(tr("E&xpires"), m_expires);
     form->setRowVisible(m_expires, false);
-    form->addRow(tr("Pay o&n"), m_day);
+    form->addRow(tr("Executio&n date"), m_day);
     form->addRow(tr("&Protocol"), m_protocol);
     outer->addLayout(form);
     auto* legs = new timeline::LegsPreview(context, this);
@@ -157,9 +157,9 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     outer->addWidget(legs);
     outer->addWidget(m_sum);
     outer->addWidget(m_problem);
-    auto* file = widgets::secondaryButton(tr("From a file..."), this);
+    auto* file = widgets::secondaryButton(tr("Import a file..."), this);
     file->setObjectName(QStringLiteral("newPayment.file"));
-    file->setToolTip(tr("Many payments at once, from a pain.001 or CSV file; they are shown before they are paid"));
+    file->setToolTip(tr("Import payments from a pain.001 or CSV file. A preview is shown first"));
     file->setAutoDefault(false);
     connect(file, &QPushButton::clicked, this, [this] {
         reject();
@@ -271,8 +271,8 @@ void NewPaymentDialog::fillProtocols() {
     QString own = qs(m_usual.name);
     for (const auto& one : commit::protocols())
         if (one.name == m_usual.name) own = feed::localized(base::term(one.title));
-    if (m_usual.cooperative) own += tr(", branches ask each other");
-    m_protocol->addItem(tr("as the cluster: %1").arg(own), QString());
+    if (m_usual.cooperative) own += tr(", cooperative termination");
+    m_protocol->addItem(tr("cluster default: %1").arg(own), QString());
     for (const auto& one : commit::protocols()) {
         if (!one.payments || one.make_group || one.name == m_usual.name) continue;
         m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::localized(base::term(one.title)), qs(one.name)), qs(one.name));
@@ -327,14 +327,14 @@ QString NewPaymentDialog::warning(const PaymentDraft& draft) const {
     using State = events::AccountState;
     const auto* other = type();
     const auto stopped = [](const view::AccountRow& row) {
-        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::localized(base::term(events::word(row.state))));
+        return tr("The account of %1 is marked \"%2\": the bank will probably vote NO.").arg(qs(row.holder), feed::localized(base::term(events::word(row.state))));
     };
     const auto takesNothing = [](const view::AccountRow& row) { return row.state != State::open && row.state != State::no_payments_out; };
     if (!m_from->isHidden() && draft.from.state != State::open) return stopped(draft.from);
     if (!m_to->isHidden() && takesNothing(draft.to)) return stopped(draft.to);
     if (draft.feeMinor > 0 && takesNothing(draft.fee)) return stopped(draft.fee);
-    if (other && other->name == "withdraw" && draft.from.kind != events::AccountKind::wallet) return tr("A withdrawal comes from a wallet, and this account is none.");
-    if (other && other->name == "top-up" && draft.to.kind != events::AccountKind::wallet) return tr("A top-up goes to a wallet, and this account is none.");
+    if (other && other->name == "withdraw" && draft.from.kind != events::AccountKind::wallet) return tr("A withdrawal must come from a wallet account.");
+    if (other && other->name == "top-up" && draft.to.kind != events::AccountKind::wallet) return tr("A top-up must go to a wallet account.");
     return {};
 }
 
@@ -362,7 +362,8 @@ void NewPaymentDialog::showType() {
 void NewPaymentDialog::review() {
     QString problem;
     for (auto* box : {m_from, m_to, m_feeTo})
-        if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: \"%2\" is not one of the accounts. Choose one from the list.").arg(box->accessibleName(), box->currentText());
+        if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: no account matches \"%2\". Select one from "
+                                                                                     "the list.").arg(box->accessibleName(), box->currentText());
     const auto* other = type();
     PaymentDraft draft{chosen(m_from), chosen(m_to), chosen(m_feeTo), 0, 0, m_reference->text().trimmed().toStdString(), m_day->later()};
     const auto read = [&](QLineEdit* edit, std::int64_t& minor, const QString& what) {
@@ -384,15 +385,15 @@ void NewPaymentDialog::review() {
     base::Result<events::Payment> payment = base::invalid_argument({});
     events::Payment withLegs;
     if (problem.isEmpty()) {
-        if (m_accounts.empty()) problem = tr("There is no account yet: \"Generate traffic\" in Ctrl+K opens some.");
-        else if (m_amount->text().trimmed().isEmpty()) problem = tr("Still needed: the amount.");
+        if (m_accounts.empty()) problem = tr("No accounts yet. To open some, run \"Generate traffic\" from Ctrl+K.");
+        else if (m_amount->text().trimmed().isEmpty()) problem = tr("Enter an amount.");
         else {
             payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
             if (payment.ok()) payment->expires_at_ns = expiresNs;
             const auto filled = payment.ok() && other ? filledIn(*payment, draft, *other) : payment;
             if (filled.ok()) withLegs = *filled;
             if (!filled.ok()) problem = feed::errorText(filled.error());
-            else if (draft.reference.empty()) problem = tr("Still needed: a reference, which finds the payment again.");
+            else if (draft.reference.empty()) problem = tr("Enter a reference.");
         }
     }
     findChild<timeline::LegsPreview*>()->showLegs(withLegs);
@@ -404,7 +405,7 @@ void NewPaymentDialog::review() {
     }
     if (other && !withLegs.legs.empty()) {
         const std::int64_t fees = timeline::feesOf(withLegs);
-        sum = fees == 0 ? tr("No fees.") : tr("Fees in all: %1.").arg(feed::amountText(fees, withLegs.amount.currency));
+        sum = fees == 0 ? tr("No fees.") : tr("Total fees: %1.").arg(feed::amountText(fees, withLegs.amount.currency));
     }
     m_sum->setText(sum);
     const QString warned = warning(draft);
@@ -412,9 +413,9 @@ void NewPaymentDialog::review() {
     if (!warned.isEmpty()) m_problem->setText((warned + u' ' + problem).trimmed());
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
     else if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
-        m_problem->setText(tr("%1 has %2 available: the participant will probably refuse.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
+        m_problem->setText(tr("%1 has %2 available: the bank will probably vote NO.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
     else m_problem->setText(problem);
-    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Keep until %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
+    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Schedule for %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);
     m_pay->setProperty("payment", QVariant());
     if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));

@@ -22,7 +22,7 @@ void PaymentEntry::open(const events::ProtocolChoice& usual) {
     connect(dialog, &QDialog::accepted, this, [this, dialog] { m_last = dialog->accounts(); });
     connect(dialog, &NewPaymentDialog::fileWanted, this, &PaymentEntry::fileWanted);
     connect(dialog, &NewPaymentDialog::scheduled, this, [this](const QString& reference, const QString& day) {
-        m_notice->offer(tr("%1 is kept, and paid on %2.").arg(reference, day), theme::Glyph::Clock, tr("Show it"),
+        m_notice->offer(tr("%1 is scheduled for %2.").arg(reference, day), theme::Glyph::Clock, tr("Show"),
                         [this] { m_context.navigator->run(QStringLiteral("money.parked")); });
     });
     dialog->open();
@@ -34,7 +34,7 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
         return [this, xid, place] { m_context.navigator->openPayment(QLatin1String(place), xid); };
     };
     const auto report = [this, show = openIn("timeline")](const QString& text, theme::Glyph glyph) {
-        m_notice->offer(text, glyph, tr("Show it"), show);
+        m_notice->offer(text, glyph, tr("Show"), show);
     };
     const auto check = [this, xid, waiting, openIn, report] {
         const auto t = m_context.feed->newest().find(xid);
@@ -49,16 +49,16 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
             report(why.isEmpty() ? tr("%1 was aborted.").arg(reference) : tr("%1 was aborted: %2.").arg(reference, why),
                    theme::Glyph::Aborted);
         else if (t->state == view::PaymentState::blocked)
-            m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Settle it"), openIn("desk"));
+            m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Resolve"), openIn("desk"));
         else if (m_places->current() != QLatin1String("timeline"))  // the timeline shows it already
-            report(tr("%1 has committed.").arg(reference), theme::Glyph::Check);
+            report(tr("%1 was committed.").arg(reference), theme::Glyph::Check);
     };
     constexpr int timeout_ms = 10'000;
     QTimer::singleShot(timeout_ms, waiting, [this, xid, waiting, report] {
         waiting->deleteLater();
         const auto t = m_context.feed->newest().find(xid);
         if (t && t->open() && t->decision == events::Outcome::commit)
-            report(tr("%1 is decided: COMMIT. Not every branch has confirmed it yet.").arg(feed::referenceText(*t)),
+            report(tr("The decision for %1 is COMMIT. Some branches have not acknowledged it yet.").arg(feed::referenceText(*t)),
                    theme::Glyph::Committing);
     });
     connect(m_context.feed, &feed::Feed::advanced, waiting, check);

@@ -49,13 +49,14 @@ void askForTime(const feed::Context& context, QWidget* parent) {
     dialog->setWindowTitle(widgets::titleText(TimeJump::tr("Go to a time")));
     const std::int64_t first = context.feed->firstHlc(), now = context.feed->liveHlc();
     const auto zone = context.session->zone();
-    dialog->setLabelText(TimeJump::tr("The whole window shows that moment. 09:15, 18 Dec 09:15, 2026-12-18 09:15, or 20 min for so long "
-                                      "ago.\nThe history goes back to %1.")
+    dialog->setLabelText(TimeJump::tr("Enter a time, such as 09:15, 18 Dec 09:15, 2026-12-18 09:15, or 20 min (ago).\n"
+                                      "All views will show that point in time. The history starts at %1.")
                              .arg(feed::momentText(first, now, zone, feed::Precision::Minutes)));
     QObject::connect(dialog, &QInputDialog::textValueSelected, context.feed, [context](const QString& text) {
         if (text.trimmed().isEmpty()) return;
         const auto moment = momentOf(text, context.feed->liveHlc(), context.session->zone());
-        if (!moment) return context.navigator->say(TimeJump::tr("\"%1\" is no time. 09:15 is one, and 18 Dec 09:15.").arg(text), true);
+        if (!moment)
+            return context.navigator->say(TimeJump::tr("\"%1\" is not a valid time. Examples: 09:15, 18 Dec 09:15.").arg(text), true);
         if (*moment >= context.feed->liveHlc()) return context.feed->setLive();
         context.feed->scrubToTime(*moment);
     });

@@ -16,7 +16,7 @@ UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluste
     auto* session = context.session;
     auto* users = new QActionGroup(this);
     users->setObjectName(QStringLiteral("people"));
-    const auto onlyOwner = [session] { return session->personCanBeChosen() ? QString() : tr("only in the sandbox, by its owner"); };
+    const auto onlyOwner = [session] { return session->personCanBeChosen() ? QString() : tr("available only to the owner of a sandbox"); };
     const auto addCommand = [this](const QString& id, const QString& text, const QString& detail, const auto& run, const auto& whyNot) {
         m_context.commands->add(this, {id, text, detail, {}, theme::Glyph::None, run, whyNot});
     };
@@ -25,18 +25,18 @@ UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluste
         auto* action = users->addAction(addAction(widgets::buttonText(name), this, change));
         action->setCheckable(true);
         action->setChecked(name == session->person());
-        const auto whyNot = [session, onlyOwner, name] { return session->person() == name ? tr("that is you") : onlyOwner(); };
-        addCommand(id, tr("Change the person to %1").arg(name), tr("orders are written down under that name"), change, whyNot);
+        const auto whyNot = [session, onlyOwner, name] { return session->person() == name ? tr("this is the current user") : onlyOwner(); };
+        addCommand(id, tr("Switch user to %1").arg(name), tr("actions are logged under this name"), change, whyNot);
     };
     addUser(QStringLiteral("person.ana"), QStringLiteral("Ana Ruiz"), feed::Role::Owner);
     addUser(QStringLiteral("person.ben"), QStringLiteral("Ben Roth"), feed::Role::Operator);
-    auto* other = users->addAction(addAction(tr("Somebody else..."), this, &UserMenu::askForName));
+    auto* other = users->addAction(addAction(tr("Other user..."), this, &UserMenu::askForName));
     other->setCheckable(true);
     const auto ask = [this] { askForName(); };
-    addCommand(QStringLiteral("person.other"), tr("Change the person to somebody else..."), {}, ask, onlyOwner);
+    addCommand(QStringLiteral("person.other"), tr("Switch to another user..."), {}, ask, onlyOwner);
     const auto openUsers = [context, window] { (new UsersDialog(context, window))->open(); };
-    const auto live = [&cluster] { return cluster.live() ? QString() : tr("no cluster"); };
-    addCommand(QStringLiteral("people.rights"), tr("People and rights"), tr("and above which amount a forced outcome takes two"), openUsers,
+    const auto live = [&cluster] { return cluster.live() ? QString() : tr("not connected"); };
+    addCommand(QStringLiteral("people.rights"), tr("Users and permissions"), tr("and the threshold for four-eyes approval"), openUsers,
                live);
     const auto showUsers = [session, users] { users->setVisible(session->personCanBeChosen()); };
     connect(session, &feed::Session::clusterChanged, users, showUsers);
@@ -59,8 +59,8 @@ void UserMenu::askForName() {
     auto* dialog = new QInputDialog(parentWidget());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(QStringLiteral("personDialog"));
-    dialog->setWindowTitle(tr("Who are you?"));
-    dialog->setLabelText(tr("Orders in this sandbox are written down under this name:"));
+    dialog->setWindowTitle(tr("Switch user"));
+    dialog->setLabelText(tr("Name under which your actions in this sandbox are logged:"));
     dialog->setTextValue(m_context.session->person());
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& text) {
         if (const QString name = text.simplified().left(max_name_length); !name.isEmpty())

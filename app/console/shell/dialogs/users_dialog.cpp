@@ -30,7 +30,7 @@ QString permissionsText(const view::Person& person) {
     if (person.act) may << UsersDialog::tr("act");
     if (person.approve) may << UsersDialog::tr("approve");
     if (person.administer) may << UsersDialog::tr("administer");
-    return may.isEmpty() ? UsersDialog::tr("look") : feed::listed(may);
+    return may.isEmpty() ? UsersDialog::tr("view") : feed::listed(may);
 }
 
 QString limitText(const events::Amount& limit) { return feed::amountText(limit.minor, limit.currency); }
@@ -38,21 +38,21 @@ QString limitText(const events::Amount& limit) { return feed::amountText(limit.m
 }  // namespace
 
 UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("People and rights"), parent), m_context(context) {
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Users and permissions"), parent), m_context(context) {
     setObjectName(QStringLiteral("peopleDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    m_users = new widgets::CellsModel({{"person", tr("person"), -1}, {"may", tr("may"), 240}}, this);
-    m_table = new widgets::DataTable("peopleTable", tr("People and what they may do"), m_users, this);
+    m_users = new widgets::CellsModel({{"person", tr("user"), -1}, {"may", tr("permissions"), 240}}, this);
+    m_table = new widgets::DataTable("peopleTable", tr("Users and their permissions"), m_users, this);
     m_table->setFocusPolicy(Qt::TabFocus);
     body()->addWidget(m_table);
-    addWords(Markup::of(tr("Everybody may look. In a terminal, <b>%1</b> gives somebody a token of their own, and rights."),
+    addWords(Markup::of(tr("All users have read access. To create a user with a token and permissions, run <b>%1</b> in a terminal."),
                         QStringLiteral("indoubtctl user add")));
     m_limits = addWords({});
     m_limits->setObjectName(QStringLiteral("peopleLimits"));
     beginRow();
-    m_amount = addField(tr("Two people above"), false);
+    m_amount = addField(tr("Approval above"), false);
     m_amount->setObjectName(QStringLiteral("secondAbove"));
-    m_amount->setPlaceholderText(tr("no amount: one is enough"));
+    m_amount->setPlaceholderText(tr("empty: no approval required"));
     m_currency = addField(tr("Currency"), false);
     m_currency->setObjectName(QStringLiteral("secondCurrency"));
     m_currency->setMaximumWidth(90);
@@ -66,7 +66,7 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
     m_currency->setText(qs(now.currency.code()));
     if (now.minor >= 0) m_amount->setText(qs(base::decimal_text(now.minor, now.currency.minor_digits())));
     setSafeButton(tr("Close"));
-    setActButton(tr("Set the amount"), false);
+    setActButton(tr("Set threshold"), false);
     actButton()->setObjectName(QStringLiteral("secondSet"));
     if (context.session->databases()) {  // nothing there has an amount
         for (auto* label : findChildren<QLabel*>())
@@ -84,7 +84,7 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
 // Somebody else may change them meanwhile; what is being typed stays.
 void UsersDialog::showPeople() {
     const view::Users& people = m_context.session->people();
-    QList<widgets::CellRow> rows{{{{tr("the owner of the cluster")}, {tr("everything")}}}};
+    QList<widgets::CellRow> rows{{{{tr("cluster owner")}, {tr("all")}}}};
     for (const auto& person : people.people) rows << widgets::CellRow{{{qs(person.name)}, {permissionsText(person)}}};
     m_users->setRows(rows);
     m_table->setFixedHeight(theme::grid::tableHead + std::min(static_cast<int>(rows.size()), users_at_once) * theme::grid::row + 1);
@@ -92,8 +92,8 @@ void UsersDialog::showPeople() {
     for (const auto& limit : people.second_above) limits << limitText(limit);
     m_limits->setText(
         limits.isEmpty()
-            ? tr("No forced outcome needs a second person now: whoever may act forces any amount alone.")
-            : tr("Now a forced outcome needs a second person above %1. In any other currency none does.").arg(feed::listed(limits)));
+            ? tr("Four-eyes approval is off: any user with the act permission can force an outcome of any amount.")
+            : tr("Forced outcomes above %1 require four-eyes approval. Other currencies require none.").arg(feed::listed(limits)));
     review();
 }
 
@@ -116,7 +116,7 @@ void UsersDialog::review() {
     const bool holds = wanted->minor < 0
                            ? std::none_of(limits.begin(), limits.end(), [&](const auto& one) { return one.currency == wanted->currency; })
                            : std::find(limits.begin(), limits.end(), *wanted) != limits.end();
-    setBlockedWhy(holds ? tr("That is how it is now.") : QString());
+    setBlockedWhy(holds ? tr("This is the current setting.") : QString());
 }
 
 void UsersDialog::carryOut() {
@@ -128,7 +128,7 @@ void UsersDialog::carryOut() {
                                  m_context.session->actor(),
                                  m_reason->text().trimmed().toStdString(),
                                  feed::newKey()};
-    setBusy(true, tr("Setting it..."));
+    setBusy(true, tr("Saving..."));
     const auto change = [order](client::OperatorClient& c) -> base::Result<view::Users> {
         if (auto done = c.change_users(order); !done) return done.error();
         return c.people();
@@ -136,9 +136,8 @@ void UsersDialog::carryOut() {
     m_context.executor->run(this, windowTitle(), change, [this, limit = *wanted](const base::Result<view::Users>& people) {
         setBusy(false);
         if (!people.ok()) return setBlockedWhy(feed::errorText(people.error()));
-        m_context.navigator->say(limit.minor < 0
-                                     ? tr("A forced outcome in %1 needs no second person any more.").arg(qs(limit.currency.code()))
-                                     : tr("A forced outcome of more than %1 needs a second person now.").arg(limitText(limit)));
+        m_context.navigator->say(limit.minor < 0 ? tr("Forced outcomes in %1 no longer require approval.").arg(qs(limit.currency.code()))
+                                                 : tr("Forced outcomes above %1 now require approval.").arg(limitText(limit)));
         m_context.session->setUsers(*people);
         accept();
     });

@@ -42,7 +42,7 @@ void ClusterStatus::showEnvironment() {
         m_band->setUnknown(tr("NOT CONNECTED"));
         m_band->setCluster(target, {});
         m_band->setPerson({}, {});
-        const QString title = m_cluster.choosing() ? tr("no cluster chosen yet") : tr("not connected to %1").arg(target);
+        const QString title = m_cluster.choosing() ? tr("no cluster selected") : tr("not connected to %1").arg(target);
         m_band->window()->setWindowTitle(widgets::titleText(title));
         return;
     }
@@ -54,7 +54,7 @@ void ClusterStatus::showEnvironment() {
         if (m_session.databases())
             detail = feed::counted(info.nodes.size() - 1, tr("1 server"), tr("%1 servers"));
         else if (!m_session.faultsAllowed())
-            detail += QStringLiteral(" · ") + tr("no fault injection");
+            detail += QStringLiteral(" · ") + tr("fault injection off");
     }
     m_band->setCluster(m_session.cluster(), detail);
     m_band->setPerson(m_session.person(), m_session.roleWord());
@@ -72,24 +72,23 @@ void ClusterStatus::nameWindows() {
 QString ClusterStatus::answersText() const {
     const auto nodes = feed::nodesShown(m_feed);
     const bool live = m_cluster.live(), past = m_feed.isPast();
-    if (live && m_feed.partly()) return tr("still reading");
+    if (live && m_feed.partly()) return tr("loading");
     if (!live || nodes.empty()) return {};
-    if (!past && !m_feed.connected()) return tr("no contact");
+    if (!past && !m_feed.connected()) return tr("offline");
     if (!past && m_feed.behind()) return tr("this view is %1 s behind the cluster").arg(m_feed.lagNs() / 1'000'000'000);
     QStringList silent;
     for (const auto node : feed::silentNodes(m_feed)) silent << qs(node.name());
     const QString names = silent.join(QStringLiteral(", "));
     if (!past) {
-        if (silent.isEmpty() && m_session.databases()) return tr("every server answers");
-        if (silent.isEmpty()) return nodes.size() == 1 ? tr("the node answers") : tr("all %1 nodes answer").arg(nodes.size());
-        return silent.size() == 1 ? tr("%1 does not answer").arg(names) : tr("%1 do not answer").arg(names);
+        if (silent.isEmpty() && m_session.databases()) return tr("all servers up");
+        if (silent.isEmpty()) return nodes.size() == 1 ? tr("node up") : tr("all %1 nodes up").arg(nodes.size());
+        return silent.size() == 1 ? tr("%1 is not responding").arg(names) : tr("%1 are not responding").arg(names);
     }
     const QString at = feed::timeText(m_feed.nowHlc(), m_session.zone(), feed::Precision::Seconds);
     const bool reported = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
-    if (!reported) return tr("%1: known from the logs").arg(at);
-    if (silent.isEmpty())
-        return nodes.size() == 1 ? tr("%1: the node answered").arg(at) : tr("%1: all %2 nodes answered").arg(at).arg(nodes.size());
-    return tr("%1: %2 did not answer", "a time, then nodes").arg(at, names);
+    if (!reported) return tr("%1: from the logs").arg(at);
+    if (silent.isEmpty()) return nodes.size() == 1 ? tr("%1: node up").arg(at) : tr("%1: all %2 nodes up").arg(at).arg(nodes.size());
+    return tr("%1: %2 not responding", "a time, then nodes").arg(at, names);
 }
 
 void ClusterStatus::showHealth() {
@@ -107,9 +106,9 @@ void ClusterStatus::showHealth() {
     const bool unknown = (lost && !m_feed.isPast()) || m_feed.partly() || std::none_of(nodes.begin(), nodes.end(), isKnown);
     // Without contact the number of running nodes is shown as unknown, not as its last value.
     m_rail->setFooter(!live                         ? QString()
-                      : lost || !m_feed.connected() ? tr("no contact")
+                      : lost || !m_feed.connected() ? tr("offline")
                       : m_feed.isPast()             ? tr("paused")
-                      : m_feed.reading()            ? tr("reading")
+                      : m_feed.reading()            ? tr("loading")
                                                     : tr("live"),
                       !live || all == 0 ? QString()
                       : unknown         ? tr("? of %1").arg(all)
@@ -117,13 +116,12 @@ void ClusterStatus::showHealth() {
     if (lost) {
         const QString at = feed::timeText(m_feed.liveHlc(), m_session.zone(), feed::Precision::Seconds);
         if (m_feed.rejectedCount())
-            m_noContact->setText(tr("The cluster no longer lets you in."), m_feed.connection());
+            m_noContact->setText(tr("The cluster denied access."), m_feed.connection());
         else
-            m_noContact->setText(tr("No contact with the cluster."),
-                                 m_feed.newest().last_hlc() == 0
-                                     ? tr("Nothing has been read yet.")
-                                     : tr("As of %1: what has happened since is not known, and nothing here can be acted on.").arg(at),
-                                 tr("tries again by itself"));
+            m_noContact->setText(tr("Connection to the cluster lost."),
+                                 m_feed.newest().last_hlc() == 0 ? tr("No data has been loaded yet.")
+                                                                 : tr("Showing data as of %1. Actions are disabled.").arg(at),
+                                 tr("reconnecting"));
     }
     m_noContact->setVisible(lost);
     // The badge counts each payment that needs an operator once, in whichever queue it is.

@@ -87,8 +87,8 @@ void PlaceStack::tearOff(const QString& id) {
     m_windows[id] = window;
     auto* note = new widgets::EmptyState(m_pages[id]);
     note->centre();
-    note->setText(tr("%1 is in its own window.").arg(place->title()));
-    connect(note->setAction(tr("Bring it back")), &QPushButton::clicked, this, [this, id] { bringBack(id); });
+    note->setText(tr("%1 is open in a separate window.").arg(place->title()));
+    connect(note->setAction(tr("Move back here")), &QPushButton::clicked, this, [this, id] { bringBack(id); });
     m_pages[id]->layout()->addWidget(note);
     window->show();
     place->activate();

@@ -64,8 +64,8 @@ TimeBarLink::TimeBarLink(const feed::Context& context, widgets::TimeBar* bar, QO
     connect(bar, &widgets::TimeBar::rangeResized, this, &TimeBarLink::redraw);
     connect(feed, &feed::Feed::secondPassed, this, &TimeBarLink::redraw);
     connect(feed, &feed::Feed::cutFolded, this, [this](const QString& why) {
-        if (why.isEmpty()) m_context.navigator->say(tr("The moment you looked at was folded away; this is the earliest one still known."), true);
-        else m_context.navigator->say(tr("That time cannot be read from the cluster's disks. %1").arg(why), true);
+        if (why.isEmpty()) m_context.navigator->say(tr("That point in time is no longer in memory. Showing the earliest available one."), true);
+        else m_context.navigator->say(tr("Cannot load that point in time from the cluster's logs. %1").arg(why), true);
     });
     connect(feed, &feed::Feed::spanChanged, this, &TimeBarLink::redraw);
     connect(bar, &widgets::TimeBar::rangeRequested, this, &TimeBarLink::offerRanges);
@@ -273,8 +273,8 @@ void TimeBarLink::drawTicks() {
 // What is on its way, or may be missing, is said where the time stands; nothing moves for it.
 QString TimeBarLink::pastLag() const {
     const auto& feed = *m_context.feed;
-    if (feed.loading()) return tr("reading from disk");
-    if (!feed.isFar()) return feed::counted(feed.newEvents(), tr("+1 event since"), tr("+%1 events since"));
+    if (feed.loading()) return tr("loading from disk");
+    if (!feed.isFar()) return feed::counted(feed.newEvents(), tr("+1 new event"), tr("+%1 new events"));
     if (!feed.stretch().missing.isEmpty()) return feed.stretch().missing;
     const auto zone = m_context.session->zone();
     return tr("from disk: %1 to %2").arg(feed::timeText(feed.stretch().fromHlc, zone, feed::Precision::Seconds), feed::timeText(feed.stretch().untilHlc, zone, feed::Precision::Seconds));
@@ -312,15 +312,15 @@ void TimeBarLink::tick() {
         m_bar->setPaused(false);
         m_bar->setHead(1.0);
         const QString behind = tr("%1 s behind").arg(QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
-        const QString gaps = feed.indexing() ? tr("history read up to %1").arg(feed::momentText(feed.span().indexed_hlc, now, zone, feed::Precision::Minutes))
+        const QString gaps = feed.indexing() ? tr("history loaded up to %1").arg(feed::momentText(feed.span().indexed_hlc, now, zone, feed::Precision::Minutes))
                              : feed.newest().gaps() ? feed::counted(feed.newest().gaps(), tr("1 event missing"), tr("%1 events missing"))
-                             : m_trace == QLatin1String("all") ? tr("nothing sampled")
-                             : m_trace == QLatin1String("off") ? tr("no traces")
+                             : m_trace == QLatin1String("all") ? tr("full tracing")
+                             : m_trace == QLatin1String("off") ? tr("tracing off")
                                                                : tr("traces sampled");
         const QString silent = behindOthers();
         if (feed.connected() && !silent.isEmpty()) m_bar->setLag(silent);
         else if (feed.connected()) m_bar->setLag(tr("%1, %2").arg(behind, gaps));
-        else m_bar->setLag(feed.newest().last_hlc() == 0 ? tr("Nothing read yet") : tr("As of %1").arg(feed::timeText(feed.liveHlc(), zone, feed::Precision::Seconds)), true);
+        else m_bar->setLag(feed.newest().last_hlc() == 0 ? tr("No data yet") : tr("As of %1").arg(feed::timeText(feed.liveHlc(), zone, feed::Precision::Seconds)), true);
     } else {
         m_bar->setPast(feed::momentText(now, feed.liveHlc(), zone, feed::Precision::Milliseconds));
         m_bar->setPaused(!feed.plays());

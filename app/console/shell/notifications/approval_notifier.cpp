@@ -80,7 +80,7 @@ void ApprovalNotifier::showAwaited(const Payments& toApprove) {
             if (opened && open == payment->xid) m_notifications->setRead(payment->xid, request.asked_hlc);
             lines.push_back({request.asked_hlc,
                              {payment->xid},
-                             tr("%1 asks you to approve: %2, for %3. Why: %4")
+                             tr("%1 requests your approval: %2, for %3. Reason: %4")
                                  .arg(qs(request.asked_by), desk::wantedText(now, request), feed::referenceText(*payment),
                                       qs(request.reason).simplified())});
         }
@@ -169,14 +169,14 @@ void ApprovalNotifier::tellAnswer(const view::Transaction& payment, std::int64_t
     if (answer) {
         const QString by = qs(answer->ended_by), why = feed::localized(answer->ended_reason);
         const QString text = answer->end == view::ForceRequest::End::approved
-                                 ? (why.isEmpty() ? tr("%1 has approved what you asked for, for %2.").arg(by, reference)
-                                                  : tr("%1 has approved what you asked for, for %2: %3").arg(by, reference, why))
-                                 : tr("%1 has declined what you asked for, for %2: %3").arg(by, reference, why);
+                                 ? (why.isEmpty() ? tr("%1 approved your request for %2.").arg(by, reference)
+                                                  : tr("%1 approved your request for %2: %3").arg(by, reference, why))
+                                 : tr("%1 declined your request for %2: %3").arg(by, reference, why);
         return m_context.navigator->tell(text, payment.xid, answer->ended_hlc);
     }
     const auto& request = payment.request;
     if (!request || request->asked_hlc != asked || request->changed.empty()) return;
-    m_context.navigator->tell(tr("Your request to %1, for %2, has lapsed. Since then: %3")
+    m_context.navigator->tell(tr("Your request to %1, for %2, has expired. What changed: %3")
                                   .arg(desk::wantedText(m_context.feed->newest(), *request), reference, feed::factsText(request->changed)),
                               payment.xid, request->changed_hlc);
 }

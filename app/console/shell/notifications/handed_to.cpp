@@ -104,7 +104,7 @@ void HandedTo::take(const client::OrderList& answer) {
     if (newest == 0) return;
     QSettings().setValue(m_key, qlonglong(std::max<std::int64_t>(newest, QSettings().value(m_key).toLongLong())));
     const auto sentence = [](const QString& who, const QString& what, const QString& why) {
-        return tr("%1 has released %2 and names you: %3").arg(who, what, why);
+        return tr("%1 released %2 and mentioned you: %3").arg(who, what, why);
     };
     for (const Notifications::Line& line : news.lines(sentence)) emit notified(line);
 }

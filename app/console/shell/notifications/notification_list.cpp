@@ -14,13 +14,13 @@ namespace indoubt::console::shell {
 
 NotificationList::NotificationList(const QStringList& lines, QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("newsDialog"));
-    setWindowTitle(tr("News for you"));
+    setWindowTitle(tr("Notifications"));
     setAttribute(Qt::WA_DeleteOnClose);
     auto* outer = theme::padded<QVBoxLayout>(this, {20, 16, 20, 16}, 12);
-    outer->addWidget(new widgets::TextLabel(tr("News for you"), theme::TextRole::Title, widgets::Ink::Text, this));
+    outer->addWidget(new widgets::TextLabel(tr("Notifications"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* list = new QListWidget(this);
     list->setObjectName(QStringLiteral("newsList"));
-    list->setAccessibleName(tr("News for you"));
+    list->setAccessibleName(tr("Notifications"));
     list->setWordWrap(true);
     list->setSpacing(3);
     list->setTextElideMode(Qt::ElideNone);
@@ -32,7 +32,7 @@ NotificationList::NotificationList(const QStringList& lines, QWidget* parent) : 
     auto* foot = new QHBoxLayout;
     foot->addStretch();
     auto* leave = widgets::secondaryButton(tr("Close"), this);
-    auto* show = widgets::primaryButton(tr("Show it"), this);
+    auto* show = widgets::primaryButton(tr("Show"), this);
     show->setDefault(true);
     foot->addWidget(leave);
     foot->addWidget(show);

@@ -78,16 +78,16 @@ Notifications::Notifications(const feed::Context& context, QWidget* host)
     connect(m_notice, &widgets::Notice::dismissed, this, &Notifications::close);
     connect(m_escape, &QShortcut::activated, this, &Notifications::close);  // while it is visible
     context.commands->add(
-        this, {QStringLiteral("news.open"), tr("Open the payment that the news is about"), tr("taken over, settled, or to be approved"),
-               QLatin1String(openKey), theme::Glyph::Bell, [this] { open(); },
-               [this] { return unread().empty() && m_awaited.empty() ? tr("there is no news") : QString(); }});
+        this, {QStringLiteral("news.open"), tr("Open the current notification"),
+               tr("a payment that was taken over, was resolved or needs approval"), QLatin1String(openKey), theme::Glyph::Bell,
+               [this] { open(); }, [this] { return unread().empty() && m_awaited.empty() ? tr("no new notifications") : QString(); }});
     context.commands->add(this, {QStringLiteral("news.list"),
-                                 tr("News for you, also what you have closed"),
-                                 tr("hand-overs, take-overs, answers"),
+                                 tr("Show all notifications"),
+                                 tr("hand-overs, take-overs and approvals, including dismissed ones"),
                                  {},
                                  theme::Glyph::Bell,
                                  [this] { list(); },
-                                 [this] { return all().empty() ? tr("there is no news") : QString(); }});
+                                 [this] { return all().empty() ? tr("no new notifications") : QString(); }});
 }
 
 void Notifications::setAwaited(std::vector<Line> lines) {
@@ -192,7 +192,7 @@ void Notifications::show() {
     if (lines.size() > m_shown) words << tr("And %1 more.").arg(lines.size() - m_shown);
     const std::size_t payments = lines.front().payments.size();
     const QString show = payments > 1        ? tr("Show the %1 payments").arg(feed::countText(payments))
-                         : lines.size() == 1 ? tr("Show it")
+                         : lines.size() == 1 ? tr("Show")
                                              : tr("Show the first");
     m_notice->keep(words.join(u'\n'), theme::Glyph::Bell, QStringLiteral("%1 (%2)").arg(show, QLatin1String(openKey)));
 }

@@ -124,8 +124,8 @@ void TakenOver::tell(const std::vector<view::TransactionPtr>& taken) {
         news.add(payment->claimed_by, claim.why, payment->xid, feed::referenceText(*payment), claim.hlc);
     }
     const auto sentence = [](const QString& who, const QString& what, const QString& why) {
-        return why.isEmpty() ? tr("%1 has taken over %2 from you, without a remark.").arg(who, what)
-                             : tr("%1 has taken over %2 from you: %3").arg(who, what, why);
+        return why.isEmpty() ? tr("%1 took over %2 from you, without a note.").arg(who, what)
+                             : tr("%1 took over %2 from you: %3").arg(who, what, why);
     };
     for (const Notifications::Line& line : news.lines(sentence)) emit notified(line);
 }

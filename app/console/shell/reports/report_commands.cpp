@@ -29,7 +29,7 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
       m_alerted(std::move(alerted)),
       m_acknowledged(std::move(acknowledged)),
       m_window(window) {
-    const auto live = [this] { return m_context.executor->hasClient() ? QString() : tr("no cluster"); };
+    const auto live = [this] { return m_context.executor->hasClient() ? QString() : tr("not connected"); };
     const auto add = [this](const char* id, const QString& text, const QString& detail, const auto& run, const auto& whyNot) {
         m_context.commands->add(this, {QLatin1String(id), text, detail, {}, theme::Glyph::Log, run, whyNot});
     };
@@ -40,14 +40,14 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
         const std::int64_t now = m_context.feed->liveHlc();
         ofSpan(ReportOf::Shift, {std::max(now - a_shift, m_context.feed->firstHlc()), now});
     };
-    add("report.payment", tr("Report of the selected payment"), tr("to read, print, save or send"), payment, selected);
-    add("report.incident", tr("Report of an incident"), tr("for the time range of the current alert or the last incident"), incident, live);
-    add("report.shift", tr("Report of the shift"), tr("what was paid, what was wrong, who did what"), shift, live);
+    add("report.payment", tr("Payment report"), tr("for the selected payment"), payment, selected);
+    add("report.incident", tr("Incident report"), tr("for the time range of the current alert or the last incident"), incident, live);
+    add("report.shift", tr("Shift report"), tr("payments, incidents and operator actions"), shift, live);
     const auto list = [this, incident] {
         incident();
         m_report->offerIncidents();
     };
-    add("report.list", tr("Past incidents"), tr("choose one to open its report"), list, live);
+    add("report.list", tr("Past incidents"), tr("select one to open its report"), list, live);
     connect(context.navigator, &feed::Navigator::reportRequested, this, &ReportCommands::ofPayment);
     connect(bar, &TimeBarLink::spanChosen, this, [this](std::int64_t from, std::int64_t until) {
         if (m_report) m_report->showSpan(m_of, {from, until});

@@ -46,7 +46,7 @@ ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDia
     outer->addWidget(m_spanRow);
     m_page = new widgets::Paper(this);
     m_page->setObjectName(QStringLiteral("reportPage"));
-    m_page->setAccessibleName(tr("The report"));
+    m_page->setAccessibleName(tr("Report"));
     m_notice = new widgets::Notice(m_page);  // this window covers the main window's notice
     m_notice->setObjectName(QStringLiteral("reportNotice"));
     m_reading = makeReading();
@@ -83,9 +83,9 @@ QWidget* ReportWindow::makeSpan() {
         return edit;
     };
     m_from = field("reportFrom", tr("From", "a time"));
-    m_until = field("reportUntil", tr("until", "a time"));
+    m_until = field("reportUntil", tr("to", "a time"));
     line->addWidget(
-        new widgets::TextLabel(tr("Both ends can be dragged on the time bar, too."), theme::TextRole::Small, widgets::Ink::Muted, row), 2);
+        new widgets::TextLabel(tr("You can also drag the range on the time bar."), theme::TextRole::Small, widgets::Ink::Muted, row), 2);
     line = addLine();
     auto* listLabel = new QLabel(tr("Past incidents"), row);
     line->addWidget(listLabel);
@@ -116,7 +116,7 @@ QWidget* ReportWindow::makeReading() {
     connect(m_stopButton, &QPushButton::clicked, this, &ReportWindow::stopOrGoOn);
     m_slow.setInterval(100);
     m_slow.setSingleShot(true);
-    connect(&m_slow, &QTimer::timeout, this, [this] { showReading(tr("Preparing the report ..."), tr("Stop")); });
+    connect(&m_slow, &QTimer::timeout, this, [this] { showReading(tr("Preparing the report..."), tr("Stop")); });
     row->hide();
     return row;
 }
@@ -132,12 +132,12 @@ QWidget* ReportWindow::makeFoot() {
         connect(button, &QPushButton::clicked, this, act);
         m_uses << button;
     };
-    add("reportPdf", tr("Save as PDF"), [this] { save(QStringLiteral("pdf"), tr("Document, PDF")); });
-    add("reportHtml", tr("Save as HTML"), [this] { save(QStringLiteral("html"), tr("Page for a browser or a mail, HTML")); });
+    add("reportPdf", tr("Save as PDF"), [this] { save(QStringLiteral("pdf"), tr("PDF document")); });
+    add("reportHtml", tr("Save as HTML"), [this] { save(QStringLiteral("html"), tr("HTML page")); });
     add("reportPrint", tr("Print"), [this] { print(); });
-    add("reportCopy", tr("Copy for a ticket"), [this] {
+    add("reportCopy", tr("Copy as text"), [this] {
         widgets::copyText(feed::exact(report::plain_text(*m_report)));
-        m_notice->say(tr("The report is on the clipboard, as plain text."));
+        m_notice->say(tr("Report copied to the clipboard."));
     });
     line->addStretch();
     auto* close = widgets::secondaryButton(tr("Close"), foot);
@@ -185,9 +185,9 @@ void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& foun
         const QString text = tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::orderText(report::causes_text(incident)));
         m_incidentList->addItem(m_incidentList->fontMetrics().elidedText(text, Qt::ElideRight, width() - beside_text));
     }
-    m_incidentList->setPlaceholderText(!found                ? tr("Past incidents are unknown")
+    m_incidentList->setPlaceholderText(!found                ? tr("Cannot load past incidents")
                                        : m_incidents.empty() ? tr("No past incidents")
-                                                             : tr("Choose one to open its report"));
+                                                             : tr("Select one to open its report"));
     m_incidentList->setCurrentIndex(current);
     if (!std::exchange(m_offerIncidents, false) || m_incidents.empty()) return;
     m_incidentList->setFocus(Qt::OtherFocusReason);
@@ -202,8 +202,9 @@ void ReportWindow::readSpan() {
     if (!typed && (m_report || m_making)) return;
     const auto from = momentOf(m_from->text(), now, m_context.session->zone()),
                until = momentOf(m_until->text(), now, m_context.session->zone());
-    if (!from || !until) return wait(tr("\"%1\" is no time. 09:15 is one, and 18 Dec 09:15.").arg(from ? m_until->text() : m_from->text()));
-    if (*from >= *until) return wait(tr("It has to begin before it ends."));
+    if (!from || !until)
+        return wait(tr("\"%1\" is not a valid time. Examples: 09:15, 18 Dec 09:15.").arg(from ? m_until->text() : m_from->text()));
+    if (*from >= *until) return wait(tr("The start must be before the end."));
     m_span = {*from, *until};
     emit spanTyped(*from, *until);
     make();
@@ -230,7 +231,7 @@ void ReportWindow::wait(const QString& words) {
 }
 
 void ReportWindow::make() {
-    wait(tr("Reading what the cluster's logs have of it ..."));
+    wait(tr("Reading the cluster's logs..."));
     m_making = true;
     m_spanRow->setVisible(m_of != ReportOf::Payment);
     if (m_of != ReportOf::Payment) {
@@ -257,8 +258,8 @@ void ReportWindow::make() {
 
 void ReportWindow::stopOrGoOn() {
     if (!m_making) return make();
-    wait(tr("The reading was stopped."));
-    showReading(tr("The reading was stopped."), tr("Read it all"));
+    wait(tr("The report was cancelled."));
+    showReading(tr("The report was cancelled."), tr("Retry"));
 }
 
 // Above the page. No words: nothing is read, and nothing was stopped.
@@ -282,7 +283,7 @@ void ReportWindow::take(const base::Result<report::Report>& made) {
         m_report = *made;
     else if (m_of == ReportOf::Payment)
         m_report = feed::reportNow(m_context, m_xid);  // what the console has heard before, and it says so
-    if (!m_report) return m_page->setWords(tr("There is no report. %1").arg(feed::errorText(made.error())));
+    if (!m_report) return m_page->setWords(tr("Cannot create the report. %1").arg(feed::errorText(made.error())));
     if (!made)
         m_report->summary.insert(m_report->summary.begin(),
                                  base::verbatim(widgets::withoutIsolates(feed::errorText(made.error())).toStdString()));

@@ -73,7 +73,7 @@ void ClusterConnection::openElsewhere() {
         return offerOrStart();
     }
     const QString directory =
-        QFileDialog::getExistingDirectory(m_page->window(), tr("A directory for the cluster's data"), m_host->dataDirectory());
+        QFileDialog::getExistingDirectory(m_page->window(), tr("Select the cluster's data directory"), m_host->dataDirectory());
     if (directory.isEmpty()) return;
     m_options.dataDirectory = directory;
     start();
@@ -90,13 +90,13 @@ void ClusterConnection::showProgress() {
     else if (choosing())
         m_page->showRunning(m_running, std::ranges::any_of(m_running, usesOurData));
     else if (m_closing && bundled())
-        m_page->showStarting(tr("Stopping the cluster"), tr("The nodes end in order; everything acknowledged is on disk."));
+        m_page->showStarting(tr("Stopping the cluster"), tr("The nodes are shutting down. All acknowledged data is on disk."));
     else if (m_closing)
-        m_page->showStarting(tr("Closing"), tr("The cluster at %1 runs on.").arg(target));
+        m_page->showStarting(tr("Closing"), tr("The cluster at %1 keeps running.").arg(target));
     else if (bundled())
-        m_page->showStarting(tr("Starting the cluster"), tr("The coordinator and its participants read their logs."));
+        m_page->showStarting(tr("Starting the cluster"), tr("The coordinator and the participants are reading their logs."));
     else
-        m_page->showStarting(tr("Connecting to %1").arg(target), tr("Its environment and its nodes are known when it answers."));
+        m_page->showStarting(tr("Connecting to %1").arg(target), tr("Waiting for the cluster to respond."));
     emit progressShown();
 }
 

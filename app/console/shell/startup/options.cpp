@@ -34,27 +34,41 @@ theme::Environment environmentOf(const std::string& name) {
 
 base::Result<Options> parseOptions(const QStringList& arguments) {
     QCommandLineParser parser;
-    parser.setApplicationDescription(OptionTexts::tr("Indoubt: distributed payments, live, as they commit."));
-    const QCommandLineOption help({QStringLiteral("h"), QStringLiteral("help")}, OptionTexts::tr("Shows this.")), version(QStringLiteral("version"), OptionTexts::tr("Shows the version."));
-    const QCommandLineOption data(QStringLiteral("data"), OptionTexts::tr("Where the bundled cluster keeps its databases."), QStringLiteral("DIR"));
-    const QCommandLineOption connect(QStringLiteral("connect"), OptionTexts::tr("Watch a running cluster instead: HOST:PORT or unix:PATH (default: what INDOUBT_CONNECT names)."), QStringLiteral("TARGET"));
-    const QCommandLineOption token(QStringLiteral("token-file"), OptionTexts::tr("Its token, readable by its owner only (default: what INDOUBT_TOKEN_FILE names)."), QStringLiteral("FILE"));
-    const QCommandLineOption participants(QStringLiteral("participants"), OptionTexts::tr("Participants of the bundled cluster, 1 to 16."), QStringLiteral("N"), QStringLiteral("3"));
-    const QCommandLineOption protocol(QStringLiteral("protocol"), OptionTexts::tr("How the bundled cluster's payments commit, unless a payment says otherwise: 2pc-pa, paxos-commit, ... (default: as in the directory, else 2pc-pa)."), QStringLiteral("NAME"), QStringLiteral("2pc-pa"));
-    const QCommandLineOption cooperative(QStringLiteral("cooperative"), OptionTexts::tr("In-doubt branches ask each other too."));
-    const QCommandLineOption faults(QStringLiteral("faults"), OptionTexts::tr("F, 0 to 2: 2F+1 managers, any F of which may fail, for a protocol that uses them (default: as in the directory, else 0)."), QStringLiteral("F"), QStringLiteral("0"));
-    const QCommandLineOption role(QStringLiteral("role"), OptionTexts::tr("operator starts at Watch, support at Desk, trainer at Lab."), QStringLiteral("ROLE"));
-    const QCommandLineOption theme(QStringLiteral("theme"), OptionTexts::tr("light, dark or system."), QStringLiteral("THEME"));
-    const QCommandLineOption language(QStringLiteral("language"), OptionTexts::tr("en, zh_CN (Simplified Chinese) or system."), QStringLiteral("LANGUAGE"));
-    const QCommandLineOption environment(QStringLiteral("environment"), OptionTexts::tr("What the bundled cluster declares: sandbox, test, drill or production."), QStringLiteral("NAME"), QStringLiteral("sandbox"));
-    const QCommandLineOption name(QStringLiteral("cluster"), OptionTexts::tr("The bundled cluster's name."), QStringLiteral("NAME"));
-    const QCommandLineOption story(QStringLiteral("first-payment"), OptionTexts::tr("Starts with the guided first payment."));
-    const QCommandLineOption memory(QStringLiteral("memory"), OptionTexts::tr("MB that the console may take, %1 or more, and a cluster of its own as much again; what is older than fits is read from disk when somebody looks at it.").arg(memory_mb_min), QStringLiteral("MB"), QStringLiteral("600"));
-    const QCommandLineOption databases(QStringLiteral("databases"), OptionTexts::tr("Shows what is stuck in your own PostgreSQL and MariaDB servers."));
+    parser.setApplicationDescription(OptionTexts::tr("Indoubt: run distributed payments, watch them commit, and resolve the ones that "
+                                                     "get stuck."));
+    const QCommandLineOption help({QStringLiteral("h"), QStringLiteral("help")}, OptionTexts::tr("Show this help.")), version(QStringLiteral("version"), OptionTexts::tr("Show the version."));
+    const QCommandLineOption data(QStringLiteral("data"), OptionTexts::tr("Data directory of the bundled cluster."), QStringLiteral("DIR"));
+    const QCommandLineOption connect(QStringLiteral("connect"), OptionTexts::tr("Connect to a running cluster at HOST:PORT or unix:PATH "
+                                                                                "(default: $INDOUBT_CONNECT)."), QStringLiteral("TARGET"));
+    const QCommandLineOption token(QStringLiteral("token-file"), OptionTexts::tr("Token file for --connect. It must be readable only by "
+                                                                                 "its owner (default: $INDOUBT_TOKEN_FILE)."), QStringLiteral("FILE"));
+    const QCommandLineOption participants(QStringLiteral("participants"), OptionTexts::tr("Number of participants in the bundled "
+                                                                                          "cluster, 1 to 16."), QStringLiteral("N"), QStringLiteral("3"));
+    const QCommandLineOption protocol(QStringLiteral("protocol"), OptionTexts::tr("Default commit protocol of the bundled cluster: "
+                                                                                  "2pc-pa, paxos-commit, ... (default: the data "
+                                                                                  "directory's setting, or 2pc-pa)."), QStringLiteral("NAME"), QStringLiteral("2pc-pa"));
+    const QCommandLineOption cooperative(QStringLiteral("cooperative"), OptionTexts::tr("Use cooperative termination: in-doubt branches "
+                                                                                        "also ask each other for the decision."));
+    const QCommandLineOption faults(QStringLiteral("faults"), OptionTexts::tr("Number of failures to tolerate, 0 to 2. Replicated "
+                                                                              "protocols use 2F+1 acceptors or replicas (default: the "
+                                                                              "data directory's setting, or 0)."), QStringLiteral("F"), QStringLiteral("0"));
+    const QCommandLineOption role(QStringLiteral("role"), OptionTexts::tr("Initial view by role: operator (Watch), support (Desk) or "
+                                                                          "trainer (Lab)."), QStringLiteral("ROLE"));
+    const QCommandLineOption theme(QStringLiteral("theme"), OptionTexts::tr("Colour theme: light, dark or system."), QStringLiteral("THEME"));
+    const QCommandLineOption language(QStringLiteral("language"), OptionTexts::tr("Language: en, zh_CN (Simplified Chinese) or system."), QStringLiteral("LANGUAGE"));
+    const QCommandLineOption environment(QStringLiteral("environment"), OptionTexts::tr("Environment of the bundled cluster: sandbox, "
+                                                                                        "test, drill or production."), QStringLiteral("NAME"), QStringLiteral("sandbox"));
+    const QCommandLineOption name(QStringLiteral("cluster"), OptionTexts::tr("Name of the bundled cluster."), QStringLiteral("NAME"));
+    const QCommandLineOption story(QStringLiteral("first-payment"), OptionTexts::tr("Start with the guided tour."));
+    const QCommandLineOption memory(QStringLiteral("memory"), OptionTexts::tr("Memory budget of the console in MB, at least %1. A "
+                                                                              "bundled cluster gets the same amount again. Older data "
+                                                                              "is read from disk on demand.").arg(memory_mb_min), QStringLiteral("MB"), QStringLiteral("600"));
+    const QCommandLineOption databases(QStringLiteral("databases"), OptionTexts::tr("Show stuck transactions in your own PostgreSQL and "
+                                                                                    "MariaDB servers."));
     parser.addOptions({databases, help, version, data, connect, token, participants, protocol, cooperative, faults, role, theme, language, environment, name, story, memory});
 
     if (!parser.parse(arguments)) return wrong(parser.errorText());
-    if (!parser.positionalArguments().isEmpty()) return wrong(OptionTexts::tr("no argument is expected, but there is '%1'").arg(parser.positionalArguments().first()));
+    if (!parser.positionalArguments().isEmpty()) return wrong(OptionTexts::tr("unexpected argument '%1'").arg(parser.positionalArguments().first()));
     Options options;
     options.help = parser.isSet(help);
     options.version = parser.isSet(version);
@@ -72,40 +86,41 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     bool number = false;
     options.participants = parser.value(participants).toInt(&number);
     if (!number || options.participants < 1 || options.participants > base::limits::participants_max)
-        return wrong(OptionTexts::tr("--participants takes a number from 1 to %1, not '%2'").arg(base::limits::participants_max).arg(parser.value(participants)));
+        return wrong(OptionTexts::tr("--participants must be a number from 1 to %1, not '%2'").arg(base::limits::participants_max).arg(parser.value(participants)));
     options.protocol = parser.value(protocol).toStdString();
     options.cooperative = parser.isSet(cooperative);
     options.protocolGiven = parser.isSet(protocol);
     const auto known = commit::find_protocol(options.protocol);
     if (!known.ok()) return wrong(OptionTexts::tr("--protocol: %1").arg(QString::fromStdString(known.error().message.english())));
-    if (!(*known)->payments) return wrong(OptionTexts::tr("--protocol: '%1' is a counter-example for the Lab and never carries a payment").arg(parser.value(protocol)));
+    if (!(*known)->payments) return wrong(OptionTexts::tr("--protocol: '%1' is a counterexample for the Lab and cannot be used for "
+                                                          "payments").arg(parser.value(protocol)));
     options.faultsGiven = parser.isSet(faults);
     options.faults = parser.value(faults).toInt(&number);
     if (!number || options.faults < 0 || options.faults > cluster::faults_max)
-        return wrong(OptionTexts::tr("--faults takes a number from 0 to %1, not '%2'").arg(cluster::faults_max).arg(parser.value(faults)));
+        return wrong(OptionTexts::tr("--faults must be a number from 0 to %1, not '%2'").arg(cluster::faults_max).arg(parser.value(faults)));
     options.memoryMb = parser.value(memory).toInt(&number);
     if (!number || options.memoryMb < memory_mb_min || options.memoryMb > memory_mb_max)
-        return wrong(OptionTexts::tr("--memory takes a number of megabytes from %1 to %2, not '%3'").arg(memory_mb_min).arg(memory_mb_max).arg(parser.value(memory)));
+        return wrong(OptionTexts::tr("--memory must be a number of megabytes from %1 to %2, not '%3'").arg(memory_mb_min).arg(memory_mb_max).arg(parser.value(memory)));
     options.role = parser.value(role);
     if (!options.role.isEmpty() && !QStringList{QStringLiteral("operator"), QStringLiteral("support"), QStringLiteral("trainer")}.contains(options.role))
-        return wrong(OptionTexts::tr("--role takes operator, support or trainer, not '%1'").arg(options.role));
+        return wrong(OptionTexts::tr("--role must be operator, support or trainer, not '%1'").arg(options.role));
     if (parser.isSet(theme)) {
         const QString choice = parser.value(theme);
         options.themeGiven = true;
         if (choice == QLatin1String("light")) options.theme = theme::ThemeChoice::Light;
         else if (choice == QLatin1String("dark")) options.theme = theme::ThemeChoice::Dark;
-        else if (choice != QLatin1String("system")) return wrong(OptionTexts::tr("--theme takes light, dark or system, not '%1'").arg(choice));
+        else if (choice != QLatin1String("system")) return wrong(OptionTexts::tr("--theme must be light, dark or system, not '%1'").arg(choice));
     }
     if (parser.isSet(language)) {
         const auto chosen = languageNamed(parser.value(language));
-        if (!chosen) return wrong(OptionTexts::tr("--language takes en, zh_CN or system, not '%1'").arg(parser.value(language)));
+        if (!chosen) return wrong(OptionTexts::tr("--language must be en, zh_CN or system, not '%1'").arg(parser.value(language)));
         options.language = *chosen;
         options.languageGiven = true;
     }
     options.environment = parser.value(environment);
     if (!QStringList{QStringLiteral("sandbox"), QStringLiteral("test"), QStringLiteral("drill"), QStringLiteral("production")}.contains(options.environment))
-        return wrong(OptionTexts::tr("--environment takes sandbox, test, drill or production, not '%1'").arg(options.environment));
-    if (!options.connectTarget.isEmpty() && !options.dataDirectory.isEmpty()) return wrong(OptionTexts::tr("--connect and --data exclude each other: a running cluster has its own data"));
+        return wrong(OptionTexts::tr("--environment must be sandbox, test, drill or production, not '%1'").arg(options.environment));
+    if (!options.connectTarget.isEmpty() && !options.dataDirectory.isEmpty()) return wrong(OptionTexts::tr("--connect and --data cannot be used together: a running cluster has its own data directory"));
     if (const auto shell = client::named_by_shell(); shell && options.connectTarget.isEmpty() && options.dataDirectory.isEmpty()) {
         options.connectTarget = QString::fromStdString(shell->target);
         if (options.tokenFile.isEmpty()) options.tokenFile = QString::fromStdString(shell->token_file);

@@ -24,13 +24,16 @@ namespace {
 StartFailure connectFailure(const base::Error& error, const QString& target) {
     using Code = base::ErrorCode;
     StartFailure failure;
-    failure.elsewhere = StartPage::tr("Start my own cluster");
+    failure.elsewhere = StartPage::tr("Start a local cluster");
     const bool silent = error.code == Code::unavailable || error.code == Code::deadline_exceeded;
-    failure.title = silent ? StartPage::tr("%1 does not answer").arg(target) : StartPage::tr("Not connected to %1").arg(target);
-    if (silent) failure.advice = StartPage::tr("Check that the cluster runs and that the address is right, then retry.");
-    else if (error.code == Code::unauthenticated) failure.advice = StartPage::tr("The token must be the one the cluster wrote at its last start. Name its file with --token-file, or retry when it is there.");
-    else if (error.code == Code::permission_denied) failure.advice = StartPage::tr("The token can be read by its owner only: start the console as that user.");
-    else if (error.reason == base::ReasonCode::token_unavailable) failure.advice = StartPage::tr("Name the token file the cluster wrote with --token-file, or retry when it is there.");
+    failure.title = silent ? StartPage::tr("%1 is not responding").arg(target) : StartPage::tr("Not connected to %1").arg(target);
+    if (silent) failure.advice = StartPage::tr("Check that the cluster is running and that the address is correct, then retry.");
+    else if (error.code == Code::unauthenticated) failure.advice = StartPage::tr("Use the token that the cluster wrote at its last "
+                                                                                 "start. Specify its file with --token-file, or retry "
+                                                                                 "once the file exists.");
+    else if (error.code == Code::permission_denied) failure.advice = StartPage::tr("Only the owner of the token file can read it. Start "
+                                                                                   "the console as that user.");
+    else if (error.reason == base::ReasonCode::token_unavailable) failure.advice = StartPage::tr("Specify the cluster's token file with --token-file, or retry once the file exists.");
     else failure.advice = StartPage::tr("Nothing was changed. Check the address, then retry.");
     return failure;
 }
@@ -41,25 +44,29 @@ StartFailure startFailure(const base::Error& error, const QString& target, const
     using Code = base::ErrorCode;
     if (!target.isEmpty()) return connectFailure(error, target);
     StartFailure failure;
-    failure.title = StartPage::tr("The cluster did not start");
+    failure.title = StartPage::tr("The cluster failed to start");
     failure.elsewhere = StartPage::tr("Open another directory...");
     if (running) {
-        failure.advice = StartPage::tr("Another Indoubt runs on this data. Watch its cluster from here, or open another directory.");
+        failure.advice = StartPage::tr("Another Indoubt process is using this data directory. Connect to its cluster, or open another "
+                                       "directory.");
         failure.watch = true;
     } else if (error.reason == base::ReasonCode::data_too_new) {
-        failure.advice = StartPage::tr("A newer Indoubt has written this data. Nothing was changed. Use that version, or open another directory.");
+        failure.advice = StartPage::tr("This data was written by a newer version of Indoubt. Nothing was changed. Use that version, or "
+                                       "open another directory.");
         failure.retry = false;
     } else if (error.code == Code::data_loss) {
-        failure.advice = StartPage::tr("Nothing was changed. Copy %1 before anything else; a backup or the log of another node may hold what is missing.").arg(dataDirectory);
+        failure.advice = StartPage::tr("Nothing was changed. Make a copy of %1 first. A backup or another node's log may contain the "
+                                       "missing data.").arg(dataDirectory);
     } else if (error.reason == base::ReasonCode::port_in_use) {
         failure.advice = StartPage::tr("Close the program that uses the port, then retry.");
         failure.elsewhere.clear();  // the same port waits there
     } else if (error.reason == base::ReasonCode::data_in_use || error.code == Code::already_exists) {
-        failure.advice = StartPage::tr("Another Indoubt runs on this data. Close it and retry, or open another directory here.");
+        failure.advice = StartPage::tr("Another Indoubt process is using this data directory. Close it and retry, or open another "
+                                       "directory.");
     } else if (error.code == Code::resource_exhausted) {
-        failure.advice = StartPage::tr("Free some space and retry. Nothing that was acknowledged is lost.");
+        failure.advice = StartPage::tr("Free some disk space and retry. No acknowledged data is lost.");
     } else if (error.code == Code::permission_denied) {
-        failure.advice = StartPage::tr("Check who owns %1, or open another directory.").arg(dataDirectory);
+        failure.advice = StartPage::tr("Check the owner and permissions of %1, or open another directory.").arg(dataDirectory);
     } else {
         failure.advice = StartPage::tr("Retry, or open another directory.");
     }
@@ -104,7 +111,7 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     }
     auto* buttons = new QHBoxLayout;
     m_advice->setObjectName(QStringLiteral("startPage.advice"));
-    m_watch = widgets::primaryButton(tr("Watch the running cluster"), this);
+    m_watch = widgets::primaryButton(tr("Connect to the running cluster"), this);
     m_watch->setObjectName(QStringLiteral("startPage.watch"));
     m_retry = widgets::primaryButton(tr("Retry"), this);
     m_retry->setObjectName(QStringLiteral("startPage.retry"));
@@ -153,10 +160,11 @@ void StartPage::endChoice() {
 
 void StartPage::showRunning(const std::vector<client::Running>& clusters, bool ours) {
     const bool one = clusters.size() == 1;
-    showStarting(one ? tr("A cluster of yours is running") : tr("%1 clusters of yours are running").arg(clusters.size()),
-                 one ? tr("Watch it here, or start another one beside it.") : tr("Watch one of them here, or start another one beside them."));
+    showStarting(one ? tr("A cluster is already running") : tr("%1 clusters are already running").arg(clusters.size()),
+                 one ? tr("Connect to it, or start another one.") : tr("Connect to one of them, or start another one."));
     m_glyph->setGlyph(theme::Glyph::Watch);
-    m_advice->setText(tr("Another one has accounts and payments of its own. With --connect you then say which one a command in a terminal is for."));
+    m_advice->setText(tr("Each cluster has its own accounts and payments. With several clusters running, indoubtctl needs --connect to "
+                         "select one."));
     m_running = new QWidget(this);
     m_running->setFixedWidth(m_words->width());
     auto* rows = new QGridLayout(m_running);
@@ -174,9 +182,9 @@ void StartPage::showRunning(const std::vector<client::Running>& clusters, bool o
         auto* place = new widgets::ElidedLabel(tr("data in %1").arg(directory), theme::TextRole::Body, widgets::Ink::Muted, m_running);
         place->setElide(Qt::ElideMiddle);
         words->addWidget(place);
-        auto* watch = first ? widgets::secondaryButton(tr("Watch"), m_running) : widgets::primaryButton(tr("Watch"), m_running);
+        auto* watch = first ? widgets::secondaryButton(tr("Connect"), m_running) : widgets::primaryButton(tr("Connect"), m_running);
         watch->setObjectName(QStringLiteral("startPage.running.%1").arg(row));
-        watch->setAccessibleName(tr("Watch %1, data in %2").arg(name, directory));
+        watch->setAccessibleName(tr("Connect to %1, data in %2").arg(name, directory));
         connect(watch, &QPushButton::clicked, this, [this, connection = cluster.connection] { emit chosen(connection); });
         rows->addLayout(words, row, 0);
         rows->addWidget(watch, row, 1, Qt::AlignVCenter);

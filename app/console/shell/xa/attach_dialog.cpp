@@ -26,12 +26,12 @@ using databases::TypedPasswords;
 
 AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("attachDialog"));
-    setWindowTitle(tr("Look at your databases"));
+    setWindowTitle(tr("Attach a database server"));
     setMinimumWidth(620);
     auto* lines = theme::padded<QVBoxLayout>(this, {24, 20, 24, 20}, 12);
-    lines->addWidget(new widgets::TextLabel(tr("Look at your databases"), theme::TextRole::Title, widgets::Ink::Text, this));
+    lines->addWidget(new widgets::TextLabel(tr("Attach a database server"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* words = new widgets::TextLabel(
-        tr("Which PostgreSQL or MariaDB server holds transactions that nobody finishes? It is only read until you settle one."),
+        tr("Find stuck transactions on a PostgreSQL or MariaDB server. Indoubt only reads from the server until you resolve one."),
         theme::TextRole::Body, widgets::Ink::Muted, this);
     words->setWordWrap(true);
     lines->addWidget(words);
@@ -45,16 +45,16 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     m_form->setSpacing(10);
     m_method = new QComboBox(this);
     m_method->setObjectName(QStringLiteral("attach.way"));
-    m_method->addItems({tr("by its address"), tr("by a service of PostgreSQL"), tr("by an option file of MariaDB")});
+    m_method->addItems({tr("Address"), tr("PostgreSQL service"), tr("MariaDB option file")});
     m_address = field("address");
-    m_choose = widgets::secondaryButton(tr("Choose..."), this);
+    m_choose = widgets::secondaryButton(tr("Browse..."), this);
     auto* place = new QHBoxLayout;
     place->addWidget(m_address, 1);
     place->addWidget(m_choose);
     m_group = field("group");
-    m_group->setPlaceholderText(tr("none but [client]"));
+    m_group->setPlaceholderText(tr("default: [client] only"));
     m_name = field("name");
-    m_name->setPlaceholderText(tr("what to call it here, such as orders"));
+    m_name->setPlaceholderText(tr("display name, e.g. orders"));
     m_name->setMaxLength(8);
     m_where = new QComboBox(this);
     m_where->setObjectName(QStringLiteral("attach.environment"));
@@ -62,7 +62,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
         m_where->addItem(word, QString::fromLatin1(name));
     m_password = field("password");
     m_password->setEchoMode(QLineEdit::Password);
-    m_form->addRow(tr("Reach it"), m_method);
+    m_form->addRow(tr("Connect by"), m_method);
     m_form->addRow(tr("Address"), place);
     m_form->addRow(tr("Group"), m_group);
     m_form->addRow(tr("Name"), m_name);
@@ -86,7 +86,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     m_buttons = {drill, m_go};
     connect(m_method, &QComboBox::currentIndexChanged, this, &AttachDialog::showMethod);
     connect(m_choose, &QPushButton::clicked, this, [this] {
-        if (const QString file = QFileDialog::getOpenFileName(this, tr("An option file of MariaDB")); !file.isEmpty())
+        if (const QString file = QFileDialog::getOpenFileName(this, tr("Select a MariaDB option file")); !file.isEmpty())
             m_address->setText(file);
     });
     connect(m_go, &QPushButton::clicked, this, &AttachDialog::attach);
@@ -100,7 +100,7 @@ AttachDialog::~AttachDialog() { m_pool.waitForDone(); }
 void AttachDialog::showMethod() {
     const int method = m_method->currentIndex();
     m_address->setPlaceholderText(method == Address   ? QStringLiteral("postgresql://ana@db1/orders")
-                                  : method == Service ? tr("its name in pg_service.conf")
+                                  : method == Service ? tr("service name in pg_service.conf")
                                                       : QStringLiteral("~/bank.cnf"));
     qobject_cast<QLabel*>(m_form->labelForField(m_form->itemAt(1, QFormLayout::FieldRole)->layout()))
         ->setText(method == Address   ? tr("Address")
@@ -117,9 +117,9 @@ void AttachDialog::showMethod() {
     delete m_address->completer();
     if (method == Service) m_address->setCompleter(new QCompleter(services, m_address));
     say(method == Address
-            ? tr("Or mariadb://ana@db2. Leave out the password: it is read from ~/.pgpass or ~/.my.cnf, or you are asked for it.")
-        : services.isEmpty() ? tr("The password is read from the same file, or you are asked for it.")
-                             : tr("There are: %1.").arg(services.join(QStringLiteral(", "))),
+            ? tr("Or mariadb://ana@db2. Omit the password: it is read from ~/.pgpass or ~/.my.cnf, or you are prompted for it.")
+        : services.isEmpty() ? tr("The password is read from the same file, or you are prompted for it.")
+                             : tr("Available: %1.").arg(services.join(QStringLiteral(", "))),
         false);
 }
 
@@ -138,11 +138,11 @@ AttachedServer AttachDialog::server() const {
 void AttachDialog::say(const QString& text, bool busy) {
     m_said->setText(text);
     for (auto* button : m_buttons) button->setEnabled(!busy);
-    m_go->setText(m_allTheSame.name.empty() ? tr("Attach") : tr("Attach it all the same"));
+    m_go->setText(m_allTheSame.name.empty() ? tr("Attach") : tr("Attach anyway"));
 }
 
 void AttachDialog::attach() {
-    if (m_address->text().trimmed().isEmpty()) return say(tr("Where is it?"), false);
+    if (m_address->text().trimmed().isEmpty()) return say(tr("Specify the server."), false);
     const AttachedServer wanted = server();
     if (wanted == m_allTheSame) return keep(wanted);
     m_allTheSame = {};
@@ -155,7 +155,7 @@ void AttachDialog::attach() {
         TypedPasswords::here().try_again(wanted.uri);
     else
         TypedPasswords::here().give(wanted.uri, typed);
-    say(tr("Asking the server..."), true);
+    say(tr("Connecting..."), true);
     m_pool.start([this, wanted, others] {
         auto found = std::make_shared<databases::Candidate>(databases::try_out(wanted, others));
         QMetaObject::invokeMethod(
@@ -170,17 +170,17 @@ void AttachDialog::judge(const AttachedServer& server, const databases::Candidat
         m_password->setFocus();
         m_password->selectAll();
         const QString why = feed::localized(found.asked.look.error().message);
-        if (!m_password->text().isEmpty()) return say(tr("The server does not take this password: %1").arg(why), false);
-        return say(tr("%1. Type it here: this window keeps it in memory alone, and asks again when you open it the next time.")
-                       .arg(why.left(1).toUpper() + why.mid(1)),
-                   false);
+        if (!m_password->text().isEmpty()) return say(tr("The server rejected the password: %1").arg(why), false);
+        return say(
+            tr("%1. Enter the password here. It is kept in memory only, until this window closes.").arg(why.left(1).toUpper() + why.mid(1)),
+            false);
     }
     if (!found.same_as.empty())
         return say(
-            tr("This server is attached already, as %1. All its databases are shown there.").arg(QString::fromStdString(found.same_as)),
+            tr("This server is already attached as %1, which includes all its databases.").arg(QString::fromStdString(found.same_as)),
             false);
     QStringList flaws;
-    if (!found.asked.look) flaws << tr("It does not answer: %1").arg(feed::localized(found.asked.look.error().message));
+    if (!found.asked.look) flaws << tr("Cannot query the server: %1").arg(feed::localized(found.asked.look.error().message));
     for (const auto& remark : found.remarks) flaws << feed::localized(remark);
     if (flaws.isEmpty()) return keep(server);
     m_allTheSame = server;
@@ -198,7 +198,7 @@ void AttachDialog::keep(const AttachedServer& server) {
 
 void AttachDialog::practise() {
     m_allTheSame = {};
-    say(tr("Starting two private servers with transactions that nobody finishes. This takes some seconds."), true);
+    say(tr("Starting two private servers with stuck transactions. This takes a few seconds."), true);
     m_pool.start([this] {
         auto started = std::make_shared<base::Result<std::unique_ptr<drill::Stuck>>>(drill::Stuck::start());
         QMetaObject::invokeMethod(

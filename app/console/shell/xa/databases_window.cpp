@@ -91,10 +91,10 @@ void DatabasesWindow::ask(const AttachedServer& server, const QString& whose, co
     m_question = new QInputDialog(m_window);
     m_question->setObjectName(QStringLiteral("databasePassword"));
     m_question->setAttribute(Qt::WA_DeleteOnClose);
-    m_question->setWindowTitle(widgets::titleText(tr("%1 wants a password").arg(name)));
+    m_question->setWindowTitle(widgets::titleText(tr("Password for %1").arg(name)));
     m_question->setTextEchoMode(QLineEdit::Password);
     m_question->setLabelText((refused.isEmpty() ? QString() : refused + QStringLiteral("\n\n")) +
-                             tr("The password of %1.\nIt is kept in the memory of this window alone.").arg(whose));
+                             tr("Enter the password for %1.\nIt is kept in memory only.").arg(whose));
     m_question->setOkButtonText(tr("Connect"));
     m_question->setCancelButtonText(tr("Not now"));
     connect(m_question, &QInputDialog::textValueSelected, this,
@@ -119,14 +119,14 @@ void DatabasesWindow::askForPassword() {
 }
 
 QString DatabasesWindow::readDecisions(QWidget* window) {
-    const QString directory = QFileDialog::getExistingDirectory(window, tr("Where does the transaction manager keep its decisions?"));
+    const QString directory = QFileDialog::getExistingDirectory(window, tr("Select the transaction manager's log directory"));
     if (directory.isEmpty()) return {};
     auto all = Attached::read(Attached::file());
     if (!all) return feed::localized(all.error().message);
     if (const auto found = databases::Decisions::read(directory.toStdString()); !found) return feed::localized(found.error().message);
     all->add_decisions(directory.toStdString());
     if (const auto written = all->write(); !written) return feed::localized(written.error().message);
-    return tr("These decisions are read from now on. What is decided shows within seconds.");
+    return tr("Log added. Its decisions will appear within seconds.");
 }
 
 void DatabasesWindow::attachMore(QWidget* window) {
@@ -142,9 +142,8 @@ QString DatabasesWindow::detach(QWidget* window) {
     QStringList names;
     for (const auto& server : attached()) names << QString::fromStdString(server.name + ", " + server.uri);
     bool chosen = false;
-    const QString name =
-        QInputDialog::getItem(window, tr("Detach a database server"),
-                              tr("Which one is no longer to be looked at? Nothing changes at the server."), names, 0, false, &chosen);
+    const QString name = QInputDialog::getItem(window, tr("Detach a database server"),
+                                               tr("Select the server to detach. The server is not modified."), names, 0, false, &chosen);
     if (!chosen) return {};
     const std::string called = name.section(u',', 0, 0).toStdString();
     auto all = Attached::read(Attached::file());
