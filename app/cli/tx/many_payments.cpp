@@ -29,7 +29,7 @@ volatile std::sig_atomic_t g_many_ended_by = 0;
 void end_many(int signal) {
     std::signal(signal, SIG_DFL);
     g_many_ended_by = signal;
-    constexpr std::string_view text = "\nStopping: orders under way are waited for, no other begins. Once more ends at once.\n";
+    constexpr std::string_view text = "\nStopping after the actions in progress; interrupt again to exit now.\n";
     (void)!::write(STDERR_FILENO, text.data(), text.size());
 }
 
@@ -46,8 +46,7 @@ std::string intention(Action action, const batch::Summary& summary) {
         std::size_t count = 0;
         events::Sums money = {};
     };
-    std::array<Part, 7> parts{
-        {{"commit"}, {"roll back"}, {"ask again for"}, {"claim"}, {"write this on"}, {"release"}, {"have a branch refuse"}}};
+    std::array<Part, 7> parts{{{"commit"}, {"roll back"}, {"retry"}, {"claim"}, {"add the note to"}, {"release"}, {"force a NO vote on"}}};
     for (const batch::Group& group : summary.groups()) {
         if (!group.order) continue;
         std::size_t place = group.verdict == Verdict::safe_to_commit ? 0 : 1;
@@ -75,7 +74,7 @@ std::string reasons_text(const batch::Group& group) {
 }
 
 std::string what_becomes(const batch::Group& group) {
-    if (!group.order) return "left out";
+    if (!group.order) return "skipped";
     return group.verdict == Verdict::safe_to_commit || group.verdict == Verdict::safe_to_roll_back
                ? std::string(commit::word(group.verdict))
                : std::string(events::word(group.order->order));
@@ -92,19 +91,19 @@ std::string next_command(const batch::Group& group, const std::string& filter) {
 void print(const batch::Summary& summary, const std::string& filter) {
     if (summary.payments() + summary.over_before == 0)
         return say("{}\n", summary.complete_until.exact() ? "No payment matches." : "No payment was found, but the search is incomplete.");
-    Table table({{"PAYMENTS", Align::right}, {"AMOUNT", Align::right}, {"WHAT"}, {"WHY", Align::left, 0}});
+    Table table({{"PAYMENTS", Align::right}, {"AMOUNT", Align::right}, {"ACTION"}, {"REASON", Align::left, 0}});
     for (const bool ordered : {true, false})
         for (const batch::Group& group : summary.groups())
             if (group.order.has_value() == ordered)
                 table.row({count_text(group.payments.size()), group.money.empty() ? "-" : amounts(group.money), what_becomes(group),
                            reasons_text(group)});
     if (summary.over_before > 0)
-        table.row({(summary.complete_until.exact() ? "" : "at least ") + count_text(summary.over_before), "-", "left out",
-                   "over before, nothing is left to do"});
+        table.row(
+            {(summary.complete_until.exact() ? "" : "at least ") + count_text(summary.over_before), "-", "skipped", "already finished"});
     table.print();
     for (const batch::Group& group : summary.groups())
         if (const std::string next = next_command(group, filter); !next.empty())
-            say("Next for {} left out, {}: {}\n", payments_text(group.payments.size()), reasons_text(group), next);
+            say("Next step for {} skipped ({}): {}\n", payments_text(group.payments.size()), reasons_text(group), next);
 }
 
 Json money_json(const events::Sums& money) {
@@ -151,10 +150,16 @@ struct Results {
     std::size_t of(End end) const { return count[static_cast<std::size_t>(end)]; }
 };
 
+// batch::word() is the value in JSON.
+std::string_view result_label(End end) {
+    constexpr std::array labels{"not attempted", "done", "partly done", "rejected", "changed in the meantime", "unknown"};
+    return labels.at(static_cast<std::size_t>(end));
+}
+
 // The service says "done: delivered to B" itself.
 std::string outcome_text(const batch::Outcome& outcome) {
     if (outcome.by_itself != events::Outcome::none) return outcome.text;
-    std::string end(batch::word(outcome.end));
+    std::string end(result_label(outcome.end));
     if (outcome.text.empty()) return end;
     return outcome.end == End::done ? outcome.text.english() : end + ": " + outcome.text.english();
 }
@@ -210,28 +215,33 @@ Results carry_out(Context& context, client::OperatorClient& client, view::View n
     return results;
 }
 
-void print(const Results& results, std::size_t all) {
-    std::string text = fmt::format("{} of {} done", count_text(results.of(End::done)), payments_text(all));
-    const auto by_themselves = [&text](std::size_t count, std::string_view how) {
-        if (count > 0) text += fmt::format(", {} had ended by {} ({})", count_text(count), count == 1 ? "itself" : "themselves", how);
+// The counts add up to the number of payments selected, because the preview may have scrolled away.
+void print(const Results& results, const batch::Summary& summary) {
+    const std::size_t selected = summary.payments() + summary.over_before;
+    std::string text = fmt::format("{} selected: {} done", payments_text(selected), count_text(results.of(End::done)));
+    const auto append = [&text](std::size_t count, std::string_view result) {
+        if (count > 0) text += fmt::format(", {} {}", count_text(count), result);
     };
-    by_themselves(results.aborted_by_then, "aborted");
-    by_themselves(results.committed_by_then, "committed");
+    append(results.aborted_by_then, "aborted in the meantime");
+    append(results.committed_by_then, "committed in the meantime");
     for (const End end : {End::in_part, End::refused, End::changed, End::not_known, End::not_tried})
-        if (results.of(end) > 0) text += fmt::format(", {} {}", count_text(results.of(end)), batch::word(end));
+        append(results.of(end), result_label(end));
+    append(selected - summary.ordered(), "skipped");
     say("{}\n", text);
 }
 
-// The summary may have gone from the screen by now, and "47 of 47 done" alone sounds like all of them.
-void print_left_out(const batch::Summary& summary) {
-    std::size_t left = 0;
+void print_skipped(const batch::Summary& summary) {
+    std::size_t finished = summary.over_before;
     std::vector<std::string> reasons;
     for (const batch::Group& group : summary.groups()) {
-        if (group.order || group.left == batch::Left::over) continue;
-        left += group.payments.size();
-        for (const auto& [reason, count] : group.reasons) reasons.push_back(reason + " (" + count_text(count) + ")");
+        if (group.order) continue;
+        if (group.left == batch::Left::over)
+            finished += group.payments.size();
+        else
+            for (const auto& [reason, count] : group.reasons) reasons.push_back(reason + " (" + count_text(count) + ")");
     }
-    if (left > 0) say("{} left out: {}\n", payments_text(left), join(reasons, "; "));
+    if (finished > 0) reasons.push_back("nothing to do (" + count_text(finished) + ")");
+    if (!reasons.empty()) say("Skipped: {}\n", join(reasons, "; "));
 }
 
 }  // namespace
@@ -243,7 +253,7 @@ void order_many(Context& context, Action action, const ForMany& options) {
     if (!context.take(nodes)) return;
     ProgressLine line;
     const auto summary = batch::summarize(*client, *nodes, options.filter, {action, context.actor}, [&](std::size_t found) {
-        if (line.is_old()) line.show("looking for payments: " + count_text(found));
+        if (line.is_old()) line.show("searching for payments: " + count_text(found));
         return true;
     });
     line.clear();
@@ -266,12 +276,12 @@ void order_many(Context& context, Action action, const ForMany& options) {
     const bool can_answer = !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
     if (!options.yes && !can_answer) {
         if (context.json) context.print(document);
-        context.message(intention(action, *summary) + ": nothing is ordered yet. With --yes it is.");
+        context.message(intention(action, *summary) + ": nothing has been done yet. Add --yes to proceed.");
         context.exit_code = exit_bad_input;
         return;
     }
     if (!options.yes && !agreed(intention(action, *summary))) {
-        context.message("Nothing was ordered.");
+        context.message("Cancelled; nothing was done.");
         return context.fail_expectation();
     }
     Results results = carry_out(context, *client, std::move(*nodes), *summary, intent);
@@ -282,11 +292,11 @@ void order_many(Context& context, Action action, const ForMany& options) {
         document["results"] = std::move(results.json);
         return context.print(document);
     }
-    print(results, all);
-    print_left_out(*summary);
+    print(results, *summary);
+    print_skipped(*summary);
     if (!summary->complete_until.exact()) say("The selection was incomplete: more payments may match the filter.\n");
     if (results.of(End::not_tried) + results.of(End::not_known) > 0)
-        context.message("The same command with --key " + intent.key + " goes on, and orders nothing twice.");
+        context.message("To continue, repeat the command with --key " + intent.key + "; no action is carried out twice.");
 }
 
 }  // namespace indoubt::cli
