@@ -39,26 +39,28 @@ int main(int argc, char** argv) {
     std::setlocale(LC_ALL, "");
     Context context;
     CLI::App app{
-        "Operate an Indoubt cluster: pay, inspect, break, mend, simulate and measure.\n"
-        "Without --connect it talks to the cluster that INDOUBT_CONNECT names, else to the one that runs on this machine, if there is only one.",
+        "Operate an Indoubt cluster: submit and inspect payments, resolve stuck ones, inject faults, and run simulations.\n"
+        "Without --connect, indoubtctl uses the cluster in INDOUBT_CONNECT, or else the only cluster running on this machine.",
         "indoubtctl"};
     app.fallthrough();
     app.require_subcommand(1);
-    app.add_option("--connect", context.connect, "a cluster: HOST:PORT or unix:PATH; may be given several times")
+    app.add_option("--connect", context.connect, "the cluster address, HOST:PORT or unix:PATH; may be repeated")
         ->type_name("ADDRESS")
         ->allow_extra_args(false);
-    app.add_option("--token-file", context.token_file, "file with your own token, or that of a hidden cluster; readable by you alone")->type_name("FILE");
-    app.add_flag("--json", context.json, "one JSON document on stdout, messages on stderr");
-    app.add_option("--as,--actor", context.actor, "the name that orders and payments are recorded under (default: the user's; with a token of your own, always yours)")
+    app.add_option("--token-file", context.token_file, "a file with your token or that of a hidden cluster; other users must not be "
+                                                       "able to read it")->type_name("FILE");
+    app.add_flag("--json", context.json, "print one JSON document on stdout, and messages on stderr");
+    app.add_option("--as,--actor", context.actor, "the name to record with actions and payments (default: your login name; ignored with "
+                                                  "a user token)")
         ->type_name("NAME")
         ->envname("INDOUBT_ACTOR");
     app.set_version_flag("--version", "indoubtctl 0.1.0");
     app.footer(
         "Environment:\n"
-        "  INDOUBT_CONNECT     the cluster for all commands of a shell, an address as for --connect, which wins\n"
-        "  INDOUBT_TOKEN_FILE  your own token, as --token-file; or that of a cluster which is hidden (indoubtd --hidden)\n"
-        "  INDOUBT_ACTOR       your name, as --as\n"
-        "Exit codes: 0 done, 1 the state of the cluster or a check says no, 2 bad input or nobody there.\n"
+        "  INDOUBT_CONNECT     the default for --connect\n"
+        "  INDOUBT_TOKEN_FILE  the default for --token-file\n"
+        "  INDOUBT_ACTOR       the default for --as\n"
+        "Exit codes: 0 success, 1 rejected by the cluster or a check failed, 2 invalid input or cluster unreachable.\n"
         "Each command has its own --help, for example: indoubtctl tx resolve --help");
     context.actor = user_name();
 
@@ -91,7 +93,8 @@ int main(int argc, char** argv) {
     for (int i = 1; i < argc; ++i) {
         if (indoubt::base::valid_utf8(argv[i])) continue;
         context.json = std::any_of(argv + 1, argv + argc, [](const char* word) { return std::string_view(word) == "--json"; });
-        context.fail(indoubt::base::invalid_argument("argument " + std::to_string(i) + " is not valid UTF-8; use a terminal or a script in UTF-8"));
+        context.fail(indoubt::base::invalid_argument("argument " + std::to_string(i) + " is not valid UTF-8; check the encoding of your "
+                                                                                       "terminal or script"));
         return finish_output(context.exit_code);
     }
     app.failure_message([](const CLI::App* program, const CLI::Error& error) { return text_for(stderr, Lines{"indoubtctl: " + explain(*program, error) + "\n"}); });

@@ -33,8 +33,8 @@ void carry_out(Context& context, client::OperatorClient& client, const client::A
     const std::string words = settings_text(*row);
     say("{}  {}  at {}: {}\n", view::full_name(*row), row->holder, row->node.name(),
         !words.empty()         ? words
-        : order.settings.alone ? "debits wait only where money is short"
-                               : "open, with no bounds of its own");
+        : order.settings.alone ? "debits wait only if funds are insufficient"
+                               : "open, no limits set");
 }
 
 // Amounts are typed in the account's currency, so it has to be known first.
@@ -67,9 +67,8 @@ void set(Context& context, const ChangeOptions& options, bool aliases_given) {
     const bool bounds = !options.floor.empty() || !options.ceiling.empty() || !options.day_limit.empty();
     if (!bounds && order->settings == events::AccountSettings{})
         return context.fail(
-            base::invalid_argument("say what to set, for example --overdraft 500.00, --serial-debits on, or --bank HAFBDEH0XXX"));
-    if (bounds && options.reason.empty())
-        return context.fail(base::invalid_argument("--reason: say why; whoever asks about this account later is told"));
+            base::invalid_argument("no setting given; use, for example, --overdraft 500.00, --serial-debits on or --bank HAFBDEH0XXX"));
+    if (bounds && options.reason.empty()) return context.fail(base::invalid_argument("--reason is required to change a limit"));
     auto* client = context.client();
     if (client && take_bounds(context, *client, options, *order)) carry_out(context, *client, *order);
 }
@@ -95,7 +94,8 @@ void close(Context& context, const ChangeOptions& options) {
     if (!client) return;
     auto plan = client::plan_to_close(*client, order->account, order->node, options.to);
     if (!context.take(plan)) return;
-    for (const auto& reference : plan->scheduled) context.message(reference + " waits for its day, and will be refused then.");
+    for (const auto& reference : plan->scheduled)
+        context.message(reference + " is scheduled for this account and will fail on its execution date.");
     auto closed = client::close_account(*client, *plan, *order);
     if (!context.take(closed)) return;
     if (context.json) {
@@ -106,8 +106,9 @@ void close(Context& context, const ChangeOptions& options) {
         return context.print(json);
     }
     say("{}  {}  at {}: closed{}\n", view::full_name(closed->account), closed->account.holder, closed->account.node.name(),
-        closed->moved_minor == 0 ? "; nothing was left"
-                                 : "; " + money(closed->moved_minor, closed->account.currency) + " went to " + view::full_name(*plan->to));
+        closed->moved_minor == 0
+            ? "; the balance was zero"
+            : "; " + money(closed->moved_minor, closed->account.currency) + " transferred to " + view::full_name(*plan->to));
 }
 
 }  // namespace
@@ -126,7 +127,7 @@ std::string settings_text(const view::AccountRow& row) {
 }
 
 std::string available_text(const view::AccountRow& row) {
-    return events::has_floor(row.kind) ? money(row.available_minor(), row.currency) : "any amount";
+    return events::has_floor(row.kind) ? money(row.available_minor(), row.currency) : "unlimited";
 }
 
 void add_account_limits(CLI::App& command, std::string& minimum, std::string& maximum, std::string& daily_limit) {
@@ -148,35 +149,34 @@ void add_account_limits(CLI::App& command, std::string& minimum, std::string& ma
 
 void add_account_changes(CLI::App& account, Context& context) {
     auto options = std::make_shared<ChangeOptions>();
-    auto* change = account.add_subcommand("set", "changes settings of an account; who and why stay in its node's log");
-    auto* freeze = account.add_subcommand("freeze", "nothing goes in or out, but what is prepared ends as decided");
-    auto* unfreeze = account.add_subcommand("unfreeze", "the account is open again, also if it was closing");
-    auto* shut = account.add_subcommand("close", "closes an account for ever; what is left goes to another one");
+    auto* change = account.add_subcommand("set", "change an account's limits and settings");
+    auto* freeze = account.add_subcommand("freeze", "block debits and credits; prepared payments still finish as decided");
+    auto* unfreeze = account.add_subcommand("unfreeze", "reopen an account that is frozen or being closed");
+    auto* shut = account.add_subcommand("close", "close an account permanently and transfer its balance to another account");
     for (auto* command : {change, freeze, unfreeze, shut})
-        command->add_option("account", options->account, "its number, or another name that it has")->required();
+        command->add_option("account", options->account, "the account number or an alias")->required();
 
     add_account_limits(*change, options->floor, options->ceiling, options->day_limit);
-    auto* aliases =
-        change
-            ->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471; all that it has, and '' for none")
-            ->type_name("TEXT");
+    auto* aliases = change
+                        ->add_option("--alias", options->aliases,
+                                     "an alias, such as phone:+4940123 or card:4471; replaces all existing aliases; '' removes them")
+                        ->type_name("TEXT");
     change
         ->add_option("--serial-debits", options->alone,
                      "on: each debit waits until the previous one is decided; off: a debit waits only if its result depends on a hold")
         ->type_name("on|off")
         ->check(CLI::IsMember({"on", "off"}));
     change
-        ->add_option(
-            "--bank", options->bank,
-            "whose it is, if it was opened without a bank and its number is no IBAN: file payments that name another bank do not reach it")
+        ->add_option("--bank", options->bank,
+                     "the bank of an account that has neither a bank nor an IBAN; imported payments that name another bank do not match it")
         ->type_name("BIC");
-    freeze->add_flag("--outgoing", options->outgoing, "money may still come in");
-    shut->add_option("--to", options->to, "the account that gets what is left")->type_name("ACCOUNT");
+    freeze->add_flag("--outgoing", options->outgoing, "block debits only");
+    shut->add_option("--to", options->to, "the account that receives the remaining balance")->type_name("ACCOUNT");
     for (auto* command : {change, freeze, unfreeze, shut}) {
-        command->add_option("--node", options->node, "where, if several participants have an account of that number")->type_name("NODE");
-        auto* reason = command->add_option("--reason", options->reason, "why, in words")->type_name("TEXT");
+        command->add_option("--node", options->node, "the participant, if several have an account with this number")->type_name("NODE");
+        auto* reason = command->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
         if (command != change) reason->required();
-        command->add_option("--ticket", options->ticket, "of the incident system")->type_name("TEXT");
+        command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");
     }
     change->callback([&context, options, aliases] { set(context, *options, aliases->count() > 0); });
     freeze->callback([&context, options] {

@@ -34,8 +34,8 @@ struct AccountOptions {
 // Why there is no balance at a time, in words; empty: there is one.
 std::string why_not_known(const view::AccountRow& row, const std::optional<std::int64_t>& at_minor) {
     if (at_minor) return "";
-    if (row.known_hlc == 0) return row.opened ? "not open yet" : "not known: what is in memory does not reach back that far";
-    return (row.opened ? "not open yet: it was opened at " : "not known before ") + local_time(row.known_hlc);
+    if (row.known_hlc == 0) return row.opened ? "not open yet" : "unknown: the history in memory does not reach back that far";
+    return (row.opened ? "not open yet: opened at " : "unknown before ") + local_time(row.known_hlc);
 }
 
 Json at_json(const view::AccountRow& row, std::int64_t at, const std::optional<std::int64_t>& at_minor) {
@@ -48,7 +48,7 @@ Json at_json(const view::AccountRow& row, std::int64_t at, const std::optional<s
 std::string unclear_bank(const view::AccountRow& row) {
     const auto banks = view::banks_of(row);
     if (banks.size() < 2) return "";
-    return "payments have named " + join(banks, " and ") + " as its bank; say whose it is: indoubtctl account set " + row.account + " --bank " + banks.front();
+    return "the bank is ambiguous: payments have named " + join(banks, " and ") + "; to set it: indoubtctl account set " + row.account + " --bank " + banks.front();
 }
 
 // All accounts together, per currency. Legs of a payment sum to zero: what is posted is what was opened, unless a payment is applied
@@ -92,12 +92,12 @@ void print_sums(const Sums& sums) {
         const std::string posted = base::wide_sum_text(sum.posted, currency);
         const std::string held = sum.held ? ", " + base::wide_sum_text(sum.held, currency) + " of it on hold" : "";
         if (!sum.known) {
-            say("Sum {}{}: openings are lost, so nobody can tell whether the sums agree\n", posted, held);
+            say("Total {}{}: cannot be checked, because some opening balances are lost\n", posted, held);
         } else if (sum.posted == sum.opened) {
-            say("Sum {}{}: sums agree with what the accounts were opened with\n", posted, held);
+            say("Total {}{}: matches the opening balances\n", posted, held);
         } else {
             const base::WideSum off = sum.posted - sum.opened;
-            say("Sum {}{}: {} {} than the accounts were opened with; a payment is half applied, or was forced against its decision\n",
+            say("Total {}{}: {} {} than the opening balances; a payment is partly applied or has heuristic damage\n",
                        posted, held, base::wide_sum_text(off < 0 ? -off : off, currency), off < 0 ? "less" : "more");
         }
     }
@@ -138,7 +138,7 @@ void list(Context& context, const AccountOptions& options) {
         std::vector<Coloured> cells{row.node.name(), view::full_name(row), row.holder};
         if (*at != 0) {
             const auto& then = found->at_minor[i];
-            cells.push_back(then ? money(*then, row.currency) : row.opened ? "not open yet" : "not known");
+            cells.push_back(then ? money(*then, row.currency) : row.opened ? "not open yet" : "unknown");
         } else {
             cells.push_back(money(row.posted_minor, row.currency));
             cells.push_back(row.held_minor ? money(row.held_minor, row.currency) : "-");
@@ -168,7 +168,7 @@ void print_history(Context& context, const AccountOptions& options, const client
     if (at == 0)
         say("balance {}, on hold {}, available {}{}\n", money(row.posted_minor, row.currency), money(row.held_minor, row.currency),
                    available_text(row),
-                   (row.limit_minor < 0 ? "" : ", at most " + money(row.limit_minor, row.currency) + " a payment") +
+                   (row.limit_minor < 0 ? "" : ", limit " + money(row.limit_minor, row.currency) + " per payment") +
                        (settings_text(row).empty() ? "" : "; " + settings_text(row)));
     else
         say("balance at {}: {}\n", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
@@ -196,12 +196,12 @@ void print_history(Context& context, const AccountOptions& options, const client
         tell_until(std::numeric_limits<std::int64_t>::max());
     } else {
         for (const auto& change : changes) say("{}  {}\n", local_time(change.hlc), change_text(change));
-        say("{}\n", found.complete ? "Nothing was booked yet." : "Nothing that was booked is in memory.");
+        say("{}\n", found.complete ? "No bookings yet." : "No bookings are in memory.");
     }
     if (cut)
-        context.message(fmt::format("Only the newest {}: --limit shows more.", counted(options.bookings, "booking")));
+        context.message(fmt::format("Showing the newest {}; --limit shows more.", counted(options.bookings, "booking")));
     else if (!found.complete)
-        context.message("Older bookings are not shown: the history does not reach back to the opening.");
+        context.message("The history is incomplete: older bookings are not available.");
     context.message(missing_coverage(found.coverage));
 }
 
@@ -249,7 +249,8 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
         older.read(*client, found->account, before, !newer.empty() ? newer.front().balance_minor - newer.front().amount_minor : at_minor.value_or(found->account.posted_minor),
                    options.bookings - newer.size(), [&] {
                        if (is_terminal(stderr) && options.bookings == AccountBookings::everything)
-                           context.message("There are very many. They are shown once all are read, back to the first one; --limit 100 shows the newest at once.");
+                           context.message("Reading the full history, which may take a while. Use --limit 100 to show only the newest "
+                                           "bookings.");
                    });
         cut = older.more();
         found->complete = older.whole();
@@ -258,11 +259,11 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
             found->account.opened = true;
             if (older.first_hlc() != 0) found->account.known_hlc = older.first_hlc();
         }
-        if (!older.trouble().empty()) context.message("Older bookings cannot be read: " + older.trouble());
+        if (!older.trouble().empty()) context.message("Cannot read older bookings: " + older.trouble());
     }
     found->complete = found->complete && !cut;
     const Bookings each = [&](const std::function<void(const view::Posting&)>& take) {
-        if (!older.each(take)) context.fail(base::data_loss("the temporary file with older bookings cannot be read"));
+        if (!older.each(take)) context.fail(base::data_loss("cannot read the temporary file with older bookings"));
         std::for_each(found->postings.begin(), found->postings.end(), take);
     };
     std::vector<view::GivenOrder> changes;
@@ -293,26 +294,27 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
 }  // namespace
 
 void add_account_commands(CLI::App& app, Context& context) {
-    auto* account = add_group(app, "account", "accounts: balances, holds, history");
+    auto* account = add_group(app, "account", "show and manage accounts");
     auto options = std::make_shared<AccountOptions>();
 
-    auto* all = account->add_subcommand("list", "every account with its balance and what is on hold; the sums, where all are listed");
-    all->add_option("--filter", options->filter, "words of the number, the holder, the node or the currency; a number in any spelling; state:frozen, kind:wallet, node:B amount>100")->type_name("TEXT");
-    all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 100'000));
-    auto* csv = all->add_flag("--csv", options->csv, "for spreadsheets; all that match, unless --limit is given");
+    auto* all = account->add_subcommand("list", "list accounts with their balances and holds; a complete list also shows the totals");
+    all->add_option("--filter", options->filter, "text to find in the number, holder, node or currency, or a filter such as "
+                                                 "'state:frozen kind:wallet node:B amount>100'")->type_name("TEXT");
+    all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 100'000));
+    auto* csv = all->add_flag("--csv", options->csv, "print CSV; exports all matches unless --limit is given");
     all->callback([&context, options, all] {
         constexpr std::size_t everything = 100'000'000;
         if (options->csv && all->count("--limit") == 0) options->limit = everything;
         list(context, *options);
     });
 
-    auto* show = account->add_subcommand("show", "one account");
-    show->add_option("account", options->account, "its number; NUMBER@BANK where several banks have one")->required();
+    auto* show = account->add_subcommand("show", "show one account");
+    show->add_option("account", options->account, "the account number; use NUMBER@BANK if several banks have this number")->required();
     show->callback([&context, options] { history(context, *options, true); });
 
-    auto* past = account->add_subcommand("history", "what was booked on an account, and by which payment");
-    past->add_option("account", options->account, "its number; NUMBER@BANK where several banks have one")->required();
-    past->add_option("--limit", options->bookings, "only the newest so many; else all, back to the first one")->check(CLI::Range(1, 1'000'000'000));
+    auto* past = account->add_subcommand("history", "list an account's bookings and their payments");
+    past->add_option("account", options->account, "the account number; use NUMBER@BANK if several banks have this number")->required();
+    past->add_option("--limit", options->bookings, "show only this many of the newest bookings (default: all)")->check(CLI::Range(1, 1'000'000'000));
     past->callback([&context, options] { history(context, *options, false); });
 
     add_account_locks(*account, context);
@@ -320,7 +322,7 @@ void add_account_commands(CLI::App& app, Context& context) {
     add_account_changes(*account, context);
 
     for (auto* command : {all, show, past})
-        command->add_option("--at", options->at, "as it stood then: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
+        command->add_option("--at", options->at, "show the state at this time: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
     csv->excludes(all->get_option("--at"));
 }
 

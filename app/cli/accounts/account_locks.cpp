@@ -18,7 +18,7 @@ using Why = view::LockHolder::Why;
 using References = std::unordered_map<base::Xid, std::string, base::IdHash>;
 
 std::string why_text(Why why) {
-    constexpr std::array words{"is voting", "in doubt", "waits for another lock", "stuck"};
+    constexpr std::array words{"voting", "in doubt", "waiting for another lock", "stuck"};
     return words.at(static_cast<std::size_t>(why));
 }
 
@@ -38,8 +38,13 @@ Json queue_json(const view::LockQueue& queue, const References& references) {
 }
 
 void print_queues(const std::vector<view::LockQueue>& queues, const References& references, std::int64_t now_hlc) {
-    Table table(
-        {{"NODE"}, {"ACCOUNT"}, {"IN LINE", Align::right}, {"PAYMENT"}, {"REFERENCE", Align::left, 24}, {"FOR", Align::right}, {"WHY"}});
+    Table table({{"NODE"},
+                 {"ACCOUNT"},
+                 {"POSITION", Align::right},
+                 {"PAYMENT"},
+                 {"REFERENCE", Align::left, 24},
+                 {"DURATION", Align::right},
+                 {"REASON"}});
     std::size_t waiting = 0;
     for (const auto& queue : queues) {
         const auto row = [&](const base::Xid& xid, const std::string& place, std::int64_t since_hlc, const std::string& why) {
@@ -47,13 +52,13 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
             table.row({queue.node.name(), queue.account, place, xid.short_text(), known == references.end() ? "" : known->second,
                        since_hlc == 0 ? "-" : base::duration_text(now_hlc - since_hlc), why});
         };
-        for (const auto& one : queue.holders) row(one.xid, "has it", one.since_hlc, why_text(one.why));
+        for (const auto& one : queue.holders) row(one.xid, "holder", one.since_hlc, why_text(one.why));
         for (std::size_t i = 0; i < queue.waiters.size(); ++i)
-            row(queue.waiters[i].xid, std::to_string(i + 1), queue.waiters[i].since_hlc, "waits");
+            row(queue.waiters[i].xid, std::to_string(i + 1), queue.waiters[i].since_hlc, "waiting");
         waiting += queue.waiters.size();
     }
     table.print();
-    say("{} {} for {}\n", counted(waiting, "payment"), waiting == 1 ? "waits" : "wait", counted(queues.size(), "lock"));
+    say("{} waiting for {}\n", counted(waiting, "payment"), counted(queues.size(), "lock"));
 }
 
 void show_locks(Context& context, client::OperatorClient& client) {
@@ -68,7 +73,7 @@ void show_locks(Context& context, client::OperatorClient& client) {
         return context.print(with_coverage({{"queues", list_of(queues, [&](const auto& queue) { return queue_json(queue, references); })}},
                                            found->coverage));
     if (queues.empty())
-        say("Nobody waits for a lock.\n");
+        say("No payment is waiting for a lock.\n");
     else
         print_queues(queues, references, found->now_hlc);
     context.message(missing_coverage(found->coverage));
@@ -77,8 +82,8 @@ void show_locks(Context& context, client::OperatorClient& client) {
 }  // namespace
 
 void add_account_locks(CLI::App& account, Context& context) {
-    auto* command = account.add_subcommand("locks", "who waits behind whose lock now, and why the first does not let go");
-    command->footer("No log keeps who waited: of an earlier time it is not known.");
+    auto* command = account.add_subcommand("locks", "show which payments hold account locks and which are waiting for them");
+    command->footer("Lock waits are not logged, so only the current state is available.");
     command->callback([&context] { context.connected(show_locks); });
 }
 

@@ -17,7 +17,7 @@ std::vector<view::GivenOrder> account_changes(Context& context, client::Operator
     auto found = client.orders(question);
     if (!found) {
         if (found.error().code != base::ErrorCode::unimplemented)
-            context.message("How the account was changed cannot be read: " + found.error().message);
+            context.message("Cannot read the account's change history: " + found.error().message);
         return {};
     }
     warn_if_incomplete(context, found->complete_until);

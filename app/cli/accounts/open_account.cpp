@@ -53,7 +53,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
         if (options.currency.empty()) options.currency = lost->currency.code();
         if (options.holder.empty()) options.holder = lost->holder;
     }
-    if (options.node.empty()) return context.fail(base::invalid_argument("--node: name the participant that is to keep the account"));
+    if (options.node.empty()) return context.fail(base::invalid_argument("--node is required: the participant that will keep the account"));
     auto node = base::NodeId::parse(options.node);
     if (!context.take(node)) return;
     auto currency = base::Currency::parse_any(options.currency.empty() ? "EUR" : options.currency);
@@ -67,23 +67,23 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
     const auto others = client.accounts_of({line.account});
     if (!fault.empty() && !lost && others && others->accounts.empty())
-        return context.fail(base::invalid_argument("the account " + line.account + " cannot be opened: " + fault));
+        return context.fail(base::invalid_argument("account " + line.account + " cannot be opened: " + fault));
     if (others)
         for (const auto& row : others->accounts)  // a second one would get money that is meant for the first
             if (row.node != *node && row.account == line.name())
                 return context.fail(base::failed_precondition(
-                    "the account " + line.name() + " is at " + row.node.name() + " already" +
-                    (base::is_iban(line.account) ? "" : "; if this one is another bank's, name that with --bank")));
+                    "account " + line.name() + " already exists at " + row.node.name() + " already" +
+                    (base::is_iban(line.account) ? "" : "; if the new account belongs to another bank, use --bank")));
     auto opened = client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
     if (*opened == 0) context.fail_expectation();
     if (context.json)
         return context.print({{"account", line.name()}, {"node", node->name()}, {"opened", *opened}, {"was_lost", lost.has_value()}});
     if (*opened == 0)
-        say("{} exists at {}; nothing was changed\n", line.name(), node->name());
+        say("{} already exists at {}; nothing was changed\n", line.name(), node->name());
     else
         say("{} at {}: opened with {}{}\n", line.name(), node->name(), money(balance->minor, *currency),
-            lost ? ", which is added to what its payments have proved" : "");
+            lost ? ", added to the balance recovered from its payments" : "");
 }
 
 }  // namespace
@@ -93,26 +93,22 @@ void tell_unopened(Context& context, const std::vector<view::AccountRow>& accoun
     for (const auto& row : accounts)
         if (row.unopened) names += (names.empty() ? "" : ", ") + row.account + " at " + row.node.name();
     if (names.empty()) return;
-    context.message("The openings of these accounts are lost, so their balances lack what they were opened with: " + names +
-                    ". To add it: indoubtctl account open ACCOUNT --balance AMOUNT");
+    context.message("These accounts have lost their opening balance, which is missing from the balances shown: " + names +
+                    ". To restore it: indoubtctl account open ACCOUNT --balance AMOUNT");
 }
 
 void add_open_account(CLI::App& account, Context& context) {
     auto options = std::make_shared<OpenOptions>();
-    auto* command = account.add_subcommand("open", "opens an account; of one whose opening was lost, says what it was opened with");
-    command->add_option("account", options->account, "its number")->required();
-    command->add_option("--balance", options->balance, "what it is opened with, such as 2480.00")
-        ->type_name("DECIMAL")
-        ->capture_default_str();
-    command->add_option("--node,--at", options->node, "the participant that keeps it")->type_name("NODE");
-    command->add_option("--currency", options->currency, "ISO 4217 code (default: EUR)");
-    command->add_option("--holder", options->holder, "whose it is");
-    command->add_option("--bank", options->bank, "BIC, where the number does not identify the account alone");
-    command->add_option("--kind", options->kind, "whose it is, and what for")
-        ->capture_default_str()
-        ->check(CLI::IsMember(account_kind_words()));
+    auto* command = account.add_subcommand("open", "open an account, or restore a lost opening balance");
+    command->add_option("account", options->account, "the account number")->required();
+    command->add_option("--balance", options->balance, "the opening balance, such as 2480.00")->type_name("DECIMAL")->capture_default_str();
+    command->add_option("--node,--at", options->node, "the participant that keeps the account")->type_name("NODE");
+    command->add_option("--currency", options->currency, "the ISO 4217 currency code (default: EUR)");
+    command->add_option("--holder", options->holder, "the name of the account holder");
+    command->add_option("--bank", options->bank, "the BIC, if the account number alone is not unique");
+    command->add_option("--kind", options->kind, "the account type")->capture_default_str()->check(CLI::IsMember(account_kind_words()));
     add_account_limits(*command, options->floor, options->ceiling, options->day_limit);
-    command->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471")->type_name("TEXT");
+    command->add_option("--alias", options->aliases, "an alias, such as phone:+4940123 or card:4471")->type_name("TEXT");
     command->callback([&context, options] { context.connected(open_account, *options); });
 }
 

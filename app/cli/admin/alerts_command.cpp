@@ -22,35 +22,35 @@ namespace indoubt::cli {
 
 namespace {
 
-// " (106 also wait for C)"
+// " (106 also need C)"
 std::string besides(const view::View& view, const view::Cause& cause) {
     const auto others = view::waits_besides(view, cause);
     if (others.payments == 0) return {};
-    return fmt::format(" ({} also {} for {})", count_text(others.payments), others.payments == 1 ? "waits" : "wait",
+    return fmt::format(" ({} also {} {})", count_text(others.payments), others.payments == 1 ? "needs" : "need",
                        fmt::join(others.names, ", "));
 }
 
 std::string begin_text(const view::View& view, const view::Cause& cause) {
     const view::CauseBegin begin = view.begin_of(cause);
-    if (begin == view::CauseBegin::not_known) return "not known";
+    if (begin == view::CauseBegin::not_known) return "unknown";
     return local_time(cause.since_hlc) + (begin == view::CauseBegin::or_earlier ? " or earlier" : "");
 }
 
 // What settles all of it without forcing anything.
 std::string remedy(const view::View& view, const view::Cause& cause, const std::string& actor) {
     using Kind = view::Cause::Kind;
-    if (cause.over()) return "none: it goes from this list at " + local_time(cause.leaves_hlc);
-    if (view::settles_itself(cause.node)) return "none: leave it alone";
+    if (cause.over()) return "none: leaves this list at " + local_time(cause.leaves_hlc);
+    if (view::settles_itself(cause.node)) return "none: no action is needed";
     const auto fault = view::fault_behind(view, cause);
-    std::string heal = fault ? "indoubtctl fault clear (a fault is on: " + fault->rule + ")" : std::string();
+    std::string heal = fault ? "indoubtctl fault clear (active fault: " + fault->rule + ")" : std::string();
     const bool away = cause.repaired_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
     if (fault && !away) return heal;
     if (const std::size_t votes = view::still_collected(view, cause); votes > 0) {
         const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
-        return "wait: " + (votes < cause.payments.size() ? "what is decided is told again, and " : std::string()) + count_text(votes) +
-               (votes == 1 ? " is " : " are ") + (aborts ? "aborted" : "decided") + " when the coordinator's time for votes runs out";
+        return "wait: " + (votes < cause.payments.size() ? "existing decisions are delivered again, and " : std::string()) +
+               count_text(votes) + (votes == 1 ? " is " : " are ") + (aborts ? "aborted" : "decided") + " when the vote timeout expires";
     }
-    if (cause.repaired_hlc != 0) return "wait: it is tried again by itself";
+    if (cause.repaired_hlc != 0) return "wait: delivery is retried automatically";
     switch (cause.kind) {
         case Kind::node_down:
             return "indoubtctl node restart " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
@@ -125,12 +125,12 @@ void show_alerts(Context& context, client::OperatorClient& client) {
     if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
     const auto json_of = [&](const view::Cause& cause) { return alert_json(wrong->known, cause, context.actor); };
     if (context.json) return context.print(with_coverage({{"alerts", list_of(causes, json_of)}}, info->coverage));
-    if (causes.empty()) return say("Nothing is wrong.\n");
+    if (causes.empty()) return say("No alerts.\n");
     Table table({{"SINCE"},
-                 {"WHAT", Align::left, 0},
+                 {"DESCRIPTION", Align::left, 0},
                  {"PAYMENTS", Align::right},
                  {"ON HOLD OR AT STAKE", Align::right},
-                 {"BEST NEXT STEP", Align::left, 0}});
+                 {"NEXT STEP", Align::left, 0}});
     for (const auto& cause : causes)
         table.row({begin_text(view, cause),
                    view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.repaired_hlc) : ""),
@@ -154,14 +154,13 @@ void acknowledge_failed_payments(Context& context, client::OperatorClient& clien
 }  // namespace
 
 void add_alerts_command(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand(
-        "alerts", "what is wrong, grouped by cause: who is down or slow, which link is cut, how many payments wait for it");
+    auto* command = app.add_subcommand("alerts", "list current problems by cause, with the affected payments and the next step");
     command->footer(
-        "The id in --json stays the same for as long as a cause lasts, and is another one when it comes back.\nExit code 1: something is "
-        "wrong. What is over is listed for some seconds more, and says so.");
+        "In --json, an alert keeps its id until it is resolved, and gets a new id if it fires again.\n"
+        "Exit code 1: an alert is firing. Resolved alerts stay in the list for a few seconds.");
     auto options = std::make_shared<AlertsOptions>();
     auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "clear the alert about scheduled payments that failed");
-    command->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT")->needs(acknowledge);
+    command->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->needs(acknowledge);
     command->callback([&context, options] {
         options->acknowledge ? context.connected(acknowledge_failed_payments, options->reason) : context.connected(show_alerts);
     });

@@ -79,7 +79,7 @@ void export_json(Context& context, client::OperatorClient& client, const client:
 
 std::string reason_text(const view::GivenOrder& order) {
     if (order.look_again_ns <= 0) return order.reason;
-    return order.reason + (order.reason.empty() ? "" : "; ") + "look again " + local_time(order.look_again_ns);
+    return order.reason + (order.reason.empty() ? "" : "; ") + "reminder " + local_time(order.look_again_ns);
 }
 
 // What it was about: the payment as people and as the program call it, or an account.
@@ -100,8 +100,8 @@ void list_audit(Context& context, client::OperatorClient& client, const AuditOpt
     warn_if_incomplete(context, found->complete_until);
     if (found->orders.empty())
         return say("{}\n", !found->complete_until.exact() ? "No operator action was found so far."
-                           : options.filter.empty()       ? "Nobody has ordered anything yet."
-                                                          : "No such order was given.");
+                           : options.filter.empty()       ? "No operator actions yet."
+                                                          : "No operator action matches.");
     auto bulk_actions = options.each ? base::Result<std::vector<view::BulkAction>>(std::vector<view::BulkAction>(found->orders.size()))
                                      : enough_rows([&](const auto& older) { return client.orders(older); }, question, *found);
     if (!context.take(bulk_actions)) return;
@@ -112,7 +112,7 @@ void list_audit(Context& context, client::OperatorClient& client, const AuditOpt
     const bool many =
         std::any_of(bulk_actions->begin(), bulk_actions->end(), [](const view::BulkAction& press) { return press.payments > 0; });
     Table table({{"TIME"},
-                 {"PERSON", Align::left, 20},
+                 {"USER", Align::left, 20},
                  {"ACTION", Align::left, 40},
                  {"PAYMENT", Align::left, 40},
                  {"REASON", Align::left, 40},
@@ -127,22 +127,22 @@ void list_audit(Context& context, client::OperatorClient& client, const AuditOpt
                    alone ? view::shown_result(order).english() : std::string(view::result_of(press))});
     }
     table.print();
-    if (many) say("{}\n", "What was ordered for many payments at once is one line; --each has one for each payment");
-    if (more) say("The newest {}; more with --limit\n", count_text(bulk_actions->size()));
+    if (many) say("{}\n", "Each bulk action is shown as one line; use --each for one line per payment.");
+    if (more) say("Showing the newest {}; --limit shows more.\n", count_text(bulk_actions->size()));
 }
 
 }  // namespace
 
 void add_audit_command(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand(
-        "audit", "who did what, when and why: every order, note, claim, fault, node action and payment by hand, newest first");
+        "audit", "show the audit log, newest first: operator actions, notes, claims, faults, node actions and manual payments");
     auto options = std::make_shared<AuditOptions>();
-    command->add_option("--filter", options->filter, "as of any list, such as 'by:ana at:09:00..09:15', is:refused or a reference")
+    command->add_option("--filter", options->filter, "a filter such as 'by:ana at:09:00..09:15', is:refused or a reference")
         ->type_name("EXPR");
-    command->add_option("--limit", options->limit, "at most so many (default: 200, with --csv all)")
+    command->add_option("--limit", options->limit, "the maximum number of rows (default: 200; with --csv, all)")
         ->check(CLI::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()).description(""));
-    command->add_flag("--each", options->each, "a line for each payment, also where one order was for many");
-    command->add_flag("--csv", options->csv, "for spreadsheets, with whole ids and times in UTC");
+    command->add_flag("--each", options->each, "show bulk actions as one line per payment");
+    command->add_flag("--csv", options->csv, "print CSV, with full ids and times in UTC");
     command->callback([&context, options] { context.connected(list_audit, *options); });
 }
 

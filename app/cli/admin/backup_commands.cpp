@@ -41,7 +41,7 @@ void print_damaged(const backup::Manifest& manifest) {
     for (const auto& log : manifest.logs) {
         if (log.damage.empty()) continue;
         const std::string how =
-            log.saved() ? "IS NOT WHOLE: only " + counted(log.last_lsn, "record") + " could be read, from the first on" : "IS MISSING";
+            log.saved() ? "IS INCOMPLETE: only the first " + counted(log.last_lsn, "record") + " could be read" : "IS MISSING";
         say("{} {}; its log was damaged when the backup was made\n", log.node.name(), how);
     }
     if (!manifest.journal_damage.empty()) say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
@@ -70,10 +70,10 @@ void make_backup(Context& context, const std::string& directory) {
         document["problems"] = problems;
         return context.print(document);
     }
-    say("{}, all as of {}, are in {}\n", size_text(*manifest), local_time(manifest->hlc), directory);
+    say("Backed up {} as of {} to {}\n", size_text(*manifest), local_time(manifest->hlc), directory);
     print_damaged(*manifest);
-    for (const auto& problem : problems) say("NOT WHOLE, and so it is in the cluster: {}\n", problem);
-    say("A new data directory from it: indoubtctl restore {} --data NEW\n", directory);
+    for (const auto& problem : problems) say("DAMAGED, in the cluster as well as in the backup: {}\n", problem);
+    say("To restore it: indoubtctl restore {} --data NEW\n", directory);
 }
 
 void restore_backup(Context& context, const std::string& directory, const std::string& data) {
@@ -84,15 +84,16 @@ void restore_backup(Context& context, const std::string& directory, const std::s
         document.update(manifest_json(*manifest));
         return context.print(document);
     }
-    say("{} holds \"{}\" as of {}: {}\n", data, manifest->name, local_time(manifest->hlc), size_text(*manifest));
+    say("{} now contains \"{}\" as of {}: {}\n", data, manifest->name, local_time(manifest->hlc), size_text(*manifest));
     print_damaged(*manifest);
     say("Start it with: indoubtd --data {}\n", data);
     std::error_code code;
     if (std::filesystem::exists(std::filesystem::path(data) / rules::book_file, code))
-        say("Its alerts stay in its windows, for the original may run on: `indoubtctl channel set --enable` lets them out.\n");
+        say("Notifications are disabled, because the original cluster may still be running. To enable them: indoubtctl channel set "
+            "--enable\n");
     for (const auto node : manifest->damaged())
-        say("{0} then stays down until you decide that it goes on without what is missing: indoubtctl node restart {0} --accept-loss "
-            "--reason TEXT. It books again what the other nodes' logs prove.\n",
+        say("{0} will stay down until you accept the data loss: indoubtctl node restart {0} --accept-loss --reason TEXT. It then recovers "
+            "what it can from the other nodes' logs.\n",
             node.name());
 }
 
@@ -100,12 +101,12 @@ void restore_backup(Context& context, const std::string& directory, const std::s
 
 void add_backup_commands(CLI::App& app, Context& context) {
     auto directory = std::make_shared<std::string>(), data = std::make_shared<std::string>();
-    auto* save = app.add_subcommand("backup", "copy every log of the running cluster as of one moment, while it goes on paying");
-    save->add_option("directory", *directory, "new or empty")->required()->type_name("DIR");
+    auto* save = app.add_subcommand("backup", "make a consistent online backup of all node logs");
+    save->add_option("directory", *directory, "the backup directory, which must be new or empty")->required()->type_name("DIR");
     save->callback([&context, directory] { make_backup(context, *directory); });
-    auto* back = app.add_subcommand("restore", "make a data directory from a backup; the original may go on beside it");
-    back->add_option("directory", *directory, "the backup")->required()->type_name("DIR");
-    back->add_option("--data", *data, "the data directory to make: new or empty")->required()->type_name("NEW");
+    auto* back = app.add_subcommand("restore", "create a data directory from a backup; the original cluster may keep running");
+    back->add_option("directory", *directory, "the backup directory")->required()->type_name("DIR");
+    back->add_option("--data", *data, "the data directory to create, which must be new or empty")->required()->type_name("NEW");
     back->callback([&context, directory, data] { restore_backup(context, *directory, *data); });
 }
 

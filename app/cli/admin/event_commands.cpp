@@ -55,15 +55,16 @@ enum class Left : std::uint8_t { nothing, perhaps, more };
 
 void tell_left(Context& context, const EventOptions& options, const char* which, Left left) {
     if (left == Left::nothing) return;
-    const char* words = left == Left::more ? "--limit shows more" : "there may be more, which a higher --limit shows";
-    context.message(fmt::format("Only the {} {}: {}.", which, counted(options.limit, "event"), words));
+    const char* words = left == Left::more ? "--limit shows more" : "a higher --limit may show more";
+    context.message(fmt::format("Showing the {} {}; {}.", which, counted(options.limit, "event"), words));
 }
 
 // What has left the cluster's memory is in the logs.
 void tell_older(Context& context, client::OperatorClient& client) {
     const auto span = client.history_span();
     if (span && span->delivered_from_hlc != 0 && span->first_hlc != 0 && span->first_hlc < span->delivered_from_hlc)
-        context.message("Older events than of " + local_time(span->delivered_from_hlc) + " were not looked at: --from TIME reads on from any time, and --csv reads all.");
+        context.message("Events before " + local_time(span->delivered_from_hlc) + " were not searched. Use --from TIME to start "
+                                                                                         "earlier, or --csv to export all events.");
 }
 
 // Those that the cluster still has, to the last one: a pause is not their end.
@@ -98,7 +99,7 @@ void follow(Context& context, client::OperatorClient& client, const EventOptions
         std::string trouble;
         std::uint64_t lost = 0;
         auto batch = queue.take(300ms, trouble, lost);
-        if (lost > 0) context.message(fmt::format("left out, for they came faster than they could be printed: {}", counted(lost, "event")));
+        if (lost > 0) context.message(fmt::format("skipped {}, which arrived faster than they could be printed", counted(lost, "event")));
         if (trouble != told) {
             // Who is no longer let in will not be later; everything else may pass.
             if (!trouble.empty())
@@ -150,7 +151,7 @@ void from_time(Context& context, client::OperatorClient& client, const EventOpti
         kept.resize(options.limit);
         left = Left::more;
     }
-    if (kept.empty()) context.message("Nothing was written from " + options.from + " on" + (options.filter.empty() ? "." : " that matches."));
+    if (kept.empty()) context.message("No events since " + options.from + (options.filter.empty() ? "." : " match the filter."));
     print_all(context, options, kept, coverage);
     tell_left(context, options, "first", left);
 }
@@ -191,9 +192,9 @@ void from_log(Context& context, client::OperatorClient& client, const EventOptio
         coverage.insert(coverage.end(), told.begin(), told.end());
     }
     if (!found)
-        return context.fail(base::invalid_argument("--node: there is no node \"" + options.node + "\"; see `indoubtctl node list`"));
+        return context.fail(base::invalid_argument("--node: unknown node \"" + options.node + "\"; see `indoubtctl node list`"));
     std::sort(kept.begin(), kept.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
-    if (kept.empty()) context.message("No record from number " + count_text(from) + " on" + (options.filter.empty() ? "." : " matches."));
+    if (kept.empty()) context.message("No records from number " + count_text(from) + " onwards" + (options.filter.empty() ? "." : " match the filter."));
     print_all(context, options, kept, coverage);
     tell_left(context, options, "first", left);
 }
@@ -201,17 +202,19 @@ void from_log(Context& context, client::OperatorClient& client, const EventOptio
 }  // namespace
 
 void add_event_commands(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("events", "the event log: what every node sent, received, wrote, decided");
+    auto* command = app.add_subcommand("events", "show the event log: the messages, log writes and decisions of all nodes");
     auto options = std::make_shared<EventOptions>();
-    command->add_option("--filter", options->filter, "for example: node:A kind:vote")->type_name("EXPR");
-    auto* from = command->add_option("--from", options->from, "read the durable logs, from this record number (lsn) on, or from this time on")
+    command->add_option("--filter", options->filter, "a filter such as 'node:A kind:vote'")->type_name("EXPR");
+    auto* from = command->add_option("--from", options->from, "read the logs on disk, starting at this log sequence number or time")
                      ->type_name("SEQ|TIME");
-    command->add_option("--node", options->node, "with --from: of this node only")->type_name("NODE")->needs(from);
-    auto* limit = command->add_option("--limit", options->limit, "the newest so many; with --from the first so many, of each node if it is a number")
+    command->add_option("--node", options->node, "with --from, read only this node's log")->type_name("NODE")->needs(from);
+    auto* limit = command->add_option("--limit", options->limit, "the maximum number of events: the newest, or with --from the first "
+                                                                 "(per node if --from is a number)")
         ->capture_default_str()
         ->check(CLI::Range(1, 10'000'000));
-    auto* csv = command->add_flag("--csv", options->csv, "a table for spreadsheets; without --limit and --from of all that match, over the whole history");
-    command->add_flag("--follow", options->follow, "go on as events happen, one line (with --json one document) each, until Ctrl+C")
+    auto* csv = command->add_flag("--csv", options->csv, "print CSV; without --limit and --from, exports all matches in the whole "
+                                                         "history");
+    command->add_flag("--follow", options->follow, "print new events as they happen, one line or JSON document each, until Ctrl+C")
         ->excludes(from)
         ->excludes(csv);
     command->callback([&context, options, from, limit] {

@@ -34,8 +34,8 @@ base::Result<RunningLogs> cut_running(const Context& context, const std::optiona
     for (const auto& log : logs.cut.logs) {
         std::error_code code;
         if (!std::filesystem::exists(logs.cut.data_directory, code))
-            return base::failed_precondition("the cluster keeps its files in " + logs.cut.data_directory +
-                                             ", which is not on this machine; run this command where it runs");
+            return base::failed_precondition("the cluster's data directory " + logs.cut.data_directory +
+                                             " is not on this machine; run this command on the cluster's machine");
         logs.files.push_back({log.node, log.database});
     }
     return logs;
@@ -69,33 +69,32 @@ Json verdict_json(const backup::Verdict& verdict) {
 
 std::string sum_line(const backup::SumVerdict& sum) {
     const auto text = [&sum](base::WideSum minor) { return base::wide_sum_text(minor, sum.currency); };
-    std::string line = text(sum.posted) + " on all accounts";
-    if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " on the way between two";
-    if (sum.money.forced != 0) line += ", " + text(sum.money.forced) + " of it by forced outcomes that contradict the decision";
+    std::string line = text(sum.posted) + " in all accounts";
+    if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " in transit";
+    if (sum.money.forced != 0) line += ", " + text(sum.money.forced) + " of it from heuristic damage";
     if (!sum.known()) {
-        if (sum.money.unbooked != 0) line += ", " + text(sum.money.unbooked) + " lost and not booked again";
-        if (sum.unopened > 0)
-            line += fmt::format(", {} of them without what {} opened with", sum.unopened, sum.unopened == 1 ? "it was" : "they were");
-        return line + ": whether the sums agree cannot be known";
+        if (sum.money.unbooked != 0) line += ", " + text(sum.money.unbooked) + " lost and not recovered";
+        if (sum.unopened > 0) line += ", " + counted(sum.unopened, "opening balance") + " lost";
+        return line + ": the total cannot be checked";
     }
     const base::WideSum more = sum.posted + sum.money.on_its_way - sum.money.opened - sum.money.forced;
-    return line + (more == 0 ? ": sums agree" : ": SUMS DO NOT AGREE, it should be " + text(sum.posted - more));
+    return line + (more == 0 ? ": balanced" : ": NOT BALANCED, expected " + text(sum.posted - more));
 }
 
 std::string state_of(const backup::NodeVerdict& node) {
-    if (!node.problems.empty()) return "NOT WHOLE: " + join(node.problems, "; ");
-    return node.lost.empty() ? "whole" : "whole since it went on without lost records (" + node.lost + ")";
+    if (!node.problems.empty()) return "DAMAGED: " + join(node.problems, "; ");
+    return node.lost.empty() ? "intact" : "intact since a data loss was accepted (" + node.lost + ")";
 }
 
 void print_verdict(const backup::Verdict& verdict) {
-    Table table({{"NODE"}, {"RECORDS", Align::right}, {"SNAPSHOT OF", Align::right}, {"ITS LOG IS", Align::left, 0}});
+    Table table({{"NODE"}, {"RECORDS", Align::right}, {"SNAPSHOT AT", Align::right}, {"LOG", Align::left, 0}});
     for (const auto& node : verdict.nodes)
         table.row(
             {node.node.name(), count_text(node.records), node.snapshot_lsn == 0 ? "-" : count_text(node.snapshot_lsn), state_of(node)});
     table.print();
     for (const auto& problem : verdict.problems) say("{}\n", problem);
     for (const auto& sum : verdict.sums) say("{}\n", sum_line(sum));
-    if (verdict.sums.empty()) say("Whether the sums agree cannot be known without all logs.\n");
+    if (verdict.sums.empty()) say("The totals cannot be checked without all logs.\n");
 }
 
 void verify_logs(Context& context, const std::string& data) {
@@ -125,7 +124,7 @@ void verify_logs(Context& context, const std::string& data) {
         } else {
             files = backup::logs_in(data);
         }
-        if (files.empty()) return context.fail(base::not_found("no node has a log in " + data + ": it is no data directory"));
+        if (files.empty()) return context.fail(base::not_found("no node log found in " + data + ": not a data directory"));
     }
     const backup::Verdict verdict = backup::verify(files, options);
     if (rest)
@@ -140,12 +139,10 @@ void verify_logs(Context& context, const std::string& data) {
 }  // namespace
 
 void add_log_commands(CLI::App& app, Context& context) {
-    auto* log = add_group(app, "log", "the nodes' logs, on which everything rests");
-    auto* command = log->add_subcommand("verify", "read every record of every node and say what is whole and what is not; changes nothing");
+    auto* log = add_group(app, "log", "inspect the node logs");
+    auto* command = log->add_subcommand("verify", "check every log record and the account totals; read-only");
     auto data = std::make_shared<std::string>();
-    command
-        ->add_option("--data", *data,
-                     "a data directory, also one on which no cluster runs, or a backup (default: that of the running cluster)")
+    command->add_option("--data", *data, "a data directory, in use or not, or a backup (default: the running cluster's data directory)")
         ->type_name("DIR");
     command->callback([&context, data] { verify_logs(context, *data); });
 }

@@ -11,7 +11,7 @@ namespace {
 
 std::string role_of(const client::NodeStatus& node) {
     const std::string role = node.coordinator ? "coordinator" : "participant";
-    return node.leads_term > 0 ? fmt::format("{}, leads term {}", role, node.leads_term) : role;
+    return node.leads_term > 0 ? fmt::format("{}, leader in term {}", role, node.leads_term) : role;
 }
 
 void list_nodes(Context& context, client::OperatorClient& client) {
@@ -32,7 +32,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
                  {"NAME"},
                  {"ROLE"},
                  {"STATE"},
-                 {"LIFE", Align::right},
+                 {"INCARNATION", Align::right},
                  {"LAST RECORD", Align::right},
                  {"FORCED", Align::right},
                  {"SYNCS", Align::right},
@@ -44,7 +44,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
                    std::to_string(node.incarnation), count_text(node.last_lsn), count_text(node.forced_writes), count_text(node.syncs),
                    count_text(node.messages), count_text(node.in_doubt), node.problem});
     table.print();
-    say("Forced writes, syncs and messages are those of this life of each node.\n");
+    say("Forced writes, syncs and messages are counted since each node last started.\n");
     for (const auto& node : info->nodes)  // whole, since it says what to do: the table cuts it
         if (!node.problem.empty()) say("{}: {}\n", node.node.name(), node.problem);
 }
@@ -59,9 +59,9 @@ void act_on_node(Context& context, client::OperatorClient& client, const std::st
     auto status = accepted ? client.accept_loss(*id, *accepted, context.actor, &coverage) : client.node(*id, action, context.actor, &coverage);
     if (!context.take(status)) return;
     if (context.json) return context.print(with_coverage(to_json(*status), coverage));
-    if (ran) say("{} was running: it was crashed first, and what was only in its memory is lost\n", status->node.name());
+    if (ran) say("{} was running and was crashed first; its in-memory state is lost\n", status->node.name());
     say("{} is {}{}{}\n", status->node.name(), state_colour(status->state),
-               status->incarnation > 0 ? fmt::format(", life {}", status->incarnation) : "",
+               status->incarnation > 0 ? fmt::format(", incarnation {}", status->incarnation) : "",
                status->problem.empty() ? "" : ": " + status->problem);
 }
 
@@ -78,10 +78,10 @@ void list_faults(Context& context, client::OperatorClient& client) {
     auto faults = client.faults(&coverage);
     if (!context.take(faults)) return;
     if (context.json) return context.print(with_coverage({{"faults", list_of(*faults)}}, coverage));
-    if (faults->empty()) return say("No faults: the cluster is left alone.\n");
-    Table table({{"ID", Align::right}, {"RULE"}, {"STATE"}, {"HITS", Align::right}, {"HELD BACK", Align::right}});
+    if (faults->empty()) return say("No faults.\n");
+    Table table({{"ID", Align::right}, {"RULE"}, {"STATE"}, {"TRIGGERED", Align::right}, {"HELD", Align::right}});
     for (const auto& fault : *faults)
-        table.row({std::to_string(fault.id), fault.rule, fault.active ? "active" : "spent", std::to_string(fault.hits),
+        table.row({std::to_string(fault.id), fault.rule, fault.active ? "active" : "inactive", std::to_string(fault.hits),
                    std::to_string(fault.held)});
     table.print();
 }
@@ -91,58 +91,59 @@ void clear_faults(Context& context, client::OperatorClient& client, std::uint64_
     auto cleared = client.clear_faults(all ? std::nullopt : std::optional<std::uint64_t>(id), context.actor, &coverage);
     if (!context.take(cleared)) return;
     if (context.json) return context.print(with_coverage({{"cleared", *cleared}}, coverage));
-    say("{} cleared; what they held back goes on\n", *cleared == 1 ? "1 fault" : fmt::format("{} faults", *cleared));
+    say("{} removed; any held messages are delivered\n", *cleared == 1 ? "1 fault" : fmt::format("{} faults", *cleared));
 }
 
 void add_faults_group(CLI::App& app, Context& context) {
-    auto* fault = add_group(app, "fault", "break things on purpose, and heal them");
+    auto* fault = add_group(app, "fault", "inject and remove faults");
     auto* add = fault->add_subcommand("add", "add a fault rule");
     auto words = std::make_shared<std::vector<std::string>>();
-    add->add_option("rule", *words, "the rule, in words")->required()->expected(1, 40)->type_name("WORD");
+    add->add_option("rule", *words, "the fault rule; see the examples below")->required()->expected(1, 40)->type_name("WORD");
     add->footer(
         "Rules:\n"
         "  crash before force COMMIT at T          crash after send COMMIT 1 of 3 at T\n"
         "  crash before receive PREPARE at A       drop YES from A to T\n"
         "  delay 200ms COMMIT from T to B          hold YES from C to T\n"
         "  cut T to B                              cut A and T\n"
-        "  ... for XID, ... times 3, ... always    crash, drop and hold strike once unless told otherwise");
+        "  ... for XID, ... times 3, ... always    by default, crash, drop and hold trigger once");
     add->callback([&context, words] { context.connected(add_fault, *words); });
-    fault->add_subcommand("list", "the rules in force, how often they struck, what they hold back")->callback([&context] {
+    fault->add_subcommand("list", "list the fault rules, with their trigger counts and held messages")->callback([&context] {
         context.connected(list_faults);
     });
-    auto* clear = fault->add_subcommand("clear", "remove one rule, or all; held messages go on");
+    auto* clear = fault->add_subcommand("clear", "remove one fault rule or all of them, and deliver the held messages");
     auto id = std::make_shared<std::uint64_t>(0);
-    auto* option = clear->add_option("id", *id, "which one (default: all)");
+    auto* option = clear->add_option("id", *id, "the fault id (default: all)");
     clear->callback([&context, id, option] { context.connected(clear_faults, *id, option->count() == 0); });
 }
 
 }  // namespace
 
 void add_node_commands(CLI::App& app, Context& context) {
-    auto* node = add_group(app, "node", "the nodes of the cluster: list, crash, restart, pause, resume");
-    node->add_subcommand("list", "every node, its state and its counts")->callback([&context] { context.connected(list_nodes); });
+    auto* node = add_group(app, "node", "list, start, stop, crash, pause and resume nodes");
+    node->add_subcommand("list", "list the nodes with their states and counters")->callback([&context] { context.connected(list_nodes); });
     const struct {
         const char* word;
         client::NodeAction action;
         const char* help;
-    } actions[] = {{"crash", client::NodeAction::crash, "lose everything in memory and everything not synced, at once"},
-                   {"restart", client::NodeAction::restart, "start it again from its log; one that runs is crashed first"},
-                   {"pause", client::NodeAction::pause, "suspend it: it keeps its memory and does nothing"},
-                   {"resume", client::NodeAction::resume, "let a suspended node go on"},
+    } actions[] = {{"crash", client::NodeAction::crash, "crash a node immediately; it loses its memory and its unsynced writes"},
+                   {"restart", client::NodeAction::restart, "restart a node from its log; a running node is crashed first"},
+                   {"pause", client::NodeAction::pause, "suspend a node; it keeps its memory but stops responding"},
+                   {"resume", client::NodeAction::resume, "resume a suspended node"},
                    {"start", client::NodeAction::start, "start a node that is down"},
-                   {"stop", client::NodeAction::stop, "stop it in good order"}};
+                   {"stop", client::NodeAction::stop, "shut down a node cleanly"}};
     for (const auto& one : actions) {
         auto* command = node->add_subcommand(one.word, one.help);
         auto name = std::make_shared<std::string>();
-        command->add_option("node", *name, "its id: T, A, B ...")->required()->type_name("NODE");
+        command->add_option("node", *name, "the node id, such as T, A or B")->required()->type_name("NODE");
         if (one.action != client::NodeAction::restart) {
             command->callback([&context, name, action = one.action] { context.connected(act_on_node, *name, action, nullptr); });
             continue;
         }
         auto reason = std::make_shared<std::string>();
         auto accepted = std::make_shared<bool>(false);
-        auto* accept = command->add_flag("--accept-loss", *accepted, "although records of its log are gone: it goes on with what there is, or begins anew");
-        accept->needs(command->add_option("--reason", *reason, "why it goes on without them; its log keeps that")->needs(accept));
+        auto* accept = command->add_flag("--accept-loss", *accepted, "start the node although log records are lost, with the remaining "
+                                                                     "records or an empty log");
+        accept->needs(command->add_option("--reason", *reason, "the reason to record in the node's log")->needs(accept));
         command->callback([&context, name, reason, accepted] { context.connected(act_on_node, *name, client::NodeAction::restart, *accepted ? reason.get() : nullptr); });
     }
     add_faults_group(app, context);

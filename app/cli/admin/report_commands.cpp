@@ -63,8 +63,8 @@ report::Reader reader_of(const Context& context, client::OperatorClient& client)
 template <class Make>
 void write_report(Context& context, const ReportOptions& options, Make&& make) {
     if (options.output.ends_with(".pdf"))
-        return context.fail(base::invalid_argument(
-            "--output: reports are written as text or HTML here; print the HTML file, or save the PDF in the console"));
+        return context.fail(
+            base::invalid_argument("--output: PDF is not supported here; write HTML and print it, or save the PDF from the console"));
     auto file = ReportFile::open(options.output, "--output");
     if (!context.take(file)) return;
     auto* client = context.client();
@@ -85,15 +85,15 @@ void write_report(Context& context, const ReportOptions& options, Make&& make) {
 }
 
 void add_form(CLI::App* command, const std::shared_ptr<ReportOptions>& options) {
-    command->add_flag("--html", options->html, "one HTML file that loads nothing, for a mail or a printer, instead of plain text");
-    command->add_option("--output", options->output, "write it there; a name that ends with .html gets HTML")->type_name("FILE");
+    command->add_flag("--html", options->html, "write a self-contained HTML page instead of plain text");
+    command->add_option("--output", options->output, "the file to write; a name ending in .html selects HTML")->type_name("FILE");
 }
 
 // `until`: not said, or of now.
 void report_incident(Context& context, const ReportOptions& options) {
     auto from = time_given("--since", options.since, Meant::begin), until = time_given("--until", options.until);
     if (!context.take(from) || !context.take(until)) return;
-    if (*until != 0 && *until <= *from) return context.fail(base::invalid_argument("--since is not before --until"));
+    if (*until != 0 && *until <= *from) return context.fail(base::invalid_argument("--since must be earlier than --until"));
     write_report(context, options, [&](client::OperatorClient& client) {
         const report::Reader reader = reader_of(context, client);
         return report::of_incident(client, {*from, *until == 0 ? reader.now_hlc : *until}, reader);
@@ -111,13 +111,14 @@ void print_incidents(const summary::RangeSummary& found) {
     if (table.empty()) return say("No incidents.\n");
     table.print();
     if (found.incident_count > found.incidents.size())
-        say("The newest {} of {}. Use --until for older ones.\n", count_text(found.incidents.size()), count_text(found.incident_count));
+        say("Showing the newest {} of {}. Use --until for older ones.\n", count_text(found.incidents.size()),
+            count_text(found.incident_count));
 }
 
 void list_past_incidents(Context& context, const ReportOptions& options) {
     auto from = time_given("--since", options.since, Meant::begin), until = time_given("--until", options.until);
     if (!context.take(from) || !context.take(until)) return;
-    if (*until != 0 && *until <= *from) return context.fail(base::invalid_argument("--since is not before --until"));
+    if (*until != 0 && *until <= *from) return context.fail(base::invalid_argument("--since must be earlier than --until"));
     auto* client = context.client();
     if (!client) return;
     auto found = client->summarise({{*from, *until == 0 ? std::numeric_limits<std::int64_t>::max() : *until}, true}, {});
@@ -130,11 +131,13 @@ void list_past_incidents(Context& context, const ReportOptions& options) {
 }  // namespace
 
 void add_report_commands(CLI::App& app, Context& context) {
-    auto* report = add_group(app, "report", "what a colleague, a ticket or a file gets of it: text or HTML");
+    auto* report = add_group(app, "report", "write a payment, incident or shift report as text or HTML");
     auto options = std::make_shared<ReportOptions>();
     auto* payment = report->add_subcommand(
-        "payment", "one payment: parties, state, advice, what to tell the customer, what happened, evidence, who did what");
-    payment->add_option("payment", options->payment, "its xid (whole or as shown), or any reference")->required()->type_name("XID");
+        "payment", "report on one payment: parties, state, advice, customer message, history, evidence and operator actions");
+    payment->add_option("payment", options->payment, "the payment's XID (full or short) or any of its references")
+        ->required()
+        ->type_name("XID");
     add_form(payment, options);
     payment->callback([&context, options] {
         write_report(context, *options, [&](client::OperatorClient& client) -> base::Result<report::Report> {
@@ -144,20 +147,26 @@ void add_report_commands(CLI::App& app, Context& context) {
         });
     });
 
-    auto* incident = report->add_subcommand(
-        "incident", "a stretch of time: what was wrong, which payments waited for it and how they ended, who did what");
-    incident->add_option("--since", options->since, "its begin: 09:15, or with a date 2026-11-20T09:15")->required()->type_name("TIME");
-    incident->add_option("--until", options->until, "its end (default: now)")->type_name("TIME");
+    auto* incident =
+        report->add_subcommand("incident", "report on a time range: causes, affected payments and their outcomes, and operator actions");
+    incident->add_option("--since", options->since, "the start of the time range: 09:15 or 2026-11-20T09:15")
+        ->required()
+        ->type_name("TIME");
+    incident->add_option("--until", options->until, "the end of the time range (default: now)")->type_name("TIME");
     add_form(incident, options);
     incident->callback([&context, options] { report_incident(context, *options); });
 
-    auto* list = report->add_subcommand("list", "past incidents, newest first: outages and faults that overlap or nearly touch");
+    auto* list =
+        report->add_subcommand("list", "list past incidents, newest first; outages and faults close in time count as one incident");
     list->add_option("--since", options->since, "only incidents that ended after this time")->type_name("TIME");
     list->add_option("--until", options->until, "only incidents that began before this time")->type_name("TIME");
     list->callback([&context, options] { list_past_incidents(context, *options); });
 
-    auto* shift = report->add_subcommand("shift", "the same of the last hours, and how much was paid and refused");
-    shift->add_option("--hours", options->hours, "so many")->check(CLI::Range(0.01, 10'000.0))->capture_default_str();
+    auto* shift =
+        report->add_subcommand("shift", "report on the last hours: incidents, operator actions, and committed and aborted totals");
+    shift->add_option("--hours", options->hours, "the length of the shift in hours")
+        ->check(CLI::Range(0.01, 10'000.0))
+        ->capture_default_str();
     add_form(shift, options);
     shift->callback([&context, options] {
         write_report(context, *options, [&](client::OperatorClient& client) {

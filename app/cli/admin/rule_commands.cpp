@@ -27,9 +27,11 @@ struct RuleOptions {
 };
 
 constexpr const char* channels_off =
-    "this cluster is a restored copy: its alerts stay in the windows until `indoubtctl channel set --enable` lets them out";
+    "notifications are disabled, because this cluster was restored from a backup; `indoubtctl channel set --enable` enables them";
 
 std::string within_literal(const rules::Rule& rule) { return base::duration_literal(rule.within_s * 1'000'000'000); }
+
+std::string times_text(std::uint64_t count) { return count == 1 ? "once" : count == 2 ? "twice" : counted(count, "time"); }
 
 std::vector<std::string> words_of(const std::vector<rules::ChannelKind>& channels) {
     std::vector<std::string> words{"window"};
@@ -54,7 +56,7 @@ base::Result<rules::Rule> rule_given(const RuleOptions& options, const std::stri
     rules::Rule rule = options.rule;
     if (rule.name.empty()) rule.name = default_name;
     const auto within = view::written_duration_ns(options.within);
-    if (!within) return base::invalid_argument("--within: \"" + options.within + "\" is no span of time; write 30s, 5m or 1h");
+    if (!within) return base::invalid_argument("--within: \"" + options.within + "\" is not a duration; use a value such as 30s, 5m or 1h");
     rule.within_s = std::max<std::int64_t>(*within / 1'000'000'000, 1);
     for (const auto& name : options.notify_via) {
         const auto channel_kind = rules::channel_of(name);
@@ -82,16 +84,15 @@ void list_rules(Context& context, client::OperatorClient& client) {
     }
     if (list->rules.empty())
         return say(
-            "There is no rule yet. `indoubtctl alert-rule suggest` has some that make sense at once, and `indoubtctl alert-rule add "
-            "--help` shows how "
-            "to make one.\n");
+            "No alert rules. See `indoubtctl alert-rule suggest` for common rules, or `indoubtctl alert-rule add --help` to write your "
+            "own.\n");
     Table table({{"RULE", Align::left, 40},
-                 {"RINGS"},
-                 {"WHEN"},
+                 {"FIRING"},
+                 {"CONDITION"},
                  {"WITHIN", Align::right},
-                 {"OF", Align::left, 40},
-                 {"BY"},
-                 {"NOW", Align::left, 0}});
+                 {"FILTER", Align::left, 40},
+                 {"CHANNELS"},
+                 {"STATUS", Align::left, 0}});
     for (const auto& [rule, since, says] : list->rules)
         table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when, within_literal(rule),
                    rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.notify_via), ", "), says});
@@ -104,9 +105,9 @@ void warn_of_channels(Context& context, client::OperatorClient& client, const ru
     if (!list) return;
     for (const rules::ChannelKind channel_kind : rule.notify_via) {
         if (channel_kind == rules::ChannelKind::mail && list->channels.mail.empty())
-            context.message("nobody gets a mail yet; `indoubtctl channel set --mail` sets who does");
+            context.message("no mail recipients are set; add them with `indoubtctl channel set --mail`");
         if (channel_kind == rules::ChannelKind::webhook && list->channels.webhook.empty())
-            context.message("no webhook is set yet; `indoubtctl channel set --webhook` sets one");
+            context.message("no webhook is set; add one with `indoubtctl channel set --webhook`");
     }
 }
 
@@ -119,15 +120,15 @@ void add_rule(Context& context, const RuleOptions& options) {
     if (!context.take(kept)) return;
     warn_of_channels(context, *client, *kept);
     if (context.json) return context.print(rule_json(*kept));
-    say("Rule \"{}\" rings when {} within {}. `indoubtctl alert-rule try` tells what it would have said of the past.\n", kept->name,
-        kept->when, within_literal(*kept));
+    say("Rule \"{}\" fires when {} within {}. Use `indoubtctl alert-rule try` to test it against past payments.\n", kept->name, kept->when,
+        within_literal(*kept));
 }
 
 void remove_rule(Context& context, client::OperatorClient& client, const RuleOptions& options) {
     if (const auto gone = client.rules().remove(options.rule.name, {context.actor, options.reason}); !gone)
         return context.fail(gone.error());
     if (context.json) return context.print({{"removed", options.rule.name}});
-    say("Rule \"{}\" is gone.\n", options.rule.name);
+    say("Rule \"{}\" removed.\n", options.rule.name);
 }
 
 Json past_json(const client::PastAlert& alert) {
@@ -137,13 +138,13 @@ Json past_json(const client::PastAlert& alert) {
 // One of those that are kept, by its name; or what the options say.
 base::Result<rules::Rule> rule_to_try(client::OperatorClient& client, const RuleOptions& options) {
     if (!options.rule.when.empty()) return rule_given(options, "trial");
-    if (options.rule.name.empty()) return base::invalid_argument("name a rule that is kept, or say one with --when");
+    if (options.rule.name.empty()) return base::invalid_argument("name an existing rule, or give a condition with --when");
     const auto list = client.rules().list();
     if (!list) return list.error();
     for (const auto& state : list->rules)
         if (state.rule.name == options.rule.name) return state.rule;
-    return base::not_found("no rule is called \"" + options.rule.name +
-                           "\"; `indoubtctl alert-rule list` has them, and --when tries one that is not kept");
+    return base::not_found("unknown alert rule \"" + options.rule.name +
+                           "\"; see `indoubtctl alert-rule list`, or try a new condition with --when");
 }
 
 // Whoever sits there sees how far it is.
@@ -178,12 +179,10 @@ void try_rule(Context& context, const RuleOptions& options) {
                                             {"missing", trial->missing},
                                             {"complete_until", to_json(trial->complete_until)}},
                                            trial->coverage));
-    say("{} since {}, with {} that it counts.\n",
-        trial->count == 0 ? "It would not have rung"
-                          : "It would have rung " + (trial->count == 1 ? "once" : count_text(trial->count) + " times"),
+    say("{} since {} ({} checked).\n", trial->count == 0 ? "Would not have fired" : "Would have fired " + times_text(trial->count),
         local_time(trial->from_hlc), counted(trial->payments, "payment"));
     if (trial->alerts.empty()) return;
-    Table table({{"SINCE"}, {"FOR", Align::right}, {"AT WORST", Align::left, 0}});
+    Table table({{"SINCE"}, {"DURATION", Align::right}, {"PEAK", Align::left, 0}});
     for (const auto& alert : trial->alerts)
         table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "ongoing" : base::duration_text(alert.until_hlc - alert.from_hlc),
                    alert.text});
@@ -201,13 +200,13 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
     Json all = Json::array();
     std::string missing;
     std::vector<std::string> commands;
-    Table table({{"RULE", Align::left, 40}, {"RINGS WHEN"}, {"WITHIN", Align::right}, {"ON THE PAST", Align::left, 0}});
+    Table table({{"RULE", Align::left, 40}, {"CONDITION"}, {"WITHIN", Align::right}, {"PAST WEEK", Align::left, 0}});
     for (const rules::Rule& rule : rules::suggested_beside(kept)) {
         auto trial = on_the_past(context, client, rule, 0);
         if (!context.take(trial)) return;
         if (!trial->missing.empty()) missing = trial->missing;
         table.row({rule.name, rule.when, within_literal(rule),
-                   (trial->count == 0 ? "would not have rung" : "would have rung " + counted(trial->count, "time")) + " since " +
+                   (trial->count == 0 ? "would not have fired" : "would have fired " + times_text(trial->count)) + " since " +
                        local_time(trial->from_hlc)});
         commands.push_back(
             fmt::format("indoubtctl alert-rule add '{}' --when '{}' --within {}", rule.name, rule.when, within_literal(rule)));
@@ -220,9 +219,9 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
     }
     context.message(missing);
     if (context.json) return context.print({{"suggested", all}});
-    if (table.empty()) return say("All that would be suggested is kept already: `indoubtctl alert-rule list` has it.\n");
+    if (table.empty()) return say("All suggested rules already exist; see `indoubtctl alert-rule list`.\n");
     table.print();
-    say("\nNone of them is on. To keep one:\n");
+    say("\nThese rules are not active yet. To add one:\n");
     for (const std::string& command : commands) say("  {}\n", command);
 }
 
@@ -242,7 +241,7 @@ base::Result<std::string> line_of(const std::string& option, const std::string& 
     if (!read) return base::invalid_argument(option + " -: " + read.error().message);
     std::string line = std::move(read).value();
     line.erase(line.find_last_not_of(" \t\r") + 1);
-    if (line.empty()) return base::invalid_argument(option + " -: standard input holds no line for it; '' in place of - takes it away");
+    if (line.empty()) return base::invalid_argument(option + " -: no value on standard input; to remove the setting, pass '' instead of -");
     return line;
 }
 

@@ -28,7 +28,7 @@ std::string permissions_of(const view::Person& person) {
     std::string words;
     for (const auto& [word, may] : permission_flags)
         if (person.*may) words += (words.empty() ? "" : ", ") + std::string(word);
-    return words.empty() ? "look" : words;
+    return words.empty() ? "read-only" : words;
 }
 
 Json person_json(const view::Person& person) {
@@ -47,16 +47,15 @@ void list_users(Context& context, client::OperatorClient& client) {
                               {"you", person_json(people->you)},
                               {"owner", people->owner}});
     }
-    Table table({{"PERSON"}, {"MAY"}});
+    Table table({{"USER"}, {"PERMISSIONS"}});
     for (const auto& person : people->people) table.row({person.name, permissions_of(person)});
     if (table.empty())
-        say("Nobody has a token of their own yet: indoubtctl user add NAME --permissions act,approve --token-file FILE\n");
+        say("No users yet. To add one: indoubtctl user add NAME --permissions act,approve --token-file FILE\n");
     else
         table.print();
-    for (const auto& amount : people->second_above)
-        say("A forced outcome of more than {} needs a second person.\n", base::text(amount, true));
+    for (const auto& amount : people->second_above) say("Forced outcomes above {} require four-eyes approval.\n", base::text(amount, true));
     if (people->owner)
-        say("You have the cluster's own token, and may do everything.\n");
+        say("You are using the cluster token, which has all permissions.\n");
     else
         say("You are {}.\n", people->you.name);
 }
@@ -68,7 +67,7 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
         if (known != std::end(permission_flags))
             person.*known->second = true;
         else if (right != "look")
-            return base::invalid_argument("--permissions takes act, approve and administer, with commas between them; not \"" + right +
+            return base::invalid_argument("--permissions takes a comma-separated list of act, approve and administer, not \"" + right +
                                           "\"");
     }
     return person;
@@ -78,9 +77,9 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
 base::Result<> can_be_written(const std::filesystem::path& file) {
     std::error_code code;
     if (std::filesystem::exists(std::filesystem::symlink_status(file, code)))
-        return base::failed_precondition("there is a file " + file.string() + " already, and it is not overwritten; name another one");
+        return base::failed_precondition("the file " + file.string() + " already exists; choose another name");
     const auto directory = file.has_parent_path() ? file.parent_path() : std::filesystem::path(".");
-    if (!std::filesystem::is_directory(directory, code)) return base::invalid_argument("there is no directory " + directory.string());
+    if (!std::filesystem::is_directory(directory, code)) return base::invalid_argument("no such directory: " + directory.string());
     return base::Ok{};
 }
 
@@ -96,14 +95,15 @@ void change_person(Context& context, client::OperatorClient& client, const Perso
     if (makes_token)
         if (auto written = security::write_token_file(options.token_file, *token); !written)
             return context.fail(
-                {written.error().code, written.error().message + ". The token is lost; `indoubtctl user rotate-token` makes another one"});
+                {written.error().code,
+                 written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
     if (context.json)
         return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});
-    if (what == PeopleChange::set) return say("{} may {}.\n", options.name, permissions_of(*person));
-    if (what == PeopleChange::remove) return say("{} is removed, and their token is worth nothing any more.\n", options.name);
-    if (what == PeopleChange::add) say("{} may {}. ", options.name, permissions_of(*person));
-    if (what == PeopleChange::token) say("The token before is worth nothing any more. ");
-    say("The token is in {}; give that file to {} alone: indoubtctl --token-file FILE ...\n", options.token_file, options.name);
+    if (what == PeopleChange::set) return say("Permissions of {}: {}.\n", options.name, permissions_of(*person));
+    if (what == PeopleChange::remove) return say("Removed {} and revoked their token.\n", options.name);
+    if (what == PeopleChange::add) say("Added {} with permissions: {}. ", options.name, permissions_of(*person));
+    if (what == PeopleChange::token) say("The previous token is revoked. ");
+    say("The token is in {}; give this file only to {}. Usage: indoubtctl --token-file FILE ...\n", options.token_file, options.name);
 }
 
 void approval_threshold(Context& context, const PersonOptions& options) {
@@ -116,7 +116,8 @@ void approval_threshold(Context& context, const PersonOptions& options) {
                    [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
     const auto currency = base::Currency::parse(code);
     if (!currency || options.off != number.empty())
-        return context.fail(base::invalid_argument("write an amount and its currency, such as 1000EUR; or with --off the currency alone"));
+        return context.fail(
+            base::invalid_argument("expected an amount with its currency, such as 1000EUR, or only the currency with --off"));
     events::Amount above{-1, *currency};
     if (!options.off) {
         const auto amount = base::parse_amount(number, *currency);
@@ -130,10 +131,10 @@ void approval_threshold(Context& context, const PersonOptions& options) {
     if (context.json)
         return context.print({{"currency", currency->code()}, {"second_above_minor", options.off ? Json() : Json(above.minor)}});
     if (options.off)
-        say("Forced outcomes in {} need no second person any more.\n", currency->code());
+        say("Forced outcomes in {} no longer require approval.\n", currency->code());
     else
-        say("A forced outcome of more than {} needs a second person now. This holds for {} only: in a currency without a limit of its "
-            "own, whoever may act forces any amount alone.\n",
+        say("Forced outcomes above {} now require four-eyes approval. This applies only to {}: in a currency without a threshold, a user "
+            "with the act permission can force any amount.\n",
             base::text(above, true), currency->code());
 }
 

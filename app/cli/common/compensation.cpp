@@ -20,11 +20,11 @@ std::vector<Owed> owed_of(client::OperatorClient& client, const view::Transactio
 
 // A debit that is owed: the account has too much.
 void print_owed_table(const std::vector<Owed>& owed) {
-    Table table({{"NODE"}, {"ACCOUNT"}, {"HOLDER"}, {"HAS", Align::right}, {"WRONG BY", Align::right}, {"TO BOOK", Align::right}, {"THEN", Align::right}});
+    Table table({{"NODE"}, {"ACCOUNT"}, {"HOLDER"}, {"BALANCE", Align::right}, {"DIFFERENCE", Align::right}, {"TO BOOK", Align::right}, {"NEW BALANCE", Align::right}});
     for (const auto& [leg, account] : owed) {
         const std::int64_t due = leg.signed_minor();
         const auto currency = leg.amount.currency;
-        table.row({leg.node.name(), leg.name(), account ? account->holder : "", account ? money(account->posted_minor, currency) : "not known",
+        table.row({leg.node.name(), leg.name(), account ? account->holder : "", account ? money(account->posted_minor, currency) : "unknown",
                    view::off_by(money(leg.amount.minor, currency), due < 0), money(due, currency), account ? money(account->posted_minor + due, currency) : "-"});
     }
     table.print();
@@ -47,9 +47,9 @@ void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
     if (owed.empty()) return;
     say("\n");
     print_owed_table(owed);
-    say("Damage can be made good by booking what was decided: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
+    say("To compensate the heuristic damage by booking the decided outcome: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
 }
 
-std::string damage_word(const view::Transaction& tx) { return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  DAMAGE" : ""; }
+std::string damage_word(const view::Transaction& tx) { return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  HEURISTIC DAMAGE" : ""; }
 
 }  // namespace indoubt::cli

@@ -12,18 +12,18 @@ Proof proof_of(const view::Transaction& tx) {
     const std::string outcome = known->outcome == events::Outcome::commit ? "COMMIT" : "ABORT", node = known->node.name();
     if (known->lsn == 0) return {known->outcome, node + " decided " + outcome};
     const auto* branch = known->node == tx.decided_at ? nullptr : tx.branch(known->node);
-    if (branch && branch->refusal != events::Refusal::none) return {known->outcome, "the refusal of " + node + " is on disk"};
+    if (branch && branch->refusal != events::Refusal::none) return {known->outcome, "the NO vote of " + node + " is on disk"};
     return {known->outcome, outcome + " is on disk at " + node};
 }
 
 std::string Consequence::text() const {
-    const std::string stakes = stake.empty() ? "an amount that is not known here" : amounts(stake);
+    const std::string stakes = stake.empty() ? "an unknown amount" : amounts(stake);
     const char* other = commit ? "ABORT" : "COMMIT";
     if (proof.outcome == events::Outcome::none)
-        return "No decision is known from any disk. If it was, or becomes, " + std::string(other) + ", " + branch.name() +
+        return "No logged decision is known. If the decision was or becomes " + std::string(other) + ", " + branch.name() +
                " contradicts it: " + stakes + " at stake.";
-    return contradicts() ? proof.text + ": what was forced at " + branch.name() + " contradicts it, " + stakes + " at stake."
-                         : proof.text + ": what was forced at " + branch.name() + " agrees with it.";
+    return contradicts() ? proof.text + ": the forced outcome at " + branch.name() + " contradicts it, " + stakes + " at stake."
+                         : proof.text + ": the forced outcome at " + branch.name() + " matches it.";
 }
 
 }  // namespace indoubt::cli

@@ -19,9 +19,10 @@ namespace {
 // What the person can do about it where the message cannot know: it comes from the other end.
 const char* hint(base::ErrorCode code) {
     if (code == base::ErrorCode::unavailable)
-        return "Is the cluster running? Start one with `indoubtd`, or name it with --connect HOST:PORT or --connect unix:PATH, or for a whole shell with INDOUBT_CONNECT.";
+        return "Is the cluster running? Start one with `indoubtd`, or give its address with --connect HOST:PORT, --connect unix:PATH or "
+               "INDOUBT_CONNECT.";
     if (code == base::ErrorCode::unauthenticated)
-        return "Every call needs a token: the one that the cluster wrote at its start, or your own; name its file with --token-file.";
+        return "A token is required. Pass the cluster's token file, or your own, with --token-file.";
     return nullptr;
 }
 
@@ -64,7 +65,8 @@ void Context::tell_of_others() const {
     std::string here, elsewhere;
     for (const auto& cluster : client::running()) (cluster.here ? here : elsewhere) += "\n  " + cluster.to_choose;
     if (!here.empty() && !elsewhere.empty())
-        message("indoubtctl: talks to the cluster of this session:" + here + "\nOthers of yours run too; --connect ADDRESS or INDOUBT_CONNECT chooses one:" + elsewhere);
+        message("indoubtctl: using this session's cluster:" + here + "\nOther clusters of yours are running; select one with "
+                                                                             "--connect ADDRESS or INDOUBT_CONNECT:" + elsewhere);
 }
 
 Json error_json(const base::Error& error) {

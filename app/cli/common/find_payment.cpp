@@ -93,7 +93,7 @@ std::vector<base::NodeId> ordered_before(client::OperatorClient& client, const b
 }
 
 base::Result<base::Xid> find_payment(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose, const std::string& key) {
-    if (reference.empty()) return base::invalid_argument("name the payment: by its XID, whole or short (7f3a..91c2), or by a reference");
+    if (reference.empty()) return base::invalid_argument("no payment given; use its XID, full or short (7f3a..91c2), or a reference");
     const bool exact = purpose == For::telling || purpose == For::acting || purpose == For::continuing;
     const bool by_xid = is_short_xid(reference, exact ? 4 : 1) || base::Xid::parse(reference).ok();
     Candidates called;
@@ -101,7 +101,7 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
         auto named = named_exactly(client, reference);
         if (named) called = std::move(*named);
         else if (exact && named.error().code == base::ErrorCode::not_found)
-            return base::not_found(named.error().message + "; this command does not accept a part of one");
+            return base::not_found(named.error().message + "; this command does not accept a partial reference");
         else if (exact) return named.error();
     }
     if (called.empty()) {
@@ -125,16 +125,16 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
     }
     if (called.size() == 1 && !cut_short) return called.front()->xid;
     const std::string several = by_xid && purpose == For::looking
-                                    ? "the XID " + reference + " fits other payments, too"
-                                    : fmt::format("{}{} payments {} {}", cut_short ? "at least " : "", count_text(called.size()), by_xid ? "have the XID" : "are called", reference);
+                                    ? "the XID " + reference + " also matches other payments"
+                                    : fmt::format("{}{} payments {} {}", cut_short ? "at least " : "", count_text(called.size()), by_xid ? "have the XID" : "match", reference);
     const bool one = std::count_if(called.begin(), called.end(), needs_operator) == 1;
     if (purpose == For::advising && one) {
         const auto& tx = *std::find_if(called.begin(), called.end(), needs_operator);
-        context.message(fmt::format("{}; this is the one that still needs somebody, {}", several, tx->xid.text()));
+        context.message(fmt::format("{}; showing the one that needs attention, {}", several, tx->xid.text()));
         return tx->xid;
     }
     if (purpose == For::looking || purpose == For::advising) {
-        context.message(fmt::format("{}; this is the newest, {}", several, called.front()->xid.text()));
+        context.message(fmt::format("{}; showing the newest, {}", several, called.front()->xid.text()));
         return called.front()->xid;
     }
     if (!key.empty())  // an order that is repeated is for the payment that it was for
@@ -143,8 +143,8 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
     if (one && purpose != For::continuing && (!by_xid || purpose == For::telling)) return (*std::find_if(called.begin(), called.end(), needs_operator))->xid;
     std::string list;
     for (std::size_t i = 0; i < std::min(called.size(), named_most); ++i)
-        list += fmt::format("{}{} ({}, begun {})", i == 0 ? "" : ", ", called[i]->xid.text(), view::word(called[i]->state), local_time(called[i]->begun_hlc));
-    return base::failed_precondition(fmt::format("{}: {}{}; name the one you mean by its {}", several, list, called.size() > named_most ? " ..." : "", by_xid ? "whole xid" : "xid"));
+        list += fmt::format("{}{} ({}, started {})", i == 0 ? "" : ", ", called[i]->xid.text(), view::word(called[i]->state), local_time(called[i]->begun_hlc));
+    return base::failed_precondition(fmt::format("{}: {}{}; select one by its {}", several, list, called.size() > named_most ? " ..." : "", by_xid ? "full XID" : "XID"));
 }
 
 }  // namespace indoubt::cli

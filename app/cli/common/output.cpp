@@ -23,7 +23,7 @@ int finish_output(int code) {
     errno = 0;
     if (std::fflush(stdout) == 0 && !failed_before) return code;
     const std::string why = errno != 0 ? std::string(": ") + std::strerror(errno) : std::string();
-    tell("indoubtctl: the answer could not be written to stdout{}; what was ordered may have been carried out all the same\n", why);
+    tell("indoubtctl: cannot write to stdout{}; the command may still have been carried out\n", why);
     return exit_bad_input;
 }
 

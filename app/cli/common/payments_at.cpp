@@ -34,7 +34,7 @@ view::CompleteUntil completeness_of(const client::PointInTime& moment, const vie
     if (gaps.ends_with('.')) gaps.pop_back();
     if (unreported > 0)
         gaps += (gaps.empty() ? "" : "; ") + std::to_string(unreported) + (unreported == 1 ? " payment" : " payments") +
-                " left out: without the coordinator's log it is unknown whether they had finished";
+                " omitted: without the coordinator's log it is unknown whether they had finished";
     if (!gaps.empty()) return {0, Reason::unreadable_log, 0, base::verbatim(gaps)};
     if (!moment.first && !matches_only_open(filter))
         return {0, Reason::behind, 0, base::verbatim("payments that had finished long before that time are not listed")};
@@ -54,7 +54,7 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
     for (const auto& node : then.nodes()) {
         broken.lives.emplace_back(node.node, node.incarnation);
         if (node.state == view::NodeState::unknown)
-            broken.nodes.push_back({node.node, node.node.name() + " may have been down, no record tells"});
+            broken.nodes.push_back({node.node, node.node.name() + " may have been down (no record)"});
         if (node.state == view::NodeState::down || node.state == view::NodeState::suspended)
             broken.nodes.push_back({node.node, node.node.name() + " was " + std::string(view::word(node.state))});
     }

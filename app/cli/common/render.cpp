@@ -165,7 +165,7 @@ std::string missing_coverage(const std::vector<client::Coverage>& coverage) {
     std::vector<std::string> missing;
     for (const auto& one : coverage)
         if (!one.reached) missing.push_back(one.node.name() + (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
-    return missing.empty() ? "" : "Not reached: " + join(missing, ", ");
+    return missing.empty() ? "" : "Unreachable: " + join(missing, ", ");
 }
 
 std::string event_line(const events::Event& event) {

@@ -13,7 +13,7 @@ base::Result<ReportFile> ReportFile::open(const std::string& name, std::string o
     ReportFile file(name, std::move(option));
     if (name.empty()) return file;
     std::error_code error;
-    if (std::filesystem::is_directory(name, error)) return file.failed("it is a directory");
+    if (std::filesystem::is_directory(name, error)) return file.failed("is a directory");
     {
         std::ofstream out(file.part(), std::ios::binary | std::ios::trunc);
         if (!out) return file.failed(std::strerror(errno));
@@ -44,7 +44,7 @@ base::Result<> ReportFile::write(const std::string& text) {
 }
 
 base::Error ReportFile::failed(const std::string& why) const {
-    return base::invalid_argument("cannot write the report " + m_name + ": " + why + "; choose another place with " + m_option);
+    return base::invalid_argument("cannot write the report " + m_name + ": " + why + "; choose another path with " + m_option);
 }
 
 }  // namespace indoubt::cli

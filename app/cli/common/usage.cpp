@@ -34,7 +34,7 @@ std::string meant(const std::string& word, const std::vector<std::string>& known
 std::string unknown_command(const CLI::App& at, const std::string& word) {
     const auto names = commands_of(at);
     const std::string near = meant(word, names);
-    return "unknown command \"" + word + "\"" + (near.empty() ? "; there are " + join(names, ", ") : near);
+    return "unknown command \"" + word + "\"" + (near.empty() ? "; available commands: " + join(names, ", ") : near);
 }
 
 }  // namespace
@@ -52,13 +52,13 @@ std::string explain(const CLI::App& program, const CLI::Error& error) {
     std::string what = error.what();
     if (at->get_require_subcommand_min() > 0) {
         what = word != left.end() ? unknown_command(*at, *word) : option != left.end() ? "unknown option " + *option + meant(*option, options_of(at))
-                                                                                       : path + " needs a command: " + join(commands_of(*at), ", ");
+                                                                                       : path + " requires a command: " + join(commands_of(*at), ", ");
     } else if (dynamic_cast<const CLI::ExtrasError*>(&error)) {
         what = option != left.end() ? "unknown option " + option->substr(0, option->find('=')) + meant(option->substr(0, option->find('=')), options_of(at))
-                                    : path + " knows no word \"" + (word != left.end() ? *word : "") + "\" here";
+                                    : path + ": unexpected argument \"" + (word != left.end() ? *word : "") + "\"";
     }
-    if (const std::string cannot = "Could not convert: "; what.starts_with(cannot)) what = what.substr(cannot.size()) + " is no value that it takes";
-    return what + "\nRun `" + path + " --help` for what there is.";
+    if (const std::string cannot = "Could not convert: "; what.starts_with(cannot)) what = "invalid value: " + what.substr(cannot.size());
+    return what + "\nRun `" + path + " --help` for usage.";
 }
 
 }  // namespace indoubt::cli

@@ -51,8 +51,8 @@ void add_manual_commands(CLI::App& program, Context& context) {
     auto options = std::make_shared<ManualOptions>();
     const CLI::IsMember programs({"indoubtctl", "indoubtd", "indoubt"});
 
-    auto* manual = program.add_subcommand("manual", "a manual page, as man takes it");
-    manual->add_option("page", options->page, "which; of indoubtd and indoubt from their --help on stdin")
+    auto* manual = program.add_subcommand("manual", "print a man page in roff format");
+    manual->add_option("page", options->page, "the page; for indoubtd and indoubt, pipe their --help output to stdin")
         ->type_name("PAGE")
         ->check(CLI::IsMember({"indoubtctl", "indoubtd", "indoubt", "indoubt-filter"}))
         ->capture_default_str();
@@ -65,13 +65,13 @@ void add_manual_commands(CLI::App& program, Context& context) {
         say("{}", Lines{text});
     });
 
-    auto* complete = program.add_subcommand("completion", "what a shell offers at the Tab key, as a script for it");
+    auto* complete = program.add_subcommand("completion", "print a shell completion script");
     complete->add_option("shell", options->shell, "bash, zsh or fish")
         ->type_name("SHELL")
         ->required()
         ->check(CLI::IsMember({"bash", "zsh", "fish"}));
     options->program = "indoubtctl";
-    complete->add_option("--program", options->program, "for which; of indoubtd and indoubt from their --help on stdin")
+    complete->add_option("--program", options->program, "the program; for indoubtd and indoubt, pipe their --help output to stdin")
         ->type_name("NAME")
         ->check(programs)
         ->capture_default_str();

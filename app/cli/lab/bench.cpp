@@ -40,7 +40,7 @@ Machine machine(const std::string& directory) {
 }
 
 void add_bench_commands(CLI::App& app, Context& context) {
-    auto* bench = add_group(app, "bench", "measure: payments through a live cluster, or the event store");
+    auto* bench = add_group(app, "bench", "benchmark a live cluster or the event store");
     add_bench_commit(*bench, context);
     add_bench_log(*bench, context);
 }

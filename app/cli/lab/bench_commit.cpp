@@ -111,7 +111,7 @@ std::string check_sums(client::OperatorClient& client, const workload::BenchTran
     const std::int64_t difference = posted - static_cast<std::int64_t>(accounts) * transfers.opening_minor();
     return difference == 0
                ? ""
-               : fmt::format("the accounts hold {} too {}", money(std::abs(difference), eur), difference > 0 ? "much" : "little");
+               : fmt::format("the account total is {} too {}", money(std::abs(difference), eur), difference > 0 ? "high" : "low");
 }
 
 void report(Context& context, const BenchOptions& options, LoadResult& load, const Counts& counts, const Counter::Heard& heard,
@@ -160,27 +160,27 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
     }
     say("{} client{}, {} participants, {}, trace {}, {:.0f} s, {}; {} cores, {}, {}, one event subscriber\n",
                options.clients, options.clients == 1 ? "" : "s", options.participants, options.protocol, options.trace, load.seconds,
-               count_text(options.accounts) + " accounts each" + (options.payers == 0 ? std::string() : fmt::format(", {} of them pay", options.payers)), here.cores, here.processor, here.file_system);
-    say("{:.0f} committed a second ({} committed, {} aborted, {} failed)\n", per_second, count_text(load.committed),
+               count_text(options.accounts) + " accounts each" + (options.payers == 0 ? std::string() : fmt::format(", {} of them debited", options.payers)), here.cores, here.processor, here.file_system);
+    say("{:.0f} commits/s ({} committed, {} aborted, {} failed)\n", per_second, count_text(load.committed),
                count_text(load.aborted), count_text(load.failed));
     const auto ms = [](std::int64_t us) { return fmt::format("{:.2f} ms", static_cast<double>(us) / 1000.0); };
-    Table latency({{"LATENCY"}, {"P50", Align::right}, {"P99", Align::right}, {"P99.9", Align::right}, {"WORST", Align::right}});
+    Table latency({{"LATENCY"}, {"P50", Align::right}, {"P99", Align::right}, {"P99.9", Align::right}, {"MAX", Align::right}});
     latency.row({"to the decision on disk", ms(decided.p50), ms(decided.p99), ms(decided.p999), ms(decided.worst)});
     latency.row({"to the last ACK", ms(applied.p50), ms(applied.p99), ms(applied.p999), ms(applied.worst)});
     latency.print();
-    Table costs({{"COST"}, {"IN ALL", Align::right}, {"A PAYMENT", Align::right}, {"ORACLE", Align::right}});
+    Table costs({{"COST"}, {"TOTAL", Align::right}, {"PER PAYMENT", Align::right}, {"EXPECTED", Align::right}});
     costs.row({"forced writes", count_text(counts.forced_writes), fmt::format("{:.3f}", each(counts.forced_writes)),
                expected ? std::to_string(expected->forced_writes) : "-"});
     costs.row({"messages", count_text(counts.messages), fmt::format("{:.3f}", each(counts.messages)), expected ? std::to_string(expected->messages) : "-"});
     costs.row({"syncs (grouped)", count_text(counts.syncs), fmt::format("{:.3f}", each(counts.syncs)), ""});
     costs.print();
-    say("{}; {}; {} events seen by the subscriber{}\n",
-               !fault_free ? "some did not commit: the oracle counts only fault-free commits"
-               : !expected ? "no oracle: a group writes and tells the decisions of many payments at once"
-               : equal     ? "counts equal the oracle"
-                           : "COUNTS DIFFER FROM THE ORACLE",
-               sums.empty() ? "sums agree" : "SUMS DIFFER: " + sums, count_text(heard.events),
-               heard.gaps == 0 ? "" : ", who FELL BEHIND and missed others");
+    say("{}; {}; {} events received by the subscriber{}\n",
+               !fault_free ? "counts not checked: some payments did not commit"
+               : !expected ? "no expected counts: this protocol batches the decisions of many payments"
+               : equal     ? "counts as expected"
+                           : "COUNTS DIFFER FROM THE EXPECTED VALUES",
+               sums.empty() ? "balanced" : "NOT BALANCED: " + sums, count_text(heard.events),
+               heard.gaps == 0 ? "" : ", which FELL BEHIND and missed events");
     if (!load.problem.empty()) context.message(load.problem);
 }
 
@@ -198,7 +198,7 @@ void bench_commit(Context& context, const BenchOptions& options) {
     for (const auto& member : info->shape.members)
         if (info->shape.participates(member.node)) participants.push_back(member.node);
     workload::BenchTransfers accounts(participants, options.accounts, options.seed, "accounts");
-    context.message(fmt::format("opening {} accounts at each ...", count_text(options.accounts)));
+    context.message(fmt::format("opening {} accounts per participant ...", count_text(options.accounts)));
     auto opened = open_accounts(client, accounts, participants);
     if (!context.take(opened)) return;
 
@@ -223,31 +223,33 @@ void bench_commit(Context& context, const BenchOptions& options) {
 }  // namespace
 
 void add_bench_commit(CLI::App& bench, Context& context) {
-    auto* command = bench.add_subcommand("commit", "payments through a live cluster: throughput, latency, forced writes, messages");
+    auto* command = bench.add_subcommand("commit", "measure throughput, latency, forced writes and messages on a live cluster");
     auto options = std::make_shared<BenchOptions>();
-    command->add_option("--clients", options->clients, "payments under way at a time")->capture_default_str()->check(CLI::Range(1, 10'000));
-    command->add_option("--seconds", options->seconds, "how long to measure")->capture_default_str()->check(CLI::Range(0.1, 86400.0));
-    command->add_option("--participants", options->participants, "1 to 16, all of them in every payment")
+    command->add_option("--clients", options->clients, "the number of concurrent payments")->capture_default_str()->check(CLI::Range(1, 10'000));
+    command->add_option("--seconds", options->seconds, "the duration of the measurement")->capture_default_str()->check(CLI::Range(0.1, 86400.0));
+    command->add_option("--participants", options->participants, "the number of participants, 1 to 16; every payment involves all of "
+                                                                 "them")
         ->capture_default_str()
         ->check(CLI::Range(1, 16));
-    command->add_option("--protocol", options->protocol, "how payments commit")->capture_default_str();
-    command->add_option("--faults", options->faults, "managers that may fail: 2F+1 of them")->check(CLI::Range(0, 2))->capture_default_str();
-    command->add_option("--trace", options->trace, "off, sampled or all")
+    command->add_option("--protocol", options->protocol, "the commit protocol")->capture_default_str();
+    command->add_option("--faults", options->faults, "the number of failures to tolerate, F, with 2F+1 acceptors or replicas")->check(CLI::Range(0, 2))->capture_default_str();
+    command->add_option("--trace", options->trace, "the trace level")
         ->capture_default_str()
         ->check(CLI::IsMember({"off", "sampled", "all"}));
-    command->add_option("--accounts", options->accounts, "accounts at each participant")
+    command->add_option("--accounts", options->accounts, "the number of accounts per participant")
         ->capture_default_str()
         ->check(CLI::Range(2, 999'999));
-    command->add_option("--payers", options->payers, "so many accounts pay it all; 1: a payroll (default: any account pays)")
+    command->add_option("--payers", options->payers, "debit only this many accounts; 1 models a payroll (default: all accounts)")
         ->type_name("N")
         ->check(CLI::Range(1, 999'999));
-    command->add_option("--warm-up", options->warm_up, "seconds before measuring")->capture_default_str()->check(CLI::Range(0.0, 3600.0));
+    command->add_option("--warm-up", options->warm_up, "the warm-up time in seconds")->capture_default_str()->check(CLI::Range(0.0, 3600.0));
     command
-        ->add_option("--dir", options->directory, "where the databases go: this file system is measured (default: the temporary directory)")
+        ->add_option("--dir", options->directory, "the directory for the databases, on the file system to measure (default: the "
+                                                  "temporary directory)")
         ->type_name("DIR");
-    command->add_option("--seed", options->seed, "of the random transfers")->capture_default_str();
+    command->add_option("--seed", options->seed, "the random seed")->capture_default_str();
     command->footer(
-        "Every payment takes from one account and gives to one at every other participant. Exit code 1: sums or counts do not agree.");
+        "Each payment debits one account and credits one at every other participant. Exit code 1: a total or count is wrong.");
     command->callback([&context, options] { bench_commit(context, *options); });
 }
 

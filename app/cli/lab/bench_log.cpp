@@ -74,7 +74,7 @@ FilterTime time_filter(const view::History& history, const std::string& text) {
 
 void bench_log(Context& context, std::size_t count) {
     std::string problem;
-    context.message(fmt::format("making {} events ...", count_text(count)));
+    context.message(fmt::format("generating {} events ...", count_text(count)));
     const auto events = make_events(count, problem);
     if (!problem.empty()) return context.fail({base::ErrorCode::internal, problem});
 
@@ -126,17 +126,17 @@ void bench_log(Context& context, std::size_t count) {
     }
     say("{} events of simulated payments, {} payments, {} cores, {}\n", count_text(events.size()),
                count_text(history.now().size() + history.now().dropped()), here.cores, here.processor);
-    Table table({{"WHAT"}, {"TIME", Align::right}, {"NOTE"}});
+    Table table({{"OPERATION"}, {"TIME", Align::right}, {"NOTE"}});
     const auto ms = [](std::int64_t us) { return fmt::format("{:.2f} ms", static_cast<double>(us) / 1000.0); };
-    table.row({"load, folded as it comes", ms(load_us),
-               fmt::format("{} events a second, {} bytes an event", count_text(per_second), events.empty() ? 0 : bytes / events.size())});
+    table.row({"load and fold", ms(load_us),
+               fmt::format("{} events/s, {} bytes per event", count_text(per_second), events.empty() ? 0 : bytes / events.size())});
     for (const auto& one : filters) {
         table.row({"filter " + one.text, ms(one.first_screen_us), "first screen"});
-        table.row({"", ms(one.whole_us), fmt::format("the whole log, {} match", count_text(one.matches))});
+        table.row({"", ms(one.whole_us), fmt::format("full scan, matches: {}", count_text(one.matches))});
     }
-    table.row({"scrub to a random cut, p50", ms(scrub.p50), fmt::format("p99 {}, worst {}", ms(scrub.p99), ms(scrub.worst))});
+    table.row({"seek to a random cut, p50", ms(scrub.p50), fmt::format("p99 {}, max {}", ms(scrub.p99), ms(scrub.worst))});
     table.row(
-        {fmt::format("{} rows as text, p50", kScreenRows), ms(draw.p50), fmt::format("p99 {}, worst {}", ms(draw.p99), ms(draw.worst))});
+        {fmt::format("{} rows as text, p50", kScreenRows), ms(draw.p50), fmt::format("p99 {}, max {}", ms(draw.p99), ms(draw.worst))});
     table.print();
     if (bytes_drawn == 0) context.fail_expectation();  // nothing was there to measure
 }
@@ -144,9 +144,9 @@ void bench_log(Context& context, std::size_t count) {
 }  // namespace
 
 void add_bench_log(CLI::App& bench, Context& context) {
-    auto* command = bench.add_subcommand("log", "load, filter, scrub and draw times of the console's event store");
+    auto* command = bench.add_subcommand("log", "measure the load, filter, seek and render times of the console's event store");
     auto count = std::make_shared<std::size_t>(1'000'000);
-    command->add_option("--events", *count, "how many")->capture_default_str()->check(CLI::Range(1000, 20'000'000));
+    command->add_option("--events", *count, "the number of events")->capture_default_str()->check(CLI::Range(1000, 20'000'000));
     command->callback([&context, count] { bench_log(context, *count); });
 }
 

@@ -32,7 +32,7 @@ LoadResult ClosedLoop::run(double seconds) {
     m_idle.wait_until(lock, m_end + kDrainMost, [this] { return m_under_way == 0; });
     if (m_under_way > 0) {
         m_result.failed += m_under_way;
-        m_result.problem = "some payments were never answered";
+        m_result.problem = "some payments received no reply";
     }
     return std::move(m_result);
 }
@@ -61,7 +61,7 @@ void ClosedLoop::answered(std::size_t index, const base::Result<client::SubmitRe
             ++m_result.aborted;
         } else {
             ++m_result.failed;
-            m_result.problem = reply ? "no decision was seen" : reply.error().message;
+            m_result.problem = reply ? "no decision was received" : reply.error().message;
         }
         // A client whose cluster is gone stops; one that was refused goes on.
         if (now >= m_end || !reply) {

@@ -48,15 +48,17 @@ void run(Context& context, const CostOptions& options) {
 }  // namespace
 
 void add_cost_command(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("cost", "messages, message delays and forced writes of a protocol, counted from real runs, beside the formula");
+    auto* command = app.add_subcommand("cost", "measure a protocol's messages, message delays and forced writes, and compare them with "
+                                               "the formula");
     auto options = std::make_shared<CostOptions>();
-    command->add_option("--protocol", options->protocol, "its name")->type_name("NAME")->capture_default_str();
-    command->add_option("--participants", options->participants, "N, 1 to 16")->type_name("N")->capture_default_str();
-    command->add_option("--faults", options->faults, "F, 0 to 3: 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
-    command->add_flag("--colocated", options->colocated, "the managers live on participants' nodes, the coordinator on the initiator's");
+    command->add_option("--protocol", options->protocol, "the commit protocol")->type_name("NAME")->capture_default_str();
+    command->add_option("--participants", options->participants, "the number of participants, 1 to 16")->type_name("N")->capture_default_str();
+    command->add_option("--faults", options->faults, "the number of failures to tolerate, 0 to 3, with 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
+    command->add_flag("--colocated", options->colocated, "run the acceptors or replicas on participant nodes, and the coordinator on "
+                                                         "the initiator's node");
     command->footer(
-        "As built: the client is outside, ACKs count. Gray-Lamport: the client is the first participant and its request is its vote; ACKs and\n"
-        "the branches' own outcome records do not count. Exit code 1: a count differs from its formula.");
+        "As built: the client is separate, and ACKs are counted. Gray-Lamport: the client is the first participant and its request is its\n"
+        "vote; ACKs and the branches' outcome records are not counted. Exit code 1: a count differs from its formula.");
     command->callback([&context, options] { run(context, *options); });
 }
 

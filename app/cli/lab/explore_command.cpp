@@ -46,17 +46,17 @@ Json advisor_json(const simulation::explore::AdvisorReport& advisor) {
 }
 
 void print(const simulation::explore::AdvisorReport& advisor) {
-    if (!advisor.computed) return say("the advisor was not checked: {}\n", advisor.why_not);
-    say("advisor: {} of what may be known, over {} in {:.1f} s:", counted(advisor.evidence_classes, "way"), counted(advisor.states, "state"), advisor.seconds);
+    if (!advisor.computed) return say("advisor not checked: {}\n", advisor.why_not);
+    say("advisor: {} over {} in {:.1f} s:", counted(advisor.evidence_classes, "evidence set"), counted(advisor.states, "state"), advisor.seconds);
     for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) say("{} {} {}", i == 0 ? "" : ",", count_text(advisor.verdicts[i]), commit::word(static_cast<commit::Verdict>(i)));
     say("\n  {} unsound, {} incomplete\n", count_text(advisor.unsound), count_text(advisor.incomplete));
-    if (advisor.unsound == 0) say("  so what the advisor calls safe is safe in each of these states{}\n", advisor.incomplete == 0 ? ", and it calls nothing undetermined that is determined" : "");
-    if (!advisor.assumptions.empty()) say("  this is a search of its own, which allows more overtaking than the one above\n");
+    if (advisor.unsound == 0) say("  all advice marked safe is safe in these states{}\n", advisor.incomplete == 0 ? ", and no determined outcome is reported as undetermined" : "");
+    if (!advisor.assumptions.empty()) say("  this is a separate search, which allows more message reordering than the one above\n");
     for (const auto& line : advisor.assumptions) say("  assumed: {}\n", line);
     for (const auto& flaw : advisor.flaws) {
         say("  {} ({}): {}\n    the advice is \"{}\", but {}\n", flaw.unsound ? "UNSOUND" : "incomplete", count_text(flaw.classes), flaw.evidence, flaw.verdict, flaw.says);
         for (std::size_t i = 0; flaw.unsound && i < flaw.steps.size(); ++i) say("    {:4}  {}\n", i + 1, flaw.steps[i]);
-        if (flaw.unsound && advisor.reduced) say("    this way may not be the shortest; --exact searches for one that is\n");
+        if (flaw.unsound && advisor.reduced) say("    this trace may not be the shortest; use --exact to find a shortest one\n");
     }
 }
 
@@ -64,11 +64,12 @@ void print(const simulation::explore::AdvisorReport& advisor) {
 bool write_scenario(Context& context, const ExploreFlags& options, const Exploration& found) {
     if (options.out.empty()) return true;
     if (found.violations.empty()) {
-        tell("no violation was found: {} is not written\n", options.out);
+        tell("no violation found; {} was not written\n", options.out);
         return true;
     }
     if (found.violations.front().scenario.empty()) {
-        context.fail(base::failed_precondition("--out: the way to the violation was not found within the bounds, so there is no scenario"));
+        context.fail(base::failed_precondition("--out: no scenario to write, because no trace to the violation was found within the "
+                                               "bounds"));
         return false;
     }
     std::ofstream file(options.out, std::ios::binary | std::ios::trunc);
@@ -80,7 +81,7 @@ bool write_scenario(Context& context, const ExploreFlags& options, const Explora
 }
 
 void run(Context& context, ExploreFlags options) {
-    if (options.detector != "none" && options.detector != "perfect") return context.fail(base::invalid_argument("--detector: \"" + options.detector + "\" is none of perfect, none"));
+    if (options.detector != "none" && options.detector != "perfect") return context.fail(base::invalid_argument("--detector: \"" + options.detector + "\" is invalid; use perfect or none"));
     options.explore.setup.accurate_detector = options.detector == "perfect";
     options.explore.walks.memory_bytes_max = options.explore.bounds.memory_bytes_max = static_cast<std::uint64_t>(options.memory_gib * 1024 * 1024 * 1024);
     auto asked = options.explore;
@@ -130,67 +131,78 @@ void run(Context& context, ExploreFlags options) {
                               {"advisor", advisor_json(found.advisor)}});
     }
     const auto& setup = options.explore.setup;
-    say("{}  {}, F = {}; {}, {}, ballots to {}, failure detector {}\n", setup.protocol.name, counted(setup.participants, "participant"), setup.faults,
+    say("{}  {}, F = {}; {}, {}, ballots up to {}, failure detector {}\n", setup.protocol.name, counted(setup.participants, "participant"), setup.faults,
                setup.crashes == 1 ? "1 crash" : count_text(setup.crashes) + " crashes", counted(setup.restarts, "restart"),
                setup.max_ballot, options.detector);
     for (const auto& line : found.assumptions) say("  {}\n", line);
-    say("\n{}, {} generated in {:.2f} s ({} a second), depth {}, {} MiB\n", counted(found.report.states, "distinct state"), count_text(found.report.generated), found.report.seconds,
+    say("\n{}, {} generated in {:.2f} s ({}/s), depth {}, {} MiB\n", counted(found.report.states, "distinct state"), count_text(found.report.generated), found.report.seconds,
                count_text(static_cast<std::uint64_t>(static_cast<double>(found.report.generated) / std::max(found.report.seconds, 1e-9))), found.report.depth, found.report.memory_bytes >> 20);
-    say("{:.2f} s in all\n", found.seconds);
+    say("{:.2f} s in total\n", found.seconds);
     say("{}\n", found.report.complete ? "complete within this budget" : "NOT complete: " + found.report.stopped);
-    for (const auto& line : found.reductions) say("  {}{}\n", found.reduced ? "taken together: " : "reduction: ", line);
-    if (found.states_unrenamed > 0) say("  {} without that exchange\n", counted(found.states_unrenamed, "state"));
+    for (const auto& line : found.reductions) say("  state reduction: {}\n", line);
+    if (found.states_unrenamed > 0) say("  {} without symmetry reduction\n", counted(found.states_unrenamed, "state"));
     if (walks.walks > 0)
-        say("{}, {} in {:.1f} s from seed {}, {} of them to a decision everywhere, through {} of single nodes; {} of them judged by every invariant; walks are never complete{}\n", counted(walks.walks, "random walk"), counted(walks.steps, "step"),
+        say("{}, {} in {:.1f} s from seed {}; {} reached a decision at every node; {} of single nodes visited; {} checked against all "
+            "invariants; random walks are never exhaustive{}\n", counted(walks.walks, "random walk"), counted(walks.steps, "step"),
                    walks.seconds, options.explore.walks.seed, count_text(walks.decided), counted(walks.local_states, "state"), count_text(walks.judged), walks.stopped.empty() ? "" : "; " + walks.stopped);
-    if (found.classified) say("{} in which somebody is blocked\n", counted(found.blocked_states, "state"));
-    else say("who is blocked was not asked: {}\n", found.report.complete ? "too many states" : "the search is not complete");
+    if (found.classified) say("{} with a blocked node\n", counted(found.blocked_states, "state"));
+    else say("blocking not analysed: {}\n", found.report.complete ? "too many states" : "the search is not complete");
     if (found.beyond_states > 0)
-        say("{} more in which somebody's decision takes a ballot above {}; whether it comes was not searched\n", count_text(found.beyond_states), setup.max_ballot);
-    for (const auto& one : found.blocking) say("  {} in {}; freed by: {}\n", one.who, counted(one.states, "state"), one.freed_by);
+        say("{} more in which a decision needs a ballot above {}; these were not explored further\n", count_text(found.beyond_states), setup.max_ballot);
+    for (const auto& one : found.blocking) say("  {} in {}; unblocked by: {}\n", one.who, counted(one.states, "state"), one.freed_by);
     print(found.advisor);
-    if (found.violations.empty()) say("no violation\n");
+    if (found.violations.empty()) say("no violations\n");
     for (const auto& one : found.violations) {
-        say("\n{} is broken after {}:\n", one.invariant, counted(one.steps.size(), "step"));
+        say("\n{} is violated after {}:\n", one.invariant, counted(one.steps.size(), "step"));
         for (std::size_t i = 0; i < one.steps.size(); ++i) say("{:4}  {}\n", i + 1, one.steps[i]);
-        if (one.shortest) say("no way is shorter\n");
-        else if (found.likely_states > 0) say("this way may not be the shortest: it was found among {} along likely ways; --shortest searches on, which can take minutes\n", counted(found.likely_states, "state"));
-        else if (!one.steps.empty()) say("this way may not be the shortest: a random walk found it\n");
+        if (one.shortest) say("this is a shortest counterexample\n");
+        else if (found.likely_states > 0) say("this counterexample may not be the shortest: a guided search found it among {}; "
+                                              "--shortest finds a shortest one, which can take minutes\n", counted(found.likely_states, "state"));
+        else if (!one.steps.empty()) say("this counterexample may not be the shortest: a random walk found it\n");
     }
 }
 
 }  // namespace
 
 void add_explore_command(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("explore", "every reachable state of a protocol's real machines, within a budget");
+    auto* command = app.add_subcommand("explore", "model-check a protocol's implementation: explore every reachable state within a "
+                                                  "budget");
     auto options = std::make_shared<ExploreFlags>();
     auto& setup = options->explore.setup;
     setup.participants = 2;
     options->explore.advisor_states_max = simulation::explore::advisor_states_default;
-    command->add_option("--protocol", setup.protocol.name, "its name; counter-examples too")->type_name("NAME")->capture_default_str();
-    command->add_option("--participants", setup.participants, "N, 1 to 6")->type_name("N")->capture_default_str();
-    command->add_option("--faults", setup.faults, "F: 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
-    command->add_flag("--colocated", setup.colocated, "the managers live on participants' nodes");
-    command->add_option("--crashes", setup.crashes, "of all nodes together, at most 15")->type_name("K")->capture_default_str();
-    command->add_option("--restarts", setup.restarts, "of all nodes together, at most 15")->type_name("R")->capture_default_str();
-    command->add_flag("--partitions", options->explore.partitions, "messages may stay out for good: always so without a perfect detector, and never with one");
-    command->add_option("--max-ballot", setup.max_ballot, "elections, ballots and terms above it are not begun")->type_name("B")->capture_default_str();
-    command->add_option("--detector", options->detector, "perfect: accurate failure reports over links that lose nothing; none: any report at any time")->type_name("KIND")->capture_default_str();
-    command->add_flag("--cooperative", setup.protocol.cooperative, "in-doubt branches ask each other");
-    command->add_flag("--read-only", setup.read_only_votes, "the last branch only reads, and votes READ-ONLY; a single one may do either");
-    command->add_option("--readers", setup.readers, "with --read-only: so many branches, from the last on")->option_text("K=1");
-    command->add_flag("--lying-disks", setup.lying_disks, "outside of the model: a crash may lose what a disk had reported as written");
-    command->add_flag("--exact", options->explore.exact, "every state as it is: nothing is taken together (slower, far more states; the verdict is the same)");
-    command->add_flag("--shortest", options->explore.shortest, "do not try likely ways first: search on to a shortest way to a violation, however long that takes");
-    command->add_option("--walks", options->explore.walks.walks, "so many random walks after the search, deeper than it may have come; never complete")->type_name("N")->capture_default_str();
-    command->add_option("--seed", options->explore.walks.seed, "of the walks")->type_name("N")->capture_default_str();
-    command->add_option("--out", options->out, "write the violation there, as a scenario that `simulate` takes")->type_name("FILE");
-    command->add_option("--mutant", setup.protocol.name, "a counter-example by its name, in place of --protocol")->type_name("M");
-    command->add_option("--advisor-states", options->explore.advisor_states_max, "check the advisor too, over at most so many states (2000000 with several managers); 0: do not")->type_name("N")->capture_default_str();
-    command->add_option("--max-memory-gib", options->memory_gib, "stop there and say so")->type_name("G")->capture_default_str();
-    command->footer("Exit code 1: a violation was found, or advice that is not safe; the way there is printed, and whether it is a shortest one.\n"
-                    "Advice is unsound if it calls safe what is not, and incomplete if it calls undetermined what can end in one way only.\n"
-                    "A counter-example brings the participants, faults, crashes and restarts that it needs, unless you give them.");
+    command->add_option("--protocol", setup.protocol.name, "the commit protocol, or a deliberately broken variant")->type_name("NAME")->capture_default_str();
+    command->add_option("--participants", setup.participants, "the number of participants, 1 to 6")->type_name("N")->capture_default_str();
+    command->add_option("--faults", setup.faults, "the number of failures to tolerate, with 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
+    command->add_flag("--colocated", setup.colocated, "run the acceptors or replicas on participant nodes");
+    command->add_option("--crashes", setup.crashes, "the total for all nodes, at most 15")->type_name("K")->capture_default_str();
+    command->add_option("--restarts", setup.restarts, "the total for all nodes, at most 15")->type_name("R")->capture_default_str();
+    command->add_flag("--partitions", options->explore.partitions, "allow permanent message loss; always on without a perfect detector, "
+                                                                   "and not available with one");
+    command->add_option("--max-ballot", setup.max_ballot, "the highest election, ballot or term to start")->type_name("B")->capture_default_str();
+    command->add_option("--detector", options->detector, "perfect: accurate failure reports and lossless links; none: any report at any "
+                                                         "time")->type_name("KIND")->capture_default_str();
+    command->add_flag("--cooperative", setup.protocol.cooperative, "enable cooperative termination: in-doubt branches query each other");
+    command->add_flag("--read-only", setup.read_only_votes, "make the last branch vote READ-ONLY; a single branch may be read-only or "
+                                                            "not");
+    command->add_option("--readers", setup.readers, "with --read-only, the number of read-only branches, counted from the last")->option_text("K=1");
+    command->add_flag("--lying-disks", setup.lying_disks, "let a crash lose writes that the disk had confirmed (outside the failure "
+                                                          "model)");
+    command->add_flag("--exact", options->explore.exact, "disable state reduction: slower, with far more states and the same verdict");
+    command->add_flag("--shortest", options->explore.shortest, "skip the guided search and find a shortest counterexample, however long "
+                                                               "it takes");
+    command->add_option("--walks", options->explore.walks.walks, "the number of random walks after the search; they can go deeper, but "
+                                                                 "are not exhaustive")->type_name("N")->capture_default_str();
+    command->add_option("--seed", options->explore.walks.seed, "the seed for the random walks")->type_name("N")->capture_default_str();
+    command->add_option("--out", options->out, "write the counterexample to this file, as a scenario for `simulate`")->type_name("FILE");
+    command->add_option("--mutant", setup.protocol.name, "a deliberately broken protocol variant, instead of --protocol")->type_name("M");
+    command->add_option("--advisor-states", options->explore.advisor_states_max, "the state limit for checking the advisor (2000000 if "
+                                                                                 "--faults is above 0); 0 skips the check")->type_name("N")->capture_default_str();
+    command->add_option("--max-memory-gib", options->memory_gib, "the memory limit, at which the search stops and is reported as "
+                                                                 "incomplete")->type_name("G")->capture_default_str();
+    command->footer("Exit code 1: a violation or unsound advice was found. The trace is printed, with a note on whether it is a shortest one.\n"
+                    "Advice is unsound if it calls an unsafe action safe, and incomplete if it calls a determined outcome undetermined.\n"
+                    "A broken variant sets the participants, faults, crashes and restarts that it needs to fail, unless you give them.");
     // A counter-example fails where it has room to: what nobody has chosen is chosen so.
     command->callback([&context, options, command] {
         auto& asked = options->explore.setup;

@@ -34,7 +34,7 @@ base::Result<std::unique_ptr<OwnCluster>> OwnCluster::start(const std::string& p
     const fs::path base = parent.empty() ? fs::temp_directory_path(error) : fs::path(parent);
     std::string name = (base / "indoubt-bench-XXXXXX").string();
     if (!mkdtemp(name.data()))
-        return base::invalid_argument("cannot make a directory in " + base.string() + ": " + std::strerror(errno) +
+        return base::invalid_argument("cannot create a directory in " + base.string() + ": " + std::strerror(errno) +
                                       "; choose another with --dir");
     std::unique_ptr<OwnCluster> own(new OwnCluster);
     own->m_directory = name;
@@ -92,7 +92,7 @@ base::Result<> OwnCluster::wait_until_up() {
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    return base::unavailable("indoubtd did not answer in time: " + (last.empty() ? last_words() : last));
+    return base::unavailable("timed out waiting for indoubtd: " + (last.empty() ? last_words() : last));
 }
 
 std::string OwnCluster::last_words() const {
@@ -102,7 +102,7 @@ std::string OwnCluster::last_words() const {
         if (!line.empty()) last = line;
     constexpr std::string_view self = "indoubtd: ";
     if (last.starts_with(self)) last.erase(0, self.size());
-    return last.empty() ? "it said nothing" : last;
+    return last.empty() ? "no output" : last;
 }
 
 OwnCluster::~OwnCluster() {

@@ -24,26 +24,28 @@ void run(Context& context, const simulation::ReadinessSetup& setup) {
                               {"commits_exactly_when_all_ready", sound}});
     }
     say("{}  {}, each ready with p = {}, {}\n\n", setup.protocol, counted(setup.participants, "participant"), setup.ready, counted(r.payments, "payment"));
-    Table table({{"CHANCE", Align::left, 46}, {"FORMULA"}, {"THEORY", Align::right}, {"MEASURED", Align::right}});
+    Table table({{"EVENT", Align::left, 46}, {"FORMULA"}, {"THEORY", Align::right}, {"MEASURED", Align::right}});
     table.row({"all are ready: the payment commits", "p^n", fmt::format("{:.4f}", r.all_theory), fmt::format("{:.4f}", r.share())});
-    table.row({"at least one is ready: says nothing of commit", "1-(1-p)^n", fmt::format("{:.4f}", r.one_theory), fmt::format("{:.4f}", one)});
+    table.row({"at least one is ready (not enough to commit)", "1-(1-p)^n", fmt::format("{:.4f}", r.one_theory), fmt::format("{:.4f}", one)});
     table.print();
-    say("{} of {} committed; with {} 95 % of such runs lie within {:.4f} of the theory\n", count_text(r.committed), count_text(r.payments), counted(r.payments, "payment"), r.margin);
+    say("{} of {} committed; with {}, 95% of runs lie within {:.4f} of the theory\n", count_text(r.committed), count_text(r.payments), counted(r.payments, "payment"), r.margin);
     if (!sound) say("COMMITS DIFFER FROM READINESS: all were ready for {}\n", count_text(r.all_ready));
 }
 
 }  // namespace
 
 void add_ready_command(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("ready", "how likely a payment commits when each participant is ready with probability p: measured, beside p^n");
+    auto* command = app.add_subcommand("ready", "measure the commit probability when each participant is ready with probability p, and "
+                                                "compare it with p^n");
     auto setup = std::make_shared<simulation::ReadinessSetup>();
-    command->add_option("--protocol", setup->protocol, "its name")->type_name("NAME")->capture_default_str();
-    command->add_option("--participants", setup->participants, "n, 1 to 16")->type_name("N")->capture_default_str();
-    command->add_option("--faults", setup->faults, "F, 0 to 3: 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
-    command->add_option("--ready", setup->ready, "p, 0 to 1")->type_name("P")->capture_default_str();
-    command->add_option("--payments", setup->payments, "how many to make")->type_name("COUNT")->capture_default_str();
-    command->add_option("--seed", setup->seed, "the random numbers of the run")->type_name("SEED")->capture_default_str();
-    command->footer("A participant that is not ready finds its account empty and votes NO. Exit code 1: a payment committed though somebody was not\nready, or did not though all were.");
+    command->add_option("--protocol", setup->protocol, "the commit protocol")->type_name("NAME")->capture_default_str();
+    command->add_option("--participants", setup->participants, "the number of participants n, 1 to 16")->type_name("N")->capture_default_str();
+    command->add_option("--faults", setup->faults, "the number of failures to tolerate, 0 to 3, with 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
+    command->add_option("--ready", setup->ready, "the probability p, 0 to 1")->type_name("P")->capture_default_str();
+    command->add_option("--payments", setup->payments, "the number of payments")->type_name("COUNT")->capture_default_str();
+    command->add_option("--seed", setup->seed, "the random seed")->type_name("SEED")->capture_default_str();
+    command->footer("A participant that is not ready has insufficient funds and votes NO. Exit code 1: a payment committed although a "
+                    "participant\nwas not ready, or aborted although all were.");
     command->callback([&context, setup] { run(context, *setup); });
 }
 

@@ -23,7 +23,7 @@ struct SimulateOptions {
 std::string hash_text(std::uint64_t hash) { return fmt::format("{:016x}", hash); }
 
 void print_invariants(const std::vector<checks::CheckResult>& invariants) {
-    Table table({{"INVARIANT"}, {"CHECKED", Align::right}, {"HOLDS"}, {"FIRST BREAKING EVENT", Align::left, 100}});
+    Table table({{"INVARIANT"}, {"CHECKED", Align::right}, {"HOLDS"}, {"FIRST VIOLATION", Align::left, 100}});
     for (const auto& one : invariants)
         table.row(
             {one.name, count_text(one.checked),
@@ -61,7 +61,7 @@ void print_scenario(const simulation::ScenarioResult& result) {
                  {"MESSAGES", Align::right},
                  {"DELAYS", Align::right},
                  {"FORCED", Align::right},
-                 {"WHY"}});
+                 {"REASON"}});
     for (const auto& tx : result.transactions) {
         std::vector<std::string> nodes;
         for (const auto& node : tx.nodes)
@@ -77,8 +77,8 @@ void print_scenario(const simulation::ScenarioResult& result) {
     if (!result.expectations.empty()) say("\n");
     for (const auto& one : result.expectations)
         say("{}  {}{}\n", one.holds ? "as expected " : "NOT AS EXPECTED", one.text, one.found.empty() ? "" : ": " + one.found);
-    for (const auto& fallen : result.fallen) say("assumption broken: {}\n", fallen);
-    for (const auto& remark : result.remarks) say("remark: {}\n", remark);
+    for (const auto& fallen : result.fallen) say("assumption violated: {}\n", fallen);
+    for (const auto& remark : result.remarks) say("note: {}\n", remark);
     say("trace {}\n", hash_text(result.trace_hash));
 }
 
@@ -140,8 +140,8 @@ void run_seed(Context& context, const SimulateOptions& options) {
                               {"problem", report.problem},
                               {"trace_hash", hash_text(report.trace_hash)}});
     // A client that hears nothing asks again with its key: under another XID if the first cannot commit any more.
-    say("seed {}: {} asked for, {}, {}\n", report.seed, counted(report.payments, "payment"), counted(report.faults, "fault"), counted(report.events, "event"));
-    say("{}, retries counted each: {} committed, {} aborted\n\n", counted(report.committed + report.aborted, "decision"), report.committed, report.aborted);
+    say("seed {}: {} submitted, {}, {}\n", report.seed, counted(report.payments, "payment"), counted(report.faults, "fault"), counted(report.events, "event"));
+    say("{}, including retries: {} committed, {} aborted\n\n", counted(report.committed + report.aborted, "decision"), report.committed, report.aborted);
     print_invariants(report.checks);
     if (!report.good()) say("\n{}", Lines{report.failure()});
     say("trace {}\n", hash_text(report.trace_hash));
@@ -151,18 +151,18 @@ void run_seed(Context& context, const SimulateOptions& options) {
 
 void add_simulate_command(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand(
-        "simulate", "run a scenario, or a seed of random payments and faults, in virtual time, and check every invariant");
+        "simulate", "run a scenario, or random payments and faults, in virtual time and check all invariants");
     auto options = std::make_shared<SimulateOptions>();
     auto* file =
-        command->add_option("file", options->file, "a *.scenario.textproto; without it, --seed decides everything")->type_name("FILE");
-    command->add_option("--protocol", options->protocol, "in place of the scenario's own")->type_name("NAME");
-    auto* seed = command->add_option("--seed", options->seed, "the random numbers of the run");
-    command->add_option("--trace", options->trace, "write every event there: text, or JSON lines if the name ends in .json")
+        command->add_option("file", options->file, "a *.scenario.textproto file; without one, the run is generated from --seed")->type_name("FILE");
+    command->add_option("--protocol", options->protocol, "override the scenario's protocol")->type_name("NAME");
+    auto* seed = command->add_option("--seed", options->seed, "the random seed");
+    command->add_option("--trace", options->trace, "write all events to this file: as text, or as JSON lines if the name ends in .json")
         ->type_name("OUT");
     command->footer("Exit code 1: an invariant or an expectation does not hold.");
     command->callback([&context, options, file, seed] {
         if (file->count() == 0 && seed->count() == 0)
-            return context.fail(base::invalid_argument("name a scenario file, or a seed with --seed N"));
+            return context.fail(base::invalid_argument("a scenario file or --seed N is required"));
         if (!options->protocol.empty())
             if (auto known = commit::find_protocol(options->protocol); !known) return context.fail(base::invalid_argument("--protocol: " + known.error().message));
         file->count() > 0 ? run_file(context, *options, seed->count() > 0) : run_seed(context, *options);

@@ -76,13 +76,13 @@ void print_totals(const workload::Preview& preview) {
 
 void print_warnings(const workload::Preview& preview, const ImportWords& words) {
     for (const auto& one : preview.short_of_money)
-        say("{} has {} now, and {} are to be paid from it today: unless more comes in, some will be refused\n", one.account,
+        say("{} has {} available, but today's payments from it total {}; some will be rejected unless it receives funds\n", one.account,
             money(one.available.minor, one.available.currency), money(one.takes.minor, one.takes.currency));
     if (const auto suspected = preview.total(Fate::suspected).payments; suspected > 0)
-        say("{} may have been paid before: look at the payment named beside each; --allow-duplicates pays them all the same\n",
+        say("{} may have been paid before: check the earlier payment shown for each; --allow-duplicates pays them anyway\n",
             count_text(suspected));
     if (preview.strangers > 0)
-        say("{} refused for an account that nobody has: with --open-accounts 0 such accounts are opened, and they are paid\n",
+        say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts and pay them\n",
             count_text(preview.strangers));
     if (preview.accounts_to_open > 0)
         say("{} would be opened with {} each\n", counted(preview.accounts_to_open, "account"), words.open_accounts);
@@ -90,11 +90,11 @@ void print_warnings(const workload::Preview& preview, const ImportWords& words) 
 
 void print_rows(const workload::PaymentFile& file, const workload::Preview& preview) {
     Table table({{"ROW", Align::right},
-                 {"WHAT HAPPENS"},
+                 {"RESULT"},
                  {"AMOUNT", Align::right},
                  {"END-TO-END ID", Align::left, 35},
                  {"TO", Align::left, 40},
-                 {"WHY, OR WHEN", Align::left, 0}});
+                 {"DETAILS", Align::left, 0}});
     const bool all = ::isatty(STDOUT_FILENO) != 1;
     std::size_t ordinary = 0;
     for (const std::size_t i : preview.exceptions_first()) {
@@ -106,7 +106,7 @@ void print_rows(const workload::PaymentFile& file, const workload::Preview& prev
     }
     table.print_section();
     if (ordinary > ordinary_most)
-        say("and {} more that are paid; into a file or with --json all are listed\n", count_text(ordinary - ordinary_most));
+        say("and {} more to be paid; redirect the output or use --json to list all\n", count_text(ordinary - ordinary_most));
 }
 
 base::Result<workload::Preview> ask(Context& context, const ImportWords& words, const workload::PaymentFile& file) {
@@ -146,9 +146,9 @@ void check_file(Context& context, const ImportWords& words) {
         print_warnings(*preview, words);
         return print_rows(*file, *preview);
     }
-    say("{}; {}\n", head, doubts.empty() ? "in order" : "rejected will be, unless the account is there already:");
+    say("{}; {}\n", head, doubts.empty() ? "the file is valid" : "these will be rejected unless the account already exists:");
     for (const auto& doubt : doubts) say("{}\n", doubt);
-    say("Only the file was read. What was paid before, and which accounts there are, a cluster tells: {}\n", preview.error().message);
+    say("Only the file was checked. Checking for duplicates and unknown accounts requires a cluster: {}\n", preview.error().message);
 }
 
 }  // namespace indoubt::cli

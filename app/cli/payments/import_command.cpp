@@ -70,7 +70,7 @@ struct Remedy {
 };
 std::vector<Remedy> remedies_of(const workload::Question& question) {
     using About = workload::Question::About;
-    if (question.about == About::payer) return {{"--from ACCOUNT", "the account that pays"}};
+    if (question.about == About::payer) return {{"--from ACCOUNT", "the debtor account"}};
     if (question.about == About::dates) {
         const auto words = [](Readings::Dates order) { return "--dates " + std::string(workload::word(order)); };
         return {{words(question.first_dates), question.first}, {words(question.second_dates), question.second}};
@@ -82,7 +82,7 @@ void tell_remedies(const Context& context, const workload::Question& question) {
     const auto remedies = remedies_of(question);
     std::string command;
     for (const std::string& word : context.words) command += as_shell_word(word) + " ";
-    context.message(remedies.size() > 1 ? "Say which is meant:" : "Say it:");
+    context.message(remedies.size() > 1 ? "Choose one of these commands:" : "Use this command:");
     for (const Remedy& remedy : remedies) context.message(fmt::format("  {}{}   # {}", command, remedy.words, remedy.reading));
 }
 
@@ -115,7 +115,8 @@ Json result_json(const workload::PaymentOrder& order, const workload::OrderResul
 
 void print_line(const workload::PaymentOrder& order, const workload::OrderResult& result) {
     const bool paid_before = result.duplicate && result.outcome != workload::OrderOutcome::scheduled;
-    const std::string outcome = paid_before ? "paid before" : result.suspected ? "suspected duplicate" : std::string(workload::word(result.outcome));
+    const std::string outcome = paid_before ? "paid before" : result.suspected ? "suspected duplicate"
+                                : result.outcome == workload::OrderOutcome::scheduled ? "scheduled" : std::string(workload::word(result.outcome));
     std::string why = result.reason.empty() || paid_before ? result.remark : result.reason;
     if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
     if (result.outcome == workload::OrderOutcome::scheduled && !result.reason.empty() && !result.remark.empty()) why += "; " + result.remark;
@@ -150,7 +151,7 @@ void refuse(Context& context, const ImportWords& words, const base::Error& error
 void finish(Context& context, const ImportWords& words, const workload::PaymentFile& file, const workload::ImportReport& report,
             ReportFile& report_file) {
     const auto written = report_file.write(workload::status_report(file, report, now_ns()));
-    if (!written) context.message("indoubtctl: " + written.error().message + ", and import the file again: nothing is paid twice");
+    if (!written) context.message("indoubtctl: " + written.error().message + ", and import the file again; nothing is paid twice");
     if (report.rejected > 0 || report.unknown > 0 || !written) context.fail_expectation();
     const auto not_begun = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.not_begun; });
     if (context.json) {
@@ -175,15 +176,15 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     }
     say("{}: {}, {} committed, {} rejected, {} paid before{}\n", file.name, counted(file.orders.size(), "payment"), report.committed,
                report.rejected - static_cast<std::uint64_t>(not_begun), report.duplicates,
-               report.unknown > 0 ? fmt::format(", {} without a decision yet: importing the file again is safe", report.unknown) : "");
-    if (not_begun > 0) say("{} not begun, for the import was stopped: import the file again, nothing is paid twice\n", not_begun);
+               report.unknown > 0 ? fmt::format(", {} not decided yet (it is safe to import the file again)", report.unknown) : "");
+    if (not_begun > 0) say("{} not started, because the import was stopped. Import the file again; nothing is paid twice\n", not_begun);
     if (report.suspected > 0)
-        say("{} of the rejected may have been paid before. Look at the payments named beside them; what is to be paid all the same is paid with --allow-duplicates\n", report.suspected);
-    if (report.scheduled > 0) say("{} kept until the day that the file names, and paid then: indoubtctl scheduled list\n", report.scheduled);
+        say("{} rejected as suspected duplicates. Check the earlier payment shown for each; --allow-duplicates pays them anyway\n", report.suspected);
+    if (report.scheduled > 0) say("{} scheduled for a later execution date; see `indoubtctl scheduled list`\n", report.scheduled);
     if (report.accounts_opened > 0) say("{} opened with {} each\n", counted(report.accounts_opened, "account"), words.open_accounts);
     const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
     if (strangers > 0 && words.open_accounts.empty())
-        say("{} rejected for an account that nobody has: with --open-accounts 0 the file is imported with such accounts opened\n", strangers);
+        say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts\n", strangers);
     if (written && report_file.wanted()) say("status report: {}\n", report_file.name());
 }
 
@@ -293,49 +294,59 @@ std::string paid_then(const client::EarlierPayment& earlier) {
 
 void add_import(CLI::App& app, Context& context) {
     auto* command =
-        app.add_subcommand("import", "pay a file: ISO 20022 pain.001 (.03 to .12) or CSV; importing it again pays nothing twice");
+        app.add_subcommand("import", "import payments from an ISO 20022 pain.001 (.03 to .12) or CSV file; a repeated import pays "
+                                     "nothing twice");
     auto options = std::make_shared<ImportWords>();
-    command->add_option("file", options->file, "the file")->required();
+    command->add_option("file", options->file, "the file to import")->required();
     command
-        ->add_option("--open-accounts", options->open_accounts, "open unknown accounts with this balance; else their payments are rejected")
+        ->add_option("--open-accounts", options->open_accounts, "open unknown accounts with this balance (default: reject their "
+                                                                "payments)")
         ->type_name("AMOUNT");
     command
         ->add_option("--mapping", options->mapping,
-                     "file of BIC=NODE lines and one default=hash|NODE|refuse (default: where the account is, else the cluster's own BICs, else hash)")
+                     "a file of BIC=NODE lines and one default=hash|NODE|refuse (default: the account's node, then the cluster's BICs, "
+                     "then hash)")
         ->type_name("FILE");
-    command->add_option("--report", options->report, "write a pain.002 status report there, when every branch has booked or after 10 s")->type_name("OUT");
-    command->add_option("--from", options->from, "the account that pays, where the file does not say it")->type_name("ACCOUNT");
-    command->add_option("--dates", options->dates, "how 03/04/2026 or 26-12-28 is meant, where the file does not tell: day-first, month-first or year-first")
+    command->add_option("--report", options->report, "write a pain.002 status report to this file, once all branches have booked or "
+                                                     "after 10 s")->type_name("OUT");
+    command->add_option("--from", options->from, "the debtor account, if the file has none")->type_name("ACCOUNT");
+    command->add_option("--dates", options->dates, "how to read ambiguous dates such as 03/04/2026 or 26-12-28: day-first, month-first "
+                                                   "or year-first")
         ->type_name("ORDER")
-        ->check([](const std::string& word) { return dates_of(word) ? "" : "write day-first, month-first or year-first"; });
-    command->add_option("--decimal", options->decimal, "what 1.234 or 1,234 has before its decimals, where the file does not tell: point or comma")
+        ->check([](const std::string& word) { return dates_of(word) ? "" : "must be day-first, month-first or year-first"; });
+    command->add_option("--decimal", options->decimal, "the decimal separator in ambiguous amounts such as 1.234 or 1,234: point or "
+                                                       "comma")
         ->type_name("SIGN")
-        ->check([](const std::string& word) { return decimal_of(word) ? "" : "write point or comma"; });
-    command->add_flag("--allow-duplicates", options->allow_duplicates, "pay what is suspected to repeat an earlier payment; what was paid before is never paid again");
-    command->add_flag("--check", options->check_only, "show what would become of each payment; nothing is paid. Without a cluster: whether the file can be read");
-    command->add_option("--in-flight", options->in_flight, "payments under way at a time")
+        ->check([](const std::string& word) { return decimal_of(word) ? "" : "must be point or comma"; });
+    command->add_flag("--allow-duplicates", options->allow_duplicates, "also pay suspected duplicates; exact duplicates are never paid "
+                                                                       "again");
+    command->add_flag("--check", options->check_only, "dry run: show the result for each payment without paying; without a cluster, "
+                                                      "only validate the file");
+    command->add_option("--in-flight", options->in_flight, "the number of concurrent payments")
         ->capture_default_str()
         ->check(CLI::Range(1, 4096));
     command->add_option("--timeout", options->patience_s, "seconds to wait for any reply before the remaining results are reported as unknown")
         ->capture_default_str()
         ->check(CLI::Range(1, 3600));
     command->footer(
-        "Without --check the same command pays. A payment with a date ahead is kept and paid on that day. Ctrl+C ends what is under way; an\n"
-        "import again pays the rest.\n"
+        "Without --check, the command pays. A payment with a future execution date is scheduled. Ctrl+C stops after the payments in\n"
+        "progress; import the file again to pay the rest.\n"
         "\n"
-        "CSV: as banks, spreadsheets and accounting programs save it, also with titles above and a total below. A header line names the\n"
-        "columns as usual in English, German, French, Spanish, Italian, Dutch, Portuguese or Chinese, or in our own words:\n"
+        "CSV: exports from banks, spreadsheets and accounting software are accepted, also with title lines and a total line. The header\n"
+        "line may use common column names in English, German, French, Spanish, Italian, Dutch, Portuguese or Chinese, or these names:\n"
         "  required: creditor_account amount, and debtor_account or --from\n"
         "  optional: " + optional_columns() + "\n"
-        "\n"
-        "A file is refused whole, before any money moves, when it is broken, disagrees with its own counts or sums, holds an amount that its\n"
-        "currency cannot hold, or can be read in two ways. What was paid before is not paid again, also when the file was sorted or saved\n"
-        "anew; a suspected duplicate is listed beside the earlier payment and not paid. A row whose amount was corrected is paid, and what\n"
-        "was paid before stays paid: the row names it, so look with --check first. Rows that a list marks as cancelled or paid are rejected.\n"
-        "Only credit transfers are made: a list of direct debits is refused, and a row of another type or with an execution time later today\n"
-        "is rejected. An account may be named by its alias. Where funds or limits do not cover all rows, they are paid in the file's order.\n"
-        "Exit code 1: some payments were rejected, suspected to be duplicates, or are not decided yet. With --check it is 0 for\n"
-        "every file that can be read.");
+                                              "\n"
+                                              "The whole file is rejected, before any money moves, if it is malformed or ambiguous, does not match its own counts or totals, or\n"
+                                              "has an amount that is invalid in its currency. Only credit transfers are supported: a file of direct debits is rejected.\n"
+                                              "A row is rejected if it is marked as cancelled or paid, has another type, or has an execution time later today.\n"
+                                              "Accounts may be given by alias. If funds or limits do not cover all rows, the rows are paid in file order.\n"
+                                              "\n"
+                                              "A row that was paid before is not paid again, even if the file was sorted or saved again. A suspected duplicate is listed with the\n"
+                                              "earlier payment and is not paid. A row with a corrected amount is paid in addition to the earlier payment, so use --check first.\n"
+                                              "\n"
+                                              "Exit code 1: some payments were rejected, are suspected duplicates, or are not decided yet. With --check, the exit code is 0 for\n"
+                                              "every readable file.");
     command->callback([&context, options] { options->check_only ? check_file(context, *options) : import(context, *options); });
 }
 

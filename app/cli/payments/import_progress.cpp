@@ -29,8 +29,9 @@ void end_import(int signal) {
     }
     g_import_ended_by = signal;
     write_at_once(
-        "\nStopping: payments under way are waited for, no other begins. Once more ends at once. "
-        "Import the file again later: nothing is paid twice.\n");
+        "\n"
+        "Stopping after the payments in progress; interrupt again to exit now. Import the file again to pay the rest; nothing is paid "
+        "twice.\n");
 }
 
 }  // namespace
@@ -41,7 +42,7 @@ std::string progress_text(std::size_t done, std::size_t all, std::chrono::millis
     if (done == 0 || ms < 500) return text;
     const std::size_t per_s = done * 1000 / ms;
     const std::size_t left_s = ((all - std::min(done, all)) * ms / done + 999) / 1000;
-    return text + fmt::format(", {} a second, {} left", per_s > 0 ? count_text(per_s) : "less than 1",
+    return text + fmt::format(", {} per second, {} left", per_s > 0 ? count_text(per_s) : "less than 1",
                               base::duration_text(static_cast<std::int64_t>(left_s) * 1'000'000'000));
 }
 
@@ -56,9 +57,9 @@ void ImportProgress::begin(workload::ImportStage stage, std::size_t payments) {
     m_began = ProgressLine::Clock::now();
     switch (stage) {
         case ImportStage::accounts:
-            return m_line.show("looking for the accounts of " + counted(payments, "payment"));
+            return m_line.show("looking up the accounts of " + counted(payments, "payment"));
         case ImportStage::comparing:
-            return m_line.show("looking whether " + counted(payments, "payment") + (payments == 1 ? " was" : " were") + " made before");
+            return m_line.show("checking whether " + counted(payments, "payment") + (payments == 1 ? " was" : " were") + " made before");
         case ImportStage::paying:
             return m_line.show(progress_text(0, payments, {}));
         case ImportStage::booking:

@@ -35,8 +35,9 @@ base::Result<> all_are_up(client::OperatorClient& client, const std::string& acc
     if (!info) return info.error();
     for (const auto& node : info->nodes)
         if (!node.coordinator && node.state == "down")
-            return base::unavailable("nobody who is up has the account " + account + ", and node " + node.node.name() +
-                                     " is down: it may be there. `indoubtctl node list` says why, `indoubtctl node restart " + node.node.name() + "` starts it");
+            return base::unavailable("no running node has the account " + account + "; it may be at node " + node.node.name() +
+                                     ", which is down. See `indoubtctl node list` for the cause, and start the node with `indoubtctl "
+                                     "node restart " + node.node.name() + "`");
     return base::Ok{};
 }
 
@@ -77,7 +78,7 @@ base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions&
         for (const auto& row : found->accounts)
             if (row.holder == holder && row.currency == base::Currency::of("EUR")) return row;
         if (auto up = all_are_up(client, "of " + holder); !up) return up.error();
-        return base::failed_precondition("--demo pays from the sandbox's own accounts, and this cluster has none of " + holder);
+        return base::failed_precondition("--demo requires the demo accounts, and this cluster has no account of " + holder);
     };
     auto mara = account_of("Mara Lindholm");
     if (!mara) return mara.error();
@@ -107,10 +108,11 @@ base::Result<> set_day(client::OperatorClient& client, const std::string& on, ev
     const auto date = workload::parse_date(on);
     if (!date || *date != on) return base::invalid_argument("--execution-date: " + workload::not_a_date(on));
     const std::string today = workload::date_of_ns(now_ns());
-    if (*date < today) return base::invalid_argument("--execution-date: " + on + " is past; leave it out to pay today");
+    if (*date < today) return base::invalid_argument("--execution-date: " + on + " is in the past; omit the option to pay today");
     const auto info = client.info();
     if (!info) return info.error();
-    if (*date > today && !info->keeps_dated) return base::failed_precondition("--execution-date: this cluster runs an older version, which would pay at once; start it with this one");
+    if (*date > today && !info->keeps_dated) return base::failed_precondition("--execution-date: this cluster runs an older version "
+                                                                              "that does not support scheduled payments; upgrade it");
     payment.execution_date = *date;
     payment.due_at_ns = workload::end_of_day_ns(*date);
     return base::Ok{};
@@ -122,7 +124,8 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     if (!options.expires.empty()) {
         const auto expiry = view::read_due(options.expires, now_ns(), view::local_zone);
         if (!expiry || *expiry <= 0)
-            return base::invalid_argument("--expires: \"" + options.expires + "\" is not a time in the future; write 7d, 10 min, tomorrow 9:00 or 2027-01-03T09:00");
+            return base::invalid_argument("--expires: \"" + options.expires + "\" is not a future time; use a value such as 7d, 10 min, "
+                                                                              "tomorrow 9:00 or 2027-01-03T09:00");
         options.payment.expires_at_ns = *expiry;
     }
     if (!options.payment.type.empty()) {
@@ -132,8 +135,8 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
         return base::Ok{};
     }
     if (options.currency.empty()) options.currency = "EUR";
-    if (!options.fee_account.empty() && options.fee.empty()) return base::invalid_argument("--fee-account needs --fee, the amount that it takes");
-    if (!options.fee_node.empty() && options.fee.empty()) return base::invalid_argument("--fee-node needs --fee and --fee-account");
+    if (!options.fee_account.empty() && options.fee.empty()) return base::invalid_argument("--fee-account requires --fee");
+    if (!options.fee_node.empty() && options.fee.empty()) return base::invalid_argument("--fee-node requires --fee and --fee-account");
     if (options.first) {
         if (const auto currency = base::Currency::parse_any(options.currency); !currency || *currency != base::Currency::of("EUR"))
             return base::invalid_argument("--currency: the demo payment is in EUR");
@@ -142,7 +145,7 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     events::Payment& payment = options.payment;
     if (payment.debtor.account.empty() || payment.creditor.account.empty() || options.amount.empty())
         return base::invalid_argument(
-            "say who pays whom how much: --from ACCOUNT --to ACCOUNT --amount 120.00 (or --demo for the demo payment)");
+            "--from ACCOUNT, --to ACCOUNT and --amount 120.00 are required (or use --demo for the demo payment)");
     const std::string from = base::account_number(payment.debtor.account), to = base::account_number(payment.creditor.account);
     for (const auto& [party, name] : {std::pair(&payment.debtor, &from), std::pair(&payment.creditor, &to)}) {
         const auto [number, bank] = base::parts_of(*name);
@@ -153,7 +156,7 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
     auto amount = base::typed_amount(options.amount, *currency);
     if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
-    if (amount->minor <= 0) return base::invalid_argument("--amount: a payment moves more than nothing");
+    if (amount->minor <= 0) return base::invalid_argument("--amount: must be greater than zero");
     payment.amount = *amount;
     if (payment.idempotency_key.empty()) payment.idempotency_key = Context::new_key();
 
@@ -162,8 +165,8 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     if (!options.fee.empty()) {
         auto parsed = base::typed_amount(options.fee, *currency);
         if (!parsed) return base::invalid_argument("--fee: " + parsed.error().message);
-        if (options.fee_account.empty()) return base::invalid_argument("--fee needs --fee-account, the account that takes it");
-        if (parsed->minor >= amount->minor) return base::invalid_argument("--fee: the fee is not less than the amount");
+        if (options.fee_account.empty()) return base::invalid_argument("--fee requires --fee-account");
+        if (parsed->minor >= amount->minor) return base::invalid_argument("--fee: must be less than the amount");
         fee = *parsed;
         credited.minor -= fee->minor;
     }
@@ -184,7 +187,7 @@ base::Result<client::Wait> wait_of(const std::string& word) {
     if (word == "none") return client::Wait::none;
     if (word == "decided") return client::Wait::decided;
     if (word == "applied") return client::Wait::applied;
-    return base::invalid_argument("--wait: \"" + word + "\"; choose none, decided or applied");
+    return base::invalid_argument("--wait: \"" + word + "\" is invalid; use none, decided or applied");
 }
 
 void submit(Context& context, SubmitOptions options) {
@@ -223,8 +226,8 @@ void submit(Context& context, SubmitOptions options) {
                               {"follows", options.payment.follows},
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (scheduled) {
-        say("{}  {}  until {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(outcome), reply->parked_until, reply->text);
-        say("Until then: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
+        say("{}  {}  for {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour("scheduled"), reply->parked_until, reply->text);
+        say("To cancel it: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
         return;
     }
     events::Amount amount = options.payment.amount;
@@ -232,50 +235,53 @@ void submit(Context& context, SubmitOptions options) {
         if (const auto chain = client->rules().types().chain(reply->xid))
             for (const auto& one : *chain)
                 if (one.xid == reply->xid) amount = one.payment->amount;
-    say("{}  {}  {}\n", reply->xid.empty() ? "not begun" : reply->xid.short_text(), amount.minor == 0 ? "the rest" : money(amount.minor, amount.currency),
+    say("{}  {}  {}\n", reply->xid.empty() ? "not started" : reply->xid.short_text(), amount.minor == 0 ? "remaining amount" : money(amount.minor, amount.currency),
                reply->outcome == events::Outcome::none ? "not decided" : state_colour(outcome));
     if (const auto& original = options.continued)
         say("{} of {}  {}  {}\n", options.payment.type, original->xid.short_text(), events::best_reference(*original->payment),
             money(original->payment->amount.minor, original->payment->amount.currency));
     if (!reply->text.empty()) say("{}\n", reply->text);
-    if (reply->duplicate) say("This key was used before: nothing was paid again.\n");
+    if (reply->duplicate) say("This idempotency key was already used; nothing was paid again.\n");
     if (reply->outcome == events::Outcome::none)
-        say("Not decided yet. Look again with: indoubtctl tx show {}\n", reply->xid.text());
+        say("Not decided yet. To check its state: indoubtctl tx show {}\n", reply->xid.text());
     if (reply->decided_us > 0)
         say("decided after {:.1f} ms{}\n", static_cast<double>(reply->decided_us) / 1000.0,
                    reply->applied_us > 0
-                       ? fmt::format(", applied everywhere after {:.1f} ms", static_cast<double>(reply->applied_us) / 1000.0)
+                       ? fmt::format(", applied at all branches after {:.1f} ms", static_cast<double>(reply->applied_us) / 1000.0)
                        : "");
 }
 
 void add_submit(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("submit", "make one payment");
+    auto* command = app.add_subcommand("submit", "submit one payment");
     auto options = std::make_shared<SubmitOptions>();
     auto& payment = options->payment;
-    command->add_option("--from", payment.debtor.account, "account that pays; NUMBER@BANK where several banks have one of that number")->type_name("ACCOUNT");
-    command->add_option("--to", payment.creditor.account, "account that receives, likewise")->type_name("ACCOUNT");
-    command->add_option("--amount", options->amount, "what is paid, such as 120.00; 1.250,50 and 1,250.50 are the same")->type_name("DECIMAL");
-    command->add_option("--currency", options->currency, "ISO 4217 code (default: EUR, or that of the payment named with --of)");
-    command->add_option("--fee", options->fee, "part of the amount that goes to --fee-account")->type_name("DECIMAL");
-    command->add_option("--fee-account", options->fee_account, "account that takes the fee")->type_name("ACCOUNT");
-    command->add_option("--from-node", options->from_node, "participant of the paying account (default: asked of the cluster)")
+    command->add_option("--from", payment.debtor.account, "the debtor account; use NUMBER@BANK if several banks have this number")->type_name("ACCOUNT");
+    command->add_option("--to", payment.creditor.account, "the creditor account, in the same form")->type_name("ACCOUNT");
+    command->add_option("--amount", options->amount, "the amount, such as 120.00; both 1.250,50 and 1,250.50 are accepted")->type_name("DECIMAL");
+    command->add_option("--currency", options->currency, "the ISO 4217 currency code (default: EUR, or the currency of the payment "
+                                                         "given with --of)");
+    command->add_option("--fee", options->fee, "the part of the amount to credit to --fee-account")->type_name("DECIMAL");
+    command->add_option("--fee-account", options->fee_account, "the account that receives the fee")->type_name("ACCOUNT");
+    command->add_option("--from-node", options->from_node, "the participant that keeps the debtor account (default: looked up in the "
+                                                           "cluster)")
         ->type_name("NODE");
-    command->add_option("--to-node", options->to_node, "participant of the receiving account")->type_name("NODE");
-    command->add_option("--fee-node", options->fee_node, "participant of the fee account")->type_name("NODE");
-    command->add_option("--from-name", payment.debtor.name, "who pays (default: the holder of the account)");
-    command->add_option("--to-name", payment.creditor.name, "who receives (default: the holder of the account)");
-    command->add_option("--reference", payment.refs.reference, "what the parties quote, such as INV-2042");
-    command->add_option("--end-to-end-id", payment.refs.end_to_end_id, "reference that travels to the receiver");
-    command->add_option("--instruction-id", payment.refs.instruction_id, "reference between payer and bank");
-    command->add_option("--uetr", payment.refs.uetr, "unique end-to-end transaction reference");
-    command->add_option("--key", payment.idempotency_key, "idempotency key: the same key never pays twice (default: a new one)");
+    command->add_option("--to-node", options->to_node, "the participant that keeps the creditor account")->type_name("NODE");
+    command->add_option("--fee-node", options->fee_node, "the participant that keeps the fee account")->type_name("NODE");
+    command->add_option("--from-name", payment.debtor.name, "the debtor's name (default: the account holder)");
+    command->add_option("--to-name", payment.creditor.name, "the creditor's name (default: the account holder)");
+    command->add_option("--reference", payment.refs.reference, "the payment reference, such as INV-2042");
+    command->add_option("--end-to-end-id", payment.refs.end_to_end_id, "the end-to-end id, which is passed on to the creditor");
+    command->add_option("--instruction-id", payment.refs.instruction_id, "the instruction id, used between the debtor and their bank");
+    command->add_option("--uetr", payment.refs.uetr, "the unique end-to-end transaction reference");
+    command->add_option("--key", payment.idempotency_key, "the idempotency key; a repeated key never pays twice (default: a new key)");
     command->add_option("--execution-date", options->on, "schedule the payment for this date, such as 2027-01-03 (default: pay now)")->type_name("DATE");
-    command->add_option("--protocol", options->protocol, "how it commits (default: the cluster's)")->type_name("NAME");
-    command->add_flag("--cooperative", options->cooperative, "branches in doubt may ask each other");
-    command->add_option("--wait", options->wait, "until when: none, decided, applied")->capture_default_str();
-    auto* type = command->add_option("--type", payment.type, "what kind of payment it is, such as card-authorise: `type list` has them (default: a transfer with the legs given here)");
-    auto* of = command->add_option("--of", options->of, "the payment that it continues: its XID, or its whole key or reference")->type_name("XID")->needs(type);
-    command->add_option("--code", payment.reason_code, "why money goes back, as ISO 20022 has it, such as AC04")->needs(type);
+    command->add_option("--protocol", options->protocol, "the commit protocol (default: the cluster's)")->type_name("NAME");
+    command->add_flag("--cooperative", options->cooperative, "enable cooperative termination: in-doubt branches query each other");
+    command->add_option("--wait", options->wait, "the stage to wait for: none, decided or applied")->capture_default_str();
+    auto* type = command->add_option("--type", payment.type, "the payment type, such as card-authorise; see `type list` (default: a "
+                                                             "transfer)");
+    auto* of = command->add_option("--of", options->of, "the original payment of a follow-up: its XID, or its full key or reference")->type_name("XID")->needs(type);
+    command->add_option("--code", payment.reason_code, "the ISO 20022 reason code of a return, such as AC04")->needs(type);
     command->add_option("--expires", options->expires, "when an authorisation is released if it has not been captured: 7d, 'tomorrow 9:00', 2027-01-03T09:00 (default: never)")->type_name("TIME")->needs(type);
     for (const char* given : {"--from-name", "--to-name"}) of->excludes(command->get_option(given));
     for (const char* given : {"--amount", "--currency", "--of", "--expires", "--execution-date", "--type", "--key"})  // an unset shell variable must not mean the default
@@ -321,7 +327,7 @@ Became became_of(Context& context, client::OperatorClient& client, const std::st
         Became now = became_now(client, run);
         now.indexing |= ended && clock && clock->watermark_hlc < ended->now_hlc;
         if (!now.indexing || g_stopped || std::chrono::steady_clock::now() - start > std::chrono::minutes(1)) return now;
-        if (!reported) context.message("Waiting until the payments are indexed; Ctrl+C ends it.");
+        if (!reported) context.message("Waiting for the payments to be indexed; press Ctrl+C to skip.");
         reported = true;
         std::this_thread::sleep_for(std::chrono::milliseconds(500));
     }
@@ -329,7 +335,8 @@ Became became_of(Context& context, client::OperatorClient& client, const std::st
 
 // What is to do about payments that hold up the others: nothing, while they are only many.
 std::string held_up_text(const workload::TrafficCounts& counts) {
-    return counts.held_up.empty() ? std::string() : "; " + counts.held_up.english() + ". What keeps them, and what settles it: indoubtctl alerts";
+    return counts.held_up.empty() ? std::string() : "; " + counts.held_up.english() + ". For the cause and the next step: indoubtctl "
+                                                                                      "alerts";
 }
 
 void traffic(Context& context, client::OperatorClient& client, workload::TrafficRun::Options options, double seconds) {
@@ -353,8 +360,8 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
             const bool over = seconds > 0 && now - start > std::chrono::duration<double>(seconds);
             if (now - shown > std::chrono::seconds(2)) {
                 shown = now;
-                context.message(fmt::format("{} sent, {} committed, {} aborted, {} under way{}{}", counts.sent, counts.committed,
-                                            counts.aborted, counts.in_flight, counts.failed > 0 ? fmt::format(", {} without an answer", counts.failed) : "", counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
+                context.message(fmt::format("{} sent, {} committed, {} aborted, {} in progress{}{}", counts.sent, counts.committed,
+                                            counts.aborted, counts.in_flight, counts.failed > 0 ? fmt::format(", {} without a reply", counts.failed) : "", counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
             }
             if (run.finished() || (ended && (g_stopped || now - *ended > answers_most))) break;
             if (ended || (!over && !g_stopped)) continue;
@@ -378,23 +385,23 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
                               {"held_up", counts.held_up},
                               {"now", {{"committed", now.committed}, {"aborted", now.aborted}, {"open", now.open}, {"complete", now.exact}}},
                               {"reference", run_reference}});
-    say("{} sent: {} committed, {} aborted, {} without an answer{}\n", counted(counts.sent, "payment"), counts.committed, counts.aborted,
+    say("{} sent: {} committed, {} aborted, {} without a reply{}\n", counted(counts.sent, "payment"), counts.committed, counts.aborted,
                unanswered, (counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
     if (unanswered == 0) return;
-    const char* rest = now.indexing ? "still being indexed" : now.exact ? "not known to the nodes that answer" : "not counted (these counts are lower bounds)";
-    say("What became of all of them by now: {} committed, {} aborted, {} open{}\n", now.committed, now.aborted, now.open,
+    const char* rest = now.indexing ? "still being indexed" : now.exact ? "unknown to the reachable nodes" : "not counted (these counts are lower bounds)";
+    say("Current state: {} committed, {} aborted, {} open{}\n", now.committed, now.aborted, now.open,
         now.all() < counts.sent ? fmt::format(", {} {}", counts.sent - now.all(), rest) : "");
-    say("They are listed by: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
+    say("To list them: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
 }
 
 void add_traffic(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("traffic", "a morning's payments between named parties, at a steady rate, until stopped");
+    auto* command = app.add_subcommand("traffic", "generate sample payments at a steady rate until stopped");
     auto options = std::make_shared<workload::TrafficRun::Options>();
     auto seconds = std::make_shared<double>(0);
     command->add_option("--rate", options->per_second, "payments per second")->capture_default_str()->check(CLI::Range(0.01, 100'000.0));
-    command->add_option("--seconds", *seconds, "stop after so long (default: Ctrl+C)");
-    command->add_option("--count", options->payments_max, "stop after so many payments");
-    command->add_option("--seed", options->seed, "the same seed gives the same payments")->capture_default_str();
+    command->add_option("--seconds", *seconds, "stop after this many seconds (default: run until Ctrl+C)");
+    command->add_option("--count", options->payments_max, "stop after this many payments");
+    command->add_option("--seed", options->seed, "the random seed; the same seed generates the same payments")->capture_default_str();
     command->callback([&context, options, seconds] { context.connected(traffic, *options, *seconds); });
 }
 

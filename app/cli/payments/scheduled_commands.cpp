@@ -34,10 +34,8 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
                               {"matched", found->matched},
                               {"missing", found->missing},
                               {"coverage", to_json(found->coverage)}});
-    if (found->payments.empty())
-        return say("{}\n",
-                   options.filter.empty() ? "No payment waits for its day." : "No such payment waits for its day, or has waited of late.");
-    Table table({{"DAY"},
+    if (found->payments.empty()) return say("{}\n", options.filter.empty() ? "No scheduled payments." : "No scheduled payment matches.");
+    Table table({{"DATE"},
                  {"AMOUNT", Align::right},
                  {"FROM", Align::left, 28},
                  {"TO", Align::left, 28},
@@ -51,7 +49,7 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
     }
     table.print();
     if (found->matched > found->payments.size())
-        say("{} of {}; more with --limit\n", count_text(found->payments.size()), count_text(found->matched));
+        say("{} of {}; --limit shows more\n", count_text(found->payments.size()), count_text(found->matched));
 }
 
 // One that waits goes before others of that name.
@@ -68,10 +66,10 @@ base::Result<client::ParkedPayment> find_scheduled(client::OperatorClient& clien
         if (!best || (waits && best->state != "waiting") || (!waits && best->state != "waiting" && scheduled.over_ns > best->over_ns))
             best = &scheduled;
     }
-    if (!best) return base::not_found("no payment that waits for its day fits \"" + name + "\"; see `indoubtctl scheduled list`");
+    if (!best) return base::not_found("no scheduled payment matches \"" + name + "\"; see `indoubtctl scheduled list`");
     if (waiting > 1)
-        return base::failed_precondition("\"" + name + "\" fits " + std::to_string(waiting) +
-                                         " payments that wait; name one by its key, as `indoubtctl scheduled list --json` has it");
+        return base::failed_precondition("\"" + name + "\" matches " + std::to_string(waiting) +
+                                         " scheduled payments; select one by its key, shown by `indoubtctl scheduled list --json`");
     return *best;
 }
 
@@ -80,12 +78,12 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
     say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
         party_name(payment.debtor), party_name(payment.creditor));
     if (scheduled.state == "waiting")
-        say("{} until {}, and paid on that day\n", state_colour(scheduled.state), scheduled.due);
+        say("{} for its execution date, {}\n", state_colour(scheduled.state), scheduled.due);
     else
         say("{} ({}){}\n", state_colour(scheduled.state), local_time(scheduled.over_ns),
             end_of(scheduled).empty() ? "" : ": " + end_of(scheduled));
-    say("key {}, taken {}{}\n", payment.idempotency_key, local_time(scheduled.parked_ns),
-        payment.by.empty() ? "" : ", made by " + payment.by);
+    say("key {}, submitted {}{}\n", payment.idempotency_key, local_time(scheduled.parked_ns),
+        payment.by.empty() ? "" : " by " + payment.by);
 }
 
 void show_scheduled(Context& context, client::OperatorClient& client, const ScheduledOptions& options) {

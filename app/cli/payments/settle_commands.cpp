@@ -59,9 +59,9 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
                  {"OWES", Align::right},
                  {"IS OWED", Align::right},
                  {"DUE", Align::right},
-                 {"MAY STILL OWE", Align::right},
+                 {"PENDING", Align::right},
                  {"CAP", Align::right},
-                 {"MONEY AT " + agent, Align::right}});
+                 {"BALANCE AT " + agent, Align::right}});
     for (const auto& bank : one.banks)
         table.row({who(bank), amount_if(std::max<std::int64_t>(bank.owes_minor, 0), one.currency),
                    amount_if(std::max<std::int64_t>(-bank.owes_minor, 0), one.currency), amount_if(bank.due_minor, one.currency),
@@ -71,12 +71,13 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
     std::int64_t gross = 0, net = 0;
     for (const auto& flow : one.flows) gross += flow.minor;
     for (const auto& bank : one.banks) net += std::max<std::int64_t>(bank.owes_minor, 0);
-    if (gross != 0 && all_banks) say("{} between banks become {} after netting.\n", money(gross, one.currency), money(net, one.currency));
+    if (gross != 0 && all_banks)
+        say("Interbank payments: {} gross, {} after netting.\n", money(gross, one.currency), money(net, one.currency));
     for (const auto& window : one.windows)
         if (window.settled_hlc == 0) say("Window {} is due: {}.\n", window.number, money(window.due_minor, one.currency));
     for (const auto& bank : one.banks) {
-        if (bank.credit_minor > 0) say("{} has a credit line of {}.\n", who(bank), money(bank.credit_minor, one.currency));
-        if (bank.lacks_minor > 0) say("{} lacks {}.\n", who(bank), money(bank.lacks_minor, one.currency));
+        if (bank.credit_minor > 0) say("{} has an overdraft limit of {}.\n", who(bank), money(bank.credit_minor, one.currency));
+        if (bank.lacks_minor > 0) say("{} has a shortfall of {}.\n", who(bank), money(bank.lacks_minor, one.currency));
         if (bank.owes_fund_minor > 0) say("{} owes the guarantee fund {}.\n", who(bank), money(bank.owes_fund_minor, one.currency));
     }
     if (one.guarantee_minor != 0) say("The guarantee fund holds {}.\n", money(one.guarantee_minor, one.currency));
@@ -91,9 +92,9 @@ void show_positions(Context& context, client::OperatorClient& client, const std:
             list->coverage));
     if (list->agent.empty())
         return say(
-            "Nobody has set up settlement. `indoubtctl settle agent C` has C keep an account for each bank; from then on it is counted "
-            "what the banks owe each other.\n");
-    if (list->currencies.empty() && !filter.empty()) say("No bank fits this filter.\n");
+            "Settlement is not set up. `indoubtctl settle agent C` makes C the settlement agent, which keeps an account for each bank. "
+            "Positions are tracked from then on.\n");
+    if (list->currencies.empty() && !filter.empty()) say("No bank matches.\n");
     for (const auto& one : list->currencies) {
         const bool quiet = std::all_of(one.banks.begin(), one.banks.end(), [](const auto& bank) {
             return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0 && bank.due_minor == 0 &&
@@ -111,35 +112,38 @@ void tell_lacking(const client::SettlementPayment& payment) {
     const auto typed = [&](std::int64_t minor) { return base::decimal_text(minor, currency.minor_digits()) + in; };
     for (const auto& bank : payment.lacking) {
         const std::string name = bank.bank.name();
-        say("{} has to pay {} and lacks {}. It brings in money, or gets a credit line against collateral:\n"
-            "  indoubtctl settle fund {} {}\n  indoubtctl settle credit {} {} --reason COLLATERAL\n"
-            "Meanwhile this keeps it from owing more:\n  indoubtctl settle stop {}{}\n",
+        say("{} must pay {} and has a shortfall of {}. Fund its account, or grant it an overdraft against collateral:\n"
+            "  indoubtctl settle fund {} {}\n"
+            "  indoubtctl settle credit {} {} --reason COLLATERAL\n"
+            "To keep its debt from growing meanwhile:\n"
+            "  indoubtctl settle stop {}{}\n",
             who(bank), money(bank.due_minor, currency), money(bank.lacks_minor, currency), name, typed(bank.lacks_minor), name,
             typed(bank.due_minor - bank.money_minor.value_or(0)), name, in);
     }
     if (payment.lacking.empty()) return;
-    say("It is tried again every 5 minutes, or now by `indoubtctl settle run`. With --cover the guarantee fund pays what is lacking; "
-        "`indoubtctl settle guarantee` brings money into that.\n");
+    say("Settlement is retried every 5 minutes; `indoubtctl settle run` retries it now. With --cover, the guarantee fund pays the "
+        "shortfall; `indoubtctl settle guarantee` adds money to the fund.\n");
 }
 
 void tell_payment(SettleAction action, const client::SettlementPayment& payment) {
     const std::string sum = money(payment.amount.minor, payment.amount.currency), name = payment.xid.short_text();
     if (payment.outcome == events::Outcome::none) return say("{} is not decided yet: `indoubtctl tx show {}`.\n", sum, name);
     if (payment.outcome == events::Outcome::abort) {
-        say("{}: {}.\n", payment.covers ? "The guarantee fund did not pay, and nothing moved" : "Nothing moved", payment.text);
+        say("{}: {}.\n", payment.covers ? "The guarantee fund did not pay, and no money was transferred" : "No money was transferred",
+            payment.text);
         return tell_lacking(payment);
     }
     if (payment.covers) {
         for (const auto& bank : payment.lacking)
-            say("The guarantee fund has paid {} for {}, which owes it that now.\n", money(bank.lacks_minor, payment.amount.currency),
-                who(bank));
+            say("The guarantee fund paid {} for {}, which now owes the fund this amount.\n",
+                money(bank.lacks_minor, payment.amount.currency), who(bank));
         return;
     }
-    if (action == SettleAction::close_window) say("Window {} is closed, and {} are due.\n", payment.window, sum);
+    if (action == SettleAction::close_window) say("Window {} is closed; {} is due.\n", payment.window, sum);
     if (action == SettleAction::settle)
-        say("{} are paid, and every window up to {} is settled: `indoubtctl tx show {}`.\n", sum, payment.window, name);
-    if (action == SettleAction::fund || action == SettleAction::guarantee) say("{} are there.\n", sum);
-    if (action == SettleAction::repay) say("The guarantee fund has got {} back.\n", sum);
+        say("Paid {}; all windows up to {} are settled: `indoubtctl tx show {}`.\n", sum, payment.window, name);
+    if (action == SettleAction::fund || action == SettleAction::guarantee) say("Deposited {}.\n", sum);
+    if (action == SettleAction::repay) say("Repaid {} to the guarantee fund.\n", sum);
 }
 
 Json payment_json(const client::SettlementPayment& payment) {
@@ -173,40 +177,43 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
         if (payment.outcome != events::Outcome::commit) context.fail_expectation();
     if (context.json) return context.print(with_coverage({{"payments", list_of(done->payments, payment_json)}}, done->coverage));
     if (action == SettleAction::agent)
-        return say("{} keeps the settlement accounts. What banks owe each other is counted from now on: `indoubtctl settle positions`.\n",
+        return say("{} is the settlement agent. Positions are tracked from now on; see `indoubtctl settle positions`.\n",
                    order.bank.name());
     if (action == SettleAction::credit)
-        return say("The settlement account of {} may go {} below zero.\n", order.bank.name(),
+        return say("The settlement account of {} has an overdraft limit of {}.\n", order.bank.name(),
                    money(order.amount.minor, order.amount.currency));
     if (options.stop)
-        return say("{} can be paid, and sends only what it is owed: its cap is {}. `indoubtctl settle cap` gives it another.\n",
-                   order.bank.name(), money(order.amount.minor, order.amount.currency));
+        return say(
+            "{} can still receive payments, but can send only as much as it is owed: its cap is {}. Change it with `indoubtctl settle "
+            "cap`.\n",
+            order.bank.name(), money(order.amount.minor, order.amount.currency));
     if (action == SettleAction::cap)
         return order.amount.minor == 0
-                   ? say("{} may owe the others any amount. To let it owe nothing: `indoubtctl settle stop`.\n", order.bank.name())
-                   : say("{} may owe the others {} at most.\n", order.bank.name(), money(order.amount.minor, order.amount.currency));
+                   ? say("{} has no cap. To keep it from owing anything, use `indoubtctl settle stop`.\n", order.bank.name())
+                   : say("{} may owe the other banks at most {}.\n", order.bank.name(), money(order.amount.minor, order.amount.currency));
     if (done->payments.empty() && action == SettleAction::settle)
-        return say("Nothing is due. `indoubtctl settle close` closes the window that is open.\n");
-    if (done->payments.empty()) return say("No bank owes another anything that is not due already.\n");
+        return say("Nothing is due. `indoubtctl settle close` closes the open window.\n");
+    if (done->payments.empty()) return say("There are no positions in the open window.\n");
     for (const auto& payment : done->payments) tell_payment(action, payment);
 }
 
 }  // namespace
 
 void add_settle_commands(CLI::App& app, Context& context) {
-    auto* settle = add_group(app, "settle", "what banks owe each other, and paying it");
+    auto* settle = add_group(app, "settle", "manage interbank positions and settlement");
     auto options = std::make_shared<SettleOptions>();
     const auto add = [&](const char* name, const char* help, SettleAction action) {
         auto* command = settle->add_subcommand(name, help);
-        command->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT");
+        command->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
         command->callback([&context, options, action] { order_settlement(context, *options, action); });
         return command;
     };
-    auto* positions = settle->add_subcommand("positions", "what each bank owes the others or is owed, before and after netting");
-    positions->add_option("--filter", options->filter, "for example: currency:EUR amount>1000; is:stuck finds who cannot pay")
+    auto* positions = settle->add_subcommand("positions", "show what each bank owes or is owed, before and after netting");
+    positions
+        ->add_option("--filter", options->filter, "a filter such as 'currency:EUR amount>1000'; is:stuck matches banks that cannot pay")
         ->type_name("EXPR");
     positions->callback([&context, options] { context.connected(show_positions, options->filter); });
-    auto* agent = add("agent", "name the bank where the others keep money to settle with; from then on it is counted what they owe",
+    auto* agent = add("agent", "set the settlement agent, the bank that keeps the settlement accounts, and start tracking positions",
                       SettleAction::agent);
     agent->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
     const auto of_bank = [&](CLI::App* command) {
@@ -215,29 +222,30 @@ void add_settle_commands(CLI::App& app, Context& context) {
     };
     const auto with_amount = [&](CLI::App* command, const char* help) {
         command->add_option("amount", options->amount, help)->required()->type_name("AMOUNT");
-        command->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
+        command->add_option("--currency", options->currency, "the currency of the amount (default: EUR)")->type_name("CODE");
     };
     const auto paying = [&](CLI::App* command) {
-        with_amount(command, "how much");
-        command->add_option("--key", options->key, "idempotency key: the same key never pays twice (default: a new one)");
+        with_amount(command, "the amount");
+        command->add_option("--key", options->key, "the idempotency key; a repeated key never pays twice (default: a new key)");
     };
-    paying(of_bank(add("fund", "bring money from outside to a bank's settlement account", SettleAction::fund)));
-    auto* credit = of_bank(add("credit", "let a bank's settlement account go below zero, against collateral", SettleAction::credit));
-    with_amount(credit, "how far; 0 takes the credit line away");
-    credit->get_option("--reason")->required()->description("the collateral, for the audit");
-    with_amount(of_bank(add("cap", "the most that a bank may owe the others: a payment beyond it is refused", SettleAction::cap)),
-                "how much; 0 takes the cap away");
-    auto* stop = of_bank(add("stop", "give a bank the least cap: it can be paid, and sends only what it is owed", SettleAction::cap));
-    stop->add_option("--currency", options->currency, "in which (default: EUR)")->type_name("CODE");
+    paying(of_bank(add("fund", "deposit external funds in a bank's settlement account", SettleAction::fund)));
+    auto* credit = of_bank(add("credit", "grant an overdraft on a bank's settlement account, against collateral", SettleAction::credit));
+    with_amount(credit, "the overdraft limit; 0 removes it");
+    credit->get_option("--reason")->required()->description("the collateral to record in the audit log");
+    with_amount(of_bank(add("cap", "limit what a bank may owe the other banks; payments above the cap are aborted", SettleAction::cap)),
+                "the cap; 0 removes it");
+    auto* stop = of_bank(
+        add("stop", "set the lowest possible cap: the bank can receive payments, but send only as much as it is owed", SettleAction::cap));
+    stop->add_option("--currency", options->currency, "the currency (default: EUR)")->type_name("CODE");
     stop->callback([&context, options] {
         options->stop = true;
         order_settlement(context, *options, SettleAction::cap);
     });
-    paying(add("guarantee", "bring money from outside to the fund that pays for a bank which cannot", SettleAction::guarantee));
-    paying(of_bank(add("repay", "pay the guarantee fund back, from a bank's settlement account", SettleAction::repay)));
-    add("close", "close the open window: what is owed now falls due", SettleAction::close_window);
-    add("run", "pay all that is due, at all banks or at none", SettleAction::settle)
-        ->add_flag("--cover", options->cover, "the guarantee fund first pays what banks lack, and they owe it that");
+    paying(add("guarantee", "deposit external funds in the guarantee fund, which covers shortfalls", SettleAction::guarantee));
+    paying(of_bank(add("repay", "repay the guarantee fund from a bank's settlement account", SettleAction::repay)));
+    add("close", "close the open window, so that its positions become due", SettleAction::close_window);
+    add("run", "settle all due positions atomically", SettleAction::settle)
+        ->add_flag("--cover", options->cover, "cover shortfalls from the guarantee fund first; the banks then owe the fund");
 }
 
 }  // namespace indoubt::cli

@@ -46,17 +46,18 @@ void load_types(Context& context, const std::string& path, const std::string& re
 }  // namespace
 
 void add_type_commands(CLI::App& app, Context& context) {
-    auto* type = add_group(app, "type", "kinds of payments, as lines of legs: list them, load your own");
-    auto* list = type->add_subcommand("list", "all of them, as a file has them");
+    auto* type = add_group(app, "type", "list and load payment types");
+    auto* list = type->add_subcommand("list", "list the payment types in the format that `type load` reads");
     auto filter = std::make_shared<std::string>();
-    list->add_option("--filter", *filter, "for example: type:card-*, follows:card-authorise, account:fees")->type_name("EXPR");
+    list->add_option("--filter", *filter, "a filter such as type:card-*, follows:card-authorise or account:fees")->type_name("EXPR");
     list->callback([&context, filter] { context.connected(list_types, *filter); });
-    auto* load = type->add_subcommand("load", "types from a text file, beside those that there are; one with a known name takes its place");
+    auto* load =
+        type->add_subcommand("load", "load additional payment types from a file; each replaces any existing type of the same name");
     auto path = std::make_shared<std::string>(), reason = std::make_shared<std::string>();
-    load->add_option("file", *path, "one type a line, as `type list` prints them; it replaces the file that was loaded before")
+    load->add_option("file", *path, "a text file with one type per line; it replaces the previously loaded file")
         ->required()
         ->type_name("FILE");
-    load->add_option("--reason", *reason, "why, for the audit")->required();
+    load->add_option("--reason", *reason, "the reason to record in the audit log")->required();
     load->callback([&context, path, reason] { load_types(context, *path, *reason); });
 }
 

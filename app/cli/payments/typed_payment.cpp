@@ -29,8 +29,8 @@ base::Result<types::Type> type_named(client::OperatorClient& client, const std::
     const auto book = types::read_types(lines);
     if (!book) return book.error();
     const types::Type* type = book->find(name);
-    if (!type) return base::invalid_argument("--type: there is no payment type \"" + name + "\"; `indoubtctl type list` shows them");
-    if (type->begins()) return base::invalid_argument("--of: " + name + " continues no payment");
+    if (!type) return base::invalid_argument("--type: unknown payment type \"" + name + "\"; see `indoubtctl type list`");
+    if (type->begins()) return base::invalid_argument("--of: " + name + " is not a follow-up type");
     return *type;
 }
 
@@ -71,15 +71,15 @@ base::Result<client::ChainedPayment> continued_by(const Context& context, client
     std::erase_if(targets, [&](const auto& one) { return types::left_for(*type, {one.payment, one.left_minor}) <= 0; });
     if (targets.size() == 1) return targets.front();
     if (targets.empty())
-        return base::failed_precondition("no " + type->name + " can continue " + of +
-                                         " now: nothing is left of it, or it is of another type; `indoubtctl tx show " + of +
-                                         "` has what became of it");
+        return base::failed_precondition("no " + type->name + " is possible for " + of +
+                                         ": no amount remains, or the payment's type does not allow it; see `indoubtctl tx show " + of +
+                                         "`");
     std::string all;
     for (const auto& one : targets)
         all += (all.empty() ? "" : ", ") + one.xid.short_text() + " (" + base::text({one.left_minor, one.payment->amount.currency}, true) +
                " left)";
-    return base::failed_precondition("--of " + of + " has several payments that a " + type->name + " can continue: " + all +
-                                     "; name one of them");
+    return base::failed_precondition("--of " + of + " matches several payments that allow a " + type->name + ": " + all +
+                                     "; select one of them");
 }
 
 std::string amount_of(const client::ChainedPayment& one) { return money(one.payment->amount.minor, one.payment->amount.currency); }
@@ -107,11 +107,11 @@ base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context
         party->account = number;
         party->bic = bank;
     }
-    if (options.amount.empty() && !before) return base::invalid_argument("--amount: say how much, such as 120.00");
+    if (options.amount.empty() && !before) return base::invalid_argument("--amount is required, for example --amount 120.00");
     if (!options.amount.empty()) {
         const auto amount = base::typed_amount(options.amount, *currency);
         if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
-        if (amount->minor <= 0) return base::invalid_argument("--amount: a payment moves more than nothing");
+        if (amount->minor <= 0) return base::invalid_argument("--amount: must be greater than zero");
         payment.amount = *amount;
     }
     if (payment.idempotency_key.empty() && !before) payment.idempotency_key = Context::new_key();
@@ -130,7 +130,7 @@ base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client
         if (!chain) return chain.error();
         const auto now = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == before.xid; });
         if (now == chain->end() || now->next_key == payment.idempotency_key)
-            return reply ? base::failed_precondition("another follow-up of this payment was made at the same moment; try again")
+            return reply ? base::failed_precondition("another follow-up of this payment was submitted concurrently; try again")
                          : reply.error();
         payment.idempotency_key = now->next_key;
     }

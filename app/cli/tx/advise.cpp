@@ -27,39 +27,41 @@ std::string forced_next(const commit::Advice& advice, const view::Transaction& t
     const std::string payment = transaction.xid.text();  // short ones may be alike
     switch (advice.ground) {
         case Ground::forced_for_good: return transaction.forced_open() ? "indoubtctl tx forget " + payment + " --branch NODE --reason TEXT; once for each branch" : "";
-        case Ground::forced_apart: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; once for each branch that did the other";
-        case Ground::records_lost: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; once for each branch, all alike";
+        case Ground::forced_apart: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; "
+                                                                               "once for each branch with the other outcome";
+        case Ground::records_lost: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; "
+                                                                               "once for each branch, with the same outcome";
         default: return {};
     }
 }
 
 // A branch that was forced against the decision: nobody waits for an answer, and money is wrong all the same.
 std::string damage_text(const advice::ForcedAgainst& against) {
-    return "Damage: the decision is " + std::string(events::word(against.proved)) + ", and " + join(names_of(against.branches), " and ") + " was forced the other way" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " wrong there");
+    return "Heuristic damage: the decision is " + std::string(events::word(against.proved)) + ", and " + join(names_of(against.branches), " and ") + (against.branches.size() == 1 ? " was" : " were") + " forced to the opposite outcome" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
 }
 
 void print_evidence(const std::vector<commit::Reading>& readings, const commit::Quorum& quorum) {
-    Table table({{"NODE"}, {"PART"}, {"SAYS"}, {"RECORD", Align::right}, {"READ"}});
+    Table table({{"NODE"}, {"ROLE"}, {"STATE"}, {"RECORD", Align::right}, {"AS OF"}});
     const auto as_of = [](bool reached, std::int64_t when) { return reached ? std::string("now") : when > 0 ? "last seen " + local_time(when) : std::string("never"); };
     for (const auto& reading : readings)
         table.row({reading.node.name(), reading.coordinator ? "coordinator" : "branch", std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-", as_of(reading.reached, reading.as_of_ns)});
     say("\n");
     table.print();
-    if (quorum.size > 1) say("{} of {} decide it: {}\n", quorum.size, quorum.keepers.size(), [&] {
+    if (quorum.size > 1) say("Quorum is {} of {}: {}\n", quorum.size, quorum.keepers.size(), [&] {
         std::vector<std::string> all;
         const auto heard = commit::together(quorum);
         const auto cut_off = [&](base::NodeId node) { return std::find(heard.begin(), heard.end(), node) == heard.end(); };
-        for (const auto& keeper : quorum.keepers) all.push_back(keeper.node.name() + (!keeper.reached ? " (no answer)" : cut_off(keeper.node) ? " (cut off from the others)" : ""));
+        for (const auto& keeper : quorum.keepers) all.push_back(keeper.node.name() + (!keeper.reached ? " (not responding)" : cut_off(keeper.node) ? " (cut off from the others)" : ""));
         return join(all, ", ");
     }());
 }
 
 // Whose account is wrong by how much, whichever way stands.
 void print_apart(const view::Transaction& tx) {
-    Table table({{"NODE"}, {"ACCOUNT"}, {"HAS BOOKED"}, {"IF COMMIT STANDS", Align::right}, {"IF ROLLBACK STANDS", Align::right}});
+    Table table({{"NODE"}, {"ACCOUNT"}, {"BOOKED"}, {"ERROR IF COMMIT", Align::right}, {"ERROR IF ROLLBACK", Align::right}});
     const auto wrong = [&](const events::Leg& owed) { return view::off_by(money(owed.amount.minor, owed.amount.currency), owed.signed_minor() < 0); };
-    for (const auto& leg : view::wrong_if(tx, events::Outcome::commit)) table.row({leg.node.name(), leg.name(), "nothing", wrong(leg), "right"});
-    for (const auto& leg : view::wrong_if(tx, events::Outcome::abort)) table.row({leg.node.name(), leg.name(), "its part", "right", wrong(leg)});
+    for (const auto& leg : view::wrong_if(tx, events::Outcome::commit)) table.row({leg.node.name(), leg.name(), "no", wrong(leg), "none"});
+    for (const auto& leg : view::wrong_if(tx, events::Outcome::abort)) table.row({leg.node.name(), leg.name(), "yes", "none", wrong(leg)});
     table.print_section();
 }
 
@@ -83,7 +85,7 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
     known.view = batch::known_of(*client, std::move(*events), *info);
     known.payment = known.view.find(xid);
     if (known.payment) return known;
-    context.fail(base::failed_precondition("nothing is known of this payment any more: no node in reach has a record of it"));
+    context.fail(base::failed_precondition("no reachable node has a record of this payment any more"));
     return std::nullopt;
 }
 
@@ -128,18 +130,21 @@ void advise(Context& context, const base::Xid& xid) {
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(against));
     if (against.branches.empty() || advice.verdict != Verdict::settled) say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
-    if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at stake: no step is safe that can end the payment the other way.\n", amounts(stake));
-    if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would settle it. How long it has waited is no evidence.\n", capitalized(settled));
-    if (payment->damage_open()) say("To make it good, by booking there what was decided: {}\n{}\n", next, overdraft_hint);
-    else if (!safe.empty()) say("Next, and nothing is forced by it: {}\n", safe);
-    else if (advice.ground == Ground::records_lost) say("To force it: {}\n", next);
+    if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at stake: any step that could produce the "
+                                                                                   "opposite outcome is unsafe.\n", amounts(stake));
+    if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would resolve it. The waiting time is not evidence "
+                                                                               "of the outcome.\n", capitalized(settled));
+    if (payment->damage_open()) say("To compensate by booking the decided outcome: {}\n{}\n", next, overdraft_hint);
+    else if (!safe.empty()) say("Next step (forces nothing): {}\n", safe);
+    else if (advice.ground == Ground::records_lost) say("To force an outcome: {}\n", next);
     else if (advice.ground == Ground::ended_apart) print_apart(*payment);
     else if (advice.ground == Ground::forced_apart) {
         print_apart(*payment);
-        say("Choose what stands, as the customers were told: {}\nWhat those branches did is damage then, and can be made good: indoubtctl tx compensate {} --reason TEXT\n", next, xid.text());
+        say("Choose the outcome that the customers were told: {}\nThe branches with the other outcome then have heuristic damage. To "
+            "compensate it: indoubtctl tx compensate {} --reason TEXT\n", next, xid.text());
     }
-    else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To take it off the lists; the log keeps it: {}\n", next);
-    say("Tell the customer: {}\n", customer);
+    else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To remove it from the lists (it stays in the log): {}\n", next);
+    say("Customer message: {}\n", customer);
     print_evidence(readings, quorum);
     context.message(missing_coverage(coverage));
 }

@@ -34,7 +34,7 @@ std::string next(Ending ending, const view::Transaction& t, const commit::Advice
             if (!advice.to_tell.empty()) return "indoubtctl tx deliver " + xid;
             for (const auto& branch : t.branches)
                 if (view::damage_open(t, branch))
-                    return "indoubtctl tx forget " + xid + " --branch " + branch.node.name() + " --reason TEXT, once its data is right";
+                    return "indoubtctl tx forget " + xid + " --branch " + branch.node.name() + " --reason TEXT, after correcting its data";
             return {};
         case Ending::leave_alone:
         case Ending::over:
@@ -46,7 +46,7 @@ std::string next(Ending ending, const view::Transaction& t, const commit::Advice
 }  // namespace
 
 ForeignWords foreign_words(const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
-    if (view::put_right(t)) return {"Ended both ways, and put right", "Somebody has said that its data is right again.", {}, {}};
+    if (view::put_right(t)) return {"Mixed outcome, corrected", "An operator has confirmed that its data was corrected.", {}, {}};
     const auto known = advice::foreign_advice(view, t);
     return {known.title, together(known.reason), together(known.settles), next(known.ending, t, advice)};
 }
@@ -54,7 +54,7 @@ ForeignWords foreign_words(const view::View& view, const view::Transaction& t, c
 void say_foreign(const ForeignWords& words) {
     say("{}{}\n{}\n", words.title, words.title.ends_with('?') ? "" : ".", words.reason);
     if (!words.settles.empty()) say("{}\n", words.settles);
-    if (!words.next.empty()) say("Next: {}\n", words.next);
+    if (!words.next.empty()) say("Next step: {}\n", words.next);
 }
 
 }  // namespace indoubt::cli

@@ -33,11 +33,11 @@ void preview(Context& context, client::OperatorClient& client, const CompensateO
             {{"xid", tx.xid.text()}, {"booked", false}, {"compensated", view::compensated(tx)}, {"owed", to_json(owed)}}, coverage));
     if (owed.empty())
         return say("{}: {}.\n", tx.xid.short_text(),
-                   view::compensated(tx) ? "the damage is compensated already"
-                   : tx.damage           ? "nothing is left to compensate there"
-                                         : "no branch was forced against the decision; no money is wrong");
+                   view::compensated(tx) ? "the heuristic damage is already compensated"
+                   : tx.damage           ? "nothing is left to compensate"
+                                         : "no heuristic damage; there is nothing to compensate");
     print_owed_table(owed);
-    say("Nothing is booked yet. To book it: indoubtctl tx compensate {} --reason TEXT [--ticket CASE]\n{}\n", tx.xid.text(),
+    say("Nothing has been booked yet. To book it: indoubtctl tx compensate {} --reason TEXT [--ticket TICKET]\n{}\n", tx.xid.text(),
         overdraft_hint);
 }
 
@@ -56,10 +56,11 @@ void compensate(Context& context, client::OperatorClient& client, const Compensa
             branches.push_back(branch.node);
     if (branches.empty())
         return context.fail(base::failed_precondition(
-            view::compensated(tx)     ? "the damage of this payment is compensated already"
-            : !options.branch.empty() ? "branch " + options.branch + " did nothing against the decision; there is nothing to compensate"
-            : tx.damage ? "the damaged branch is forgotten; there is nothing to compensate, its last order says how it was made good"
-                        : "no branch of this payment is known to have been forced against its decision; there is nothing to compensate"));
+            view::compensated(tx)     ? "the heuristic damage of this payment is already compensated"
+            : !options.branch.empty() ? "branch " + options.branch + " has no heuristic damage; there is nothing to compensate"
+            : tx.damage ? "the damaged branch was forgotten, so there is nothing to compensate; its last operator action records how it "
+                          "was corrected"
+                        : "this payment has no known heuristic damage; there is nothing to compensate"));
     Json done = Json::array();
     bool booked = false;
     for (const auto node : branches) {
@@ -68,7 +69,7 @@ void compensate(Context& context, client::OperatorClient& client, const Compensa
         auto reply = client.order(request);
         if (!reply && branches.size() == 1) return context.fail(reply.error());
         // What one cannot do does not keep the others from it.
-        const std::string text = reply ? reply->text : "not done at " + node.name() + ": " + reply.error().message;
+        const std::string text = reply ? reply->text : "failed at " + node.name() + ": " + reply.error().message;
         if (!reply) context.fail_expectation();
         booked = booked || reply.ok();
         if (context.json)
@@ -84,14 +85,15 @@ void compensate(Context& context, client::OperatorClient& client, const Compensa
 void add_compensate(CLI::App* tx, Context& context) {
     auto options = std::make_shared<CompensateOptions>();
     auto* command =
-        tx->add_subcommand("compensate", "damage: show which accounts are wrong by how much; with --reason, book there what was decided");
-    command->add_option("payment", options->reference, "its XID (whole or as listed), key or whole reference")
+        tx->add_subcommand("compensate", "show the balance errors caused by heuristic damage; with --reason, book the decided outcome");
+    command->add_option("payment", options->reference, "the payment's XID (full or short), key or full reference")
         ->required()
         ->type_name("XID");
-    command->add_option("--branch", options->branch, "only at this participant")->type_name("NODE");
-    command->add_option("--reason", options->reason, "why; it is recorded with your name. Without it nothing is booked")->type_name("TEXT");
-    command->add_option("--ticket", options->ticket, "the case it belongs to");
-    command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
+    command->add_option("--branch", options->branch, "compensate only at this participant")->type_name("NODE");
+    command->add_option("--reason", options->reason, "the reason to record in the audit log; without it, nothing is booked")
+        ->type_name("TEXT");
+    command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
+    command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
     command->callback([&context, options] { context.connected(options->reason.empty() ? preview : compensate, *options); });
 }
 

@@ -9,9 +9,9 @@ namespace indoubt::cli {
 
 void print_request(const view::ForceRequest& request) {
     using End = view::ForceRequest::End;
-    say("\n{} asks to {}{}, at {}: {}\n", request.asked_by, events::word(request.kind()),
+    say("\nApproval requested by {} to {}{}, at {}: {}\n", request.asked_by, events::word(request.kind()),
         request.branch.empty() ? "" : " at " + request.branch.name(), local_time(request.asked_hlc), request.reason);
-    say("  on this evidence: {}\n", request.evidence);
+    say("  evidence: {}\n", request.evidence);
     if (request.end == End::approved)
         say("  approved by {}\n", request.ended_by);
     else if (view::is_withdrawn(request))
@@ -19,9 +19,9 @@ void print_request(const view::ForceRequest& request) {
     else if (request.end == End::declined)
         say("  declined by {}: {}\n", request.ended_by, request.ended_reason);
     else if (!request.changed.empty())
-        say("  lapsed at {}, for since then: {}\n", local_time(request.changed_hlc), request.changed);
+        say("  expired at {}, because the evidence changed: {}\n", local_time(request.changed_hlc), request.changed);
     else
-        say("  it waits for a second person: indoubtctl tx approve, or tx decline\n");
+        say("  awaiting approval: indoubtctl tx approve, or tx decline\n");
 }
 
 bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error) {
@@ -34,7 +34,7 @@ bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error
 
 std::string how_to_approve(const base::Xid& xid) {
     return "To approve it: indoubtctl tx approve " + xid.short_text() +
-           ". `indoubtctl user add NAME --permissions approve` gives somebody the right.";
+           ". To add an approver: `indoubtctl user add NAME --permissions approve`.";
 }
 
 std::int64_t asked_at(client::OperatorClient& client, const base::Xid& xid) {

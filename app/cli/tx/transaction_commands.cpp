@@ -95,7 +95,7 @@ void list(Context& context, const PaymentOptions& options) {
     if (table.empty() && !exact)
         say("No payment was found, but the search is incomplete.\n");
     else if (table.empty())
-        say("{}\n", options.filter.empty() ? "No payments yet. Make one: indoubtctl submit --demo" : "No payment matches.");
+        say("{}\n", options.filter.empty() ? "No payments yet. To submit one: indoubtctl submit --demo" : "No payment matches.");
     else
         table.print();
     if (matched > rows)
@@ -111,28 +111,28 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     const auto& payment = tx.payment ? *tx.payment : none;
     say("{}  {}  {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency), parties(payment),
                state_colour(std::string(view::word(tx.state))) + damage_word(tx));
-    say("{}  {}{}  begun {}{}\n", tx.xid.text(), tx.protocol.name, tx.protocol.cooperative ? " (cooperative)" : "",
-               local_time(tx.begun_hlc), (tx.open() ? ", " : ", took ") + base::duration_text(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
-    if (!tx.reason.empty()) say("aborted because: {}  (pain.002: {})\n", view::why_aborted(tx), view::iso_text(tx));
+    say("{}  {}{}  started {}{}\n", tx.xid.text(), tx.protocol.name, tx.protocol.cooperative ? " (cooperative)" : "",
+               local_time(tx.begun_hlc), (tx.open() ? ", " : ", duration ") + base::duration_text(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
+    if (!tx.reason.empty()) say("abort reason: {}  (pain.002: {})\n", view::why_aborted(tx), view::iso_text(tx));
     if (const std::string cause = view::why(tx, broken); !cause.empty()) say("{}\n", cause);
     const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared; });
     if (const Proof proof = proof_of(tx); waits && proof.outcome != events::Outcome::none)
-        say("{}: what is still in doubt can be told so, which forces nothing: indoubtctl tx deliver {}\n", proof.text, tx.xid.text());
+        say("{}. To deliver the decision to the branches in doubt (forces nothing): indoubtctl tx deliver {}\n", capitalized(proof.text), tx.xid.text());
     if (!payment.remark.empty()) say("{}\n", payment.remark);
-    if (tx.look_again_ns != 0) say("look at it again: {}\n", local_time(tx.look_again_ns));
-    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.informed_hlc == 0 ? ", or tx release" : "");
+    if (tx.look_again_ns != 0) say("reminder: {}\n", local_time(tx.look_again_ns));
+    if (tx.to_tell()) say("reminder: inform the customer of the result, then run indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.informed_hlc == 0 ? ", or tx release" : "");
     const auto line = [](std::string_view name, const std::string& value) {
         if (!value.empty()) say("  {:<22} {}\n", name, value);
     };
     for (const events::ReferenceKind& kind : events::reference_kinds) line(kind.title, payment.refs.*kind.text);
     line("key", payment.idempotency_key);
-    line("made by", payment.by);
+    line("submitted by", payment.by);
     if (payment.expires_at_ns != 0) line("expires", local_time(payment.expires_at_ns));
 }
 
 // Who has done what about it, and why: orders, notes, claims.
 void print_orders(client::OperatorClient& client, const base::Xid& xid) {
-    Table table({{"WHEN"}, {"WHO"}, {"DID"}, {"AT"}, {"WHY", Align::left, 90}, {"CASE"}});
+    Table table({{"TIME"}, {"USER"}, {"ACTION"}, {"NODE"}, {"REASON", Align::left, 90}, {"TICKET"}});
     const auto events = client.timeline(xid);
     if (!events) return;
     for (const auto& event : *events)
@@ -167,7 +167,7 @@ void show_payment(Context& context, client::OperatorClient& client, const Paymen
         say("\n");
         legs.print();
     }
-    Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"WHY", Align::left, 90}});
+    Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"REASON", Align::left, 90}});
     for (const auto& branch : tx.branches) {
         branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
                       std::string(events::word(branch.vote)),
@@ -235,12 +235,14 @@ void timeline(Context& context, client::OperatorClient& client, const PaymentOpt
 }
 
 void order(Context& context, const PaymentOptions& options, client::Action action) {
-    if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("name one payment, or with --filter many; not both"));
+    if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("give either a payment or --filter, not both"));
     const auto look_again = options.due.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : view::read_due(options.due, now_ns(), view::local_zone);
     if (!look_again) return context.fail(base::invalid_argument("--due: " + look_again.error().message));
     if (!options.filter.empty()) return order_many(context, action, {options.filter, options.reason, options.ticket, options.key, options.yes, *look_again, options.informed_words});
-    if (options.reference.empty()) return context.fail(base::invalid_argument("name the payment: by its XID, whole or short (7f3a..91c2), or by a reference; or many with --filter"));
-    if (action == client::Action::refuse && options.branch.empty()) return context.fail(base::invalid_argument("name the participant that is to refuse, with --branch"));
+    if (options.reference.empty()) return context.fail(base::invalid_argument("no payment given; use its XID, full or short "
+                                                                              "(7f3a..91c2), or a reference, or select several with "
+                                                                              "--filter"));
+    if (action == client::Action::refuse && options.branch.empty()) return context.fail(base::invalid_argument("--branch is required: the participant that is to vote NO"));
     auto* client = context.client();
     if (!client) return;
     const bool tells = action == client::Action::deliver || action == client::Action::retry;
@@ -291,28 +293,30 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
         return context.print(with_coverage(std::move(document), reply->coverage));
     }
     say("{}  {}{}\n", xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
-    if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": order it again when that can be reached" + (options.key.empty() ? "." : ", with another --key: this one is answered as now."));
+    if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": repeat the command when it is reachable" + (options.key.empty() ? "." : ", with a new --key; the same key returns the same result."));
     if (consequence) say("{}\n", Lines{consequence->text()});
     context.message(missing_coverage(reply->coverage));
 }
 
 CLI::App* on_payment(CLI::App* tx, const std::shared_ptr<PaymentOptions>& options, const char* name, const char* help) {
     auto* command = tx->add_subcommand(name, help);
-    command->add_option("payment", options->reference, "its XID (whole or as listed), key or reference; an action that moves money needs the whole of it")
+    command->add_option("payment", options->reference, "the payment's XID (full or short), key or reference; actions that move money do "
+                                                       "not accept a partial reference")
         ->required()
         ->type_name("XID");
     return command;
 }
 
 void add_due(CLI::App* command, const std::shared_ptr<PaymentOptions>& options) {
-    command->add_option("--due", options->due, "look at it again then, whoever has it: 14:00, '10 min', 'tomorrow 9:00', 2026-12-22T09:00, or none")->type_name("TIME");
+    command->add_option("--due", options->due, "set a reminder: 14:00, '10 min', 'tomorrow 9:00' or 2026-12-22T09:00; none clears it")->type_name("TIME");
 }
 
 // One payment, or with --filter many.
 void or_many(CLI::App* command, const std::shared_ptr<PaymentOptions>& options) {
     command->get_option("payment")->required(false);
-    auto* filter = command->add_option("--filter", options->filter, "in place of one payment, all that fit: they are shown first")->type_name("EXPR");
-    command->add_flag("--yes", options->yes, "with --filter: order it without being asked")->needs(filter);
+    auto* filter = command->add_option("--filter", options->filter, "act on all matching payments instead of one; a preview is shown "
+                                                                    "first")->type_name("EXPR");
+    command->add_flag("--yes", options->yes, "with --filter, do not ask for confirmation")->needs(filter);
 }
 
 void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options, const char* name, const char* help,
@@ -321,10 +325,11 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     const bool answers = action == events::OrderKind::approve_request || action == events::OrderKind::decline_request;
     const bool many = action != client::Action::forget && !answers;
     auto* where = branch ? command->add_option("--branch", options->branch, "the participant")->required(!many)->type_name("NODE") : nullptr;
-    command->add_option("--reason", options->reason, "why; it is recorded")->type_name("TEXT");
-    command->add_option("--ticket", options->ticket, "the case it belongs to");
-    command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
-    if (answers) command->add_option("--requested-at", options->asked_at, "answer only the request made at this time (asked_at in `tx show --json`)")->type_name("TIME");
+    command->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
+    command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
+    if (answers) command->add_option("--requested-at", options->asked_at, "apply only to the approval request made at this time "
+                                                                          "(asked_at in `tx show --json`)")->type_name("TIME");
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
     if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
@@ -333,17 +338,18 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
 
 void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
     auto* command =
-        on_payment(tx, options, "resolve", "force an outcome at one branch without its coordinator: cannot be undone, only compensated. "
-                                  "Above a set amount it only asks for a second person's approval (exit code 1)");
-    auto* commit = command->add_flag("--commit", options->commit, "post the branch");
-    auto* rollback = command->add_flag("--rollback", options->rollback, "release the branch");
+        on_payment(tx, options, "resolve", "force an outcome at one branch, without its coordinator. It cannot be undone, only "
+                                           "compensated. Above the approval threshold, this only creates an approval request (exit code "
+                                           "1)");
+    auto* commit = command->add_flag("--commit", options->commit, "commit the branch");
+    auto* rollback = command->add_flag("--rollback", options->rollback, "roll back the branch");
     commit->excludes(rollback);
-    command->add_option("--branch", options->branch, "the participant where it happens")->required()->type_name("NODE");
-    command->add_option("--reason", options->reason, "why; it is recorded with your name")->required()->type_name("TEXT");
-    command->add_option("--ticket", options->ticket, "the case it belongs to");
-    command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
+    command->add_option("--branch", options->branch, "the participant whose branch to force")->required()->type_name("NODE");
+    command->add_option("--reason", options->reason, "the reason to record in the audit log")->required()->type_name("TEXT");
+    command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
+    command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
     command->callback([&context, options] {
-        if (!options->commit && !options->rollback) return context.fail(base::invalid_argument("say which way: --commit or --rollback"));
+        if (!options->commit && !options->rollback) return context.fail(base::invalid_argument("--commit or --rollback is required"));
         order(context, *options, options->commit ? client::Action::force_commit : client::Action::force_rollback);
     });
 }
@@ -351,46 +357,47 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
 }  // namespace
 
 void add_transaction_commands(CLI::App& app, Context& context) {
-    auto* tx = add_group(app, "tx", "payments: list, show, timeline, and what an operator may do about them");
+    auto* tx = add_group(app, "tx", "inspect and resolve payments");
     auto options = std::make_shared<PaymentOptions>();
 
-    auto* all = tx->add_subcommand("list", "payments, newest first");
-    all->add_option("--filter", options->filter, "for example: is:stuck age>30s node:B")->type_name("EXPR");
-    all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 1'000'000'000));
-    all->add_option("--at", options->at, "as they stood then: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
-    all->add_flag("--csv", options->csv, "for spreadsheets, with whole ids; all that match, unless --limit is given")->excludes(all->get_option("--at"));
+    auto* all = tx->add_subcommand("list", "list payments, newest first");
+    all->add_option("--filter", options->filter, "a filter such as 'is:stuck age>30s node:B'")->type_name("EXPR");
+    all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000'000));
+    all->add_option("--at", options->at, "show the state at this time: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
+    all->add_flag("--csv", options->csv, "print CSV with full ids; exports all matches unless --limit is given")->excludes(all->get_option("--at"));
     all->callback([&context, options, all] {
         if (options->csv && all->count("--limit") == 0) options->limit = 0;
         list(context, *options);
     });
 
-    on_payment(tx, options, "show", "one payment: references, legs, branches, who waits for what")->callback([&context, options] {
+    on_payment(tx, options, "show", "show one payment: its references, legs and branches, and what it is waiting for")->callback([&context, options] {
         context.connected(show_payment, *options);
     });
-    on_payment(tx, options, "timeline", "every event of one payment, in causal order, a column per node")->callback([&context, options] {
+    on_payment(tx, options, "timeline", "show a payment's events in causal order, with one column per node")->callback([&context, options] {
         context.connected(timeline, *options);
     });
-    on_payment(tx, options, "advise", "what is safe to do about a payment, why, and on what that rests")->callback([&context, options] {
+    on_payment(tx, options, "advise", "show which action is safe for a payment, with the reason and the evidence")->callback([&context, options] {
         auto* client = context.client();
         if (!client) return;
         auto xid = find_payment(context, *client, options->reference, For::advising);
         if (context.take(xid)) advise(context, *xid);
     });
 
-    add_order(tx, context, options, "abort", "abort at the coordinator: safe, and refused once it has decided", client::Action::abort,
+    add_order(tx, context, options, "abort", "abort a payment at its coordinator; always safe, and rejected after the decision", client::Action::abort,
               false);
     add_resolve(tx, context, options);
-    add_order(tx, context, options, "approve", "carry out the forced outcome that somebody else has asked for", events::OrderKind::approve_request, false);
-    add_order(tx, context, options, "decline", "do not carry it out, and say why; or withdraw what you have asked for yourself", events::OrderKind::decline_request, false);
-    add_order(tx, context, options, "forget", "drop a finished branch that an operator had forced; one that contradicts the decision needs --reason", client::Action::forget, true);
+    add_order(tx, context, options, "approve", "approve and carry out a forced outcome that another user requested", events::OrderKind::approve_request, false);
+    add_order(tx, context, options, "decline", "decline an approval request, or withdraw your own", events::OrderKind::decline_request, false);
+    add_order(tx, context, options, "forget", "forget a finished branch with a forced outcome; requires --reason if the outcome "
+                                              "contradicts the decision", client::Action::forget, true);
     add_compensate(tx, context);
-    add_order(tx, context, options, "retry", "ask the coordinator again, or send its decision again", client::Action::retry, false);
-    add_order(tx, context, options, "refuse", "have a branch that has not voted force its refusal", client::Action::refuse, true);
-    auto* note = on_payment(tx, options, "note", "write a remark on a payment into the log, under your name; nothing else happens");
-    note->add_option("words", options->reason, "the remark")->type_name("TEXT");
+    add_order(tx, context, options, "retry", "query the coordinator again, or resend its decision", client::Action::retry, false);
+    add_order(tx, context, options, "refuse", "make a branch that has not voted yet log a NO vote", client::Action::refuse, true);
+    auto* note = on_payment(tx, options, "note", "add a note to a payment; the payment itself is not changed");
+    note->add_option("words", options->reason, "the text of the note")->type_name("TEXT");
     note->add_flag("--customer-informed", options->informed, "record that the customer was informed; the note defaults to the wording from `tx advise`");
-    note->add_option("--ticket", options->ticket, "the case it belongs to");
-    note->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
+    note->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
+    note->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
     note->callback([&context, options] {
         if (!options->filter.empty() && options->reason.empty()) std::swap(options->reason, options->reference);  // the only word is the remark
         if (options->informed && (!options->reason.empty() || !options->reference.empty())) {
@@ -399,14 +406,14 @@ void add_transaction_commands(CLI::App& app, Context& context) {
             options->informed_words = *informed;
             options->reason.clear();
         }
-        if (options->reason.empty() && options->informed_words.empty() && options->due.empty()) return context.fail(base::invalid_argument("a note needs words behind the payment, or behind --filter EXPR"));
+        if (options->reason.empty() && options->informed_words.empty() && options->due.empty()) return context.fail(base::invalid_argument("the note has no text; give it after the payment, or after --filter EXPR"));
         order(context, *options, client::Action::note);
     });
     or_many(note, options);
     add_due(note, options);
-    add_order(tx, context, options, "claim", "say that you work on a payment, also to take it over from somebody; nothing else happens", client::Action::claim, false);
-    add_order(tx, context, options, "release", "say that you no longer work on a payment that you have claimed", events::OrderKind::release_claim, false);
-    add_order(tx, context, options, "deliver", "pass a decision that is proved on to the branches that lack it", client::Action::deliver,
+    add_order(tx, context, options, "claim", "claim a payment to show that you are working on it, or take it over from another user", client::Action::claim, false);
+    add_order(tx, context, options, "release", "release your claim on a payment", events::OrderKind::release_claim, false);
+    add_order(tx, context, options, "deliver", "deliver a proven decision to the branches that have not received it", client::Action::deliver,
               false);
 }
 

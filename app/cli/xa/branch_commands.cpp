@@ -87,7 +87,7 @@ std::optional<AllPrepared> all_prepared(Context& context, const BranchOptions& o
             continue;
         }
         all.decisions.push_back(databases::Decisions::unreadable(directory));
-        context.message(read.error().message + ". `indoubtctl database decisions --forget " + directory + "` ends this message");
+        context.message(read.error().message + ". `indoubtctl database decisions --forget " + directory + "` silences this warning");
     }
     all.servers = std::move(*servers);
     all.transactions = databases::together(all.servers);
@@ -95,16 +95,16 @@ std::optional<AllPrepared> all_prepared(Context& context, const BranchOptions& o
     for (const auto& one : all.servers) {
         if (!is_checked(one, all.servers)) all.unchecked.push_back(one.attached.name);
         if (!one.look)
-            context.message("not everything is known: " + one.attached.name + " does not answer: " + one.look.error().message);
+            context.message("the result is incomplete: " + one.attached.name + " is unreachable: " + one.look.error().message);
         else if (one.look->replica)
-            context.message(one.attached.name + " is a replica: what is prepared is listed and settled at its primary");
+            context.message(one.attached.name + " is a replica; prepared transactions are listed and resolved at its primary");
     }
     return all;
 }
 
 std::string whose(const databases::Maker& maker) {
     const std::string name(databases::name(maker.manager));
-    if (name.empty()) return "not known";
+    if (name.empty()) return "unknown";
     return maker.instance.empty() ? name : name + ", " + maker.instance;
 }
 
@@ -179,9 +179,9 @@ Json transaction_json(const Global& global, const AllPrepared& all, bool whole) 
 
 void show_prepared(const AllPrepared& all, bool none, const std::string& filter) {
     if (all.transactions.empty() && !all.unchecked.empty()) return;
-    if (none) return say("Nothing is prepared at {}.\n", counted(all.servers.size(), "server"));
-    if (all.transactions.empty()) return say("Nothing that is prepared fits {}.\n", filter);
-    Table table({{"ID"}, {"MANAGER", Align::left, 44}, {"AGE", Align::right}, {"PREPARED AT", Align::left, 40}, {"WHAT TO DO"}});
+    if (none) return say("No prepared transactions at {}.\n", counted(all.servers.size(), "server"));
+    if (all.transactions.empty()) return say("No prepared transaction matches {}.\n", filter);
+    Table table({{"ID"}, {"MANAGER", Align::left, 44}, {"AGE", Align::right}, {"PREPARED AT", Align::left, 40}, {"ADVICE"}});
     const std::int64_t now = now_ns();
     for (const Global& global : all.transactions) {
         std::vector<std::string> places;
@@ -189,15 +189,15 @@ void show_prepared(const AllPrepared& all, bool none, const std::string& filter)
             if (places.empty() || places.back() != place.server) places.push_back(place.server);
         const Judgement judgement = judged(global, all);
         table.row({global.id, whose(global.maker()),
-                   global.since_ms == 0 ? "not known" : base::duration_text(now - global.since_ms * 1'000'000), join(places, ", "),
+                   global.since_ms == 0 ? "unknown" : base::duration_text(now - global.since_ms * 1'000'000), join(places, ", "),
                    advice(judgement)});
     }
     table.print();
-    say("\n`indoubtctl branches show ID` explains one of them.\n");
+    say("\nFor details: indoubtctl branches show ID\n");
 }
 
 void say_unchecked(const AllPrepared& all) {
-    if (!all.unchecked.empty()) say("Incomplete: it is not known what is prepared at {}.\n", join(all.unchecked, ", "));
+    if (!all.unchecked.empty()) say("Incomplete: the prepared transactions at {} are unknown.\n", join(all.unchecked, ", "));
 }
 
 void list_branches(Context& context, const BranchOptions& options) {
@@ -222,17 +222,18 @@ void show_place(const databases::Place& place, const databases::Surveyed& at, co
     const auto& branch = place.branch;
     say("\n{}  {} {}{}\n", place.server, databases::name(place.engine), at.server->about().version,
         branch.database.empty() ? std::string() : ", database " + branch.database + ", owner " + branch.owner);
-    if (branch.horizon_age > 0) say("  VACUUM keeps the dead rows of {} that began since\n", counted(branch.horizon_age, "transaction"));
+    if (branch.horizon_age > 0)
+        say("  VACUUM cannot remove the dead rows of {} started since then\n", counted(branch.horizon_age, "transaction"));
     const auto held = at.server->held(branch);
     if (!held)
-        say("  what it has locked cannot be told: {}\n", held.error().message);
+        say("  cannot read its locks: {}\n", held.error().message);
     else {
         for (const auto& table : held->tables)
             say("  locked: {}{}\n", table.name, table.rows ? ", " + counted(*table.rows, "row") : std::string());
         for (const auto& waiter : held->waiters)
-            say("  session {} of {} waits for it, {}: {}\n", waiter.session, waiter.user,
-                waiter.waits_ms ? base::duration_text(*waiter.waits_ms * 1'000'000) : "not known for how long", waiter.query);
-        if (held->waiters.empty()) say("  {}\n", held->known ? "nobody waits for it" : "who waits for it is not known");
+            say("  blocks session {} of {} for {}: {}\n", waiter.session, waiter.user,
+                waiter.waits_ms ? base::duration_text(*waiter.waits_ms * 1'000'000) : "an unknown time", waiter.query);
+        if (held->waiters.empty()) say("  {}\n", held->known ? "no session is waiting for it" : "waiting sessions are unknown");
         for (const auto& session : held->connected) say("  still connected: {}\n", databases::session_text(session));
         for (const auto& missing : held->missing) say("  ({})\n", missing);
     }
@@ -252,12 +253,12 @@ base::Result<const Global*> find(Context& context, const AllPrepared& all, const
     };
     const auto count = std::ranges::count_if(all.transactions, fits);
     if (count == 1) return &*std::ranges::find_if(all.transactions, fits);
-    if (count > 1) return base::invalid_argument("several transactions have an id that begins with " + typed + "; write more of it");
+    if (count > 1) return base::invalid_argument("several transaction ids begin with " + typed + "; give more digits");
     if (!all.unchecked.empty())
         return base::failed_precondition(typed + " was not found, but it may be prepared at " + join(all.unchecked, ", "));
     const bool known = std::ranges::any_of(ended_apart(context), [&](const EndedApart& one) { return one.id == id || one.name == id; });
-    return base::not_found("nothing that is prepared has the id " + typed +
-                           (known ? ": it has ended, and not everywhere alike. `indoubtctl branches list` tells where" : ""));
+    return base::not_found("no prepared transaction has the id " + typed +
+                           (known ? ": it finished with a mixed outcome; see `indoubtctl branches list`" : ""));
 }
 
 void show_branch(Context& context, const BranchOptions& options) {
@@ -276,14 +277,15 @@ void show_branch(Context& context, const BranchOptions& options) {
 
     const Judgement judgement = judged(*found, *all);
     const auto kept = databases::keeping(found->maker());
-    say("Transaction {}  {}\n  its manager's name for it: {}\n", found->id, whose(found->maker()), found->maker().global);
+    say("Transaction {}  {}\n  global id: {}\n", found->id, whose(found->maker()), found->maker().global);
     if (found->since_ms != 0)
         say("  since {}, {} ago\n", local_time(found->since_ms * 1'000'000), base::duration_text(now_ns() - found->since_ms * 1'000'000));
-    say("\nWhat to do: {}\n  {}\n", advice(judgement), judgement.why);
+    say("\nAdvice: {}\n  {}\n", advice(judgement), judgement.why);
     if (judgement.sure != Judgement::Sure::leave_alone) {
         say("  The decision is kept {}; {}.\n", kept.where, kept.absent);
-        if (!kept.by_itself.empty()) say("  The manager may settle it without you: {}.\n", kept.by_itself);
-        say("  Nobody here knows whether that manager still runs. Make sure that it is stopped, or has given up this transaction.\n");
+        if (!kept.by_itself.empty()) say("  The transaction manager may resolve it automatically: {}.\n", kept.by_itself);
+        say("  Indoubt cannot tell whether the transaction manager is still running. Make sure that it is stopped or has abandoned this "
+            "transaction.\n");
     }
     for (const auto& place : found->places) show_place(place, server_of(*all, place), judgement);
     if (!complete) say_unchecked(*all);
@@ -307,7 +309,8 @@ base::Result<view::TransactionPtr> named_there(client::OperatorClient& client, c
                     return transaction;
         }
     }
-    return base::unavailable("the program that stands for your databases does not list it: it waits 5 seconds for its manager. Try again");
+    return base::unavailable(
+        "the service does not list this transaction yet: it allows the transaction manager 5 seconds to finish. Try again");
 }
 
 // The service checks the servers that it watches. This covers those that it does not: they were attached later or to another environment.
@@ -316,7 +319,7 @@ base::Result<> covers_all_servers(const view::Transaction& transaction, const Gl
     for (const auto& one : all.servers)
         if (!one.look && !found.maker().alone && one.attached.environment == environment)
             return base::failed_precondition("no branch was resolved: " + one.attached.name +
-                                             " does not answer and may hold one. Use --server to resolve a single server regardless");
+                                             " is unreachable and may hold one. Use --server to resolve a single server regardless");
     for (const auto& place : found.places)
         if (const auto* branch = transaction.branch(base::NodeId::of(place.server)); !branch || !branch->in_doubt())
             return base::failed_precondition("no branch was resolved: the service does not list the branch at " + place.server +
@@ -334,7 +337,7 @@ bool is_still_prepared(const databases::Place& place, const AllPrepared& all) {
 
 // By the program that stands for the servers: it writes down who settles what and why, and reads back what came of it.
 void resolve_branch(Context& context, const BranchOptions& options) {
-    if (!options.commit && !options.rollback) return context.fail(base::invalid_argument("say which way: --commit or --rollback"));
+    if (!options.commit && !options.rollback) return context.fail(base::invalid_argument("--commit or --rollback is required"));
     const auto all = all_prepared(context, options);
     if (!all) return;
     const auto meant = find(context, *all, options.id);
@@ -346,7 +349,7 @@ void resolve_branch(Context& context, const BranchOptions& options) {
     if (info && !view::has_databases(info->shape))
         return context.fail(base::failed_precondition(
             "the cluster " + info->shape.name +
-            " has no databases. Start `indoubt --databases` or `indoubtd --databases`, and name it with --connect"));
+            " has no databases. Start `indoubt --databases` or `indoubtd --databases`, and select it with --connect"));
     auto named = named_there(*client, *found);
     if (!context.take(named)) return;
     const view::Transaction& transaction = **named;
@@ -378,41 +381,43 @@ void resolve_branch(Context& context, const BranchOptions& options) {
         say("{}  {}\n", found->id, reply->text);
     else
         say("{}  done: {} at {}\n", found->id, options.commit ? "COMMIT" : "ROLLBACK", join(resolved, ", "));
-    if (!left.empty()) context.message("Not resolved at " + join(left, ", ") + ". Repeat the command for what is left.");
+    if (!left.empty()) context.message("Not resolved at " + join(left, ", ") + ". Repeat the command for the remaining branches.");
 }
 
 }  // namespace
 
 void add_branch_commands(CLI::App& app, Context& context) {
-    constexpr const char* named_by = "as `branches list` has it, the name that a server lists, or the xid that the console shows";
-    auto* group = add_group(app, "branches", "transactions that are prepared at your databases: whose they are and what to do with them");
+    constexpr const char* named_by = "the id from `branches list`, the id listed by a server, or the XID shown in the console";
+    auto* group = add_group(app, "branches", "inspect and resolve the prepared transactions in your databases");
     auto options = std::make_shared<BranchOptions>();
     const auto decisions = [&](CLI::App* command) {
         command
             ->add_option("--decisions", options->decisions,
-                         "a directory with Narayana's object store or Atomikos' tmlog*.log; may be given several times")
+                         "a directory with Narayana's object store or Atomikos' tmlog*.log; may be repeated")
             ->type_name("DIR")
             ->allow_extra_args(false);
     };
-    auto* list = group->add_subcommand("list", "all of them, over all attached servers");
+    auto* list = group->add_subcommand("list", "list the prepared transactions on all attached servers");
     decisions(list);
-    list->add_option("--filter", options->filter,
-                     "as of any list, for example: manager:narayana age>1h server:orders database:shop owner:app")
+    list->add_option("--filter", options->filter, "a filter such as 'manager:narayana age>1h server:orders database:shop owner:app'")
         ->type_name("EXPR");
     list->callback([&context, options] { list_branches(context, *options); });
-    auto* show = group->add_subcommand("show", "one of them: its decision, its locks, who waits, and the command for each server");
+    auto* show =
+        group->add_subcommand("show", "show one transaction: its decision, locks, blocked sessions, and the command for each server");
     show->add_option("id", options->id, named_by)->required()->type_name("ID");
     decisions(show);
     show->callback([&context, options] { show_branch(context, *options); });
 
-    auto* resolve = group->add_subcommand("resolve", "settle one of them at every server, and read back what came of it");
+    auto* resolve = group->add_subcommand("resolve", "commit or roll back one transaction on all servers, and verify the result");
     resolve->add_option("id", options->id, named_by)->required()->type_name("ID");
-    auto* commit = resolve->add_flag("--commit", options->commit, "its changes stand");
-    resolve->add_flag("--rollback", options->rollback, "its changes go")->excludes(commit);
-    resolve->add_option("--server", options->server, "only there; the others are told with `tx deliver`")->type_name("NAME");
-    resolve->add_option("--reason", options->reason, "how you know; it is recorded with your name")->required()->type_name("TEXT");
-    resolve->add_option("--ticket", options->ticket, "the case it belongs to")->type_name("TEXT");
-    resolve->footer("It needs `indoubt --databases` or `indoubtd --databases`, which keeps who settled what and why.");
+    auto* commit = resolve->add_flag("--commit", options->commit, "commit the transaction");
+    resolve->add_flag("--rollback", options->rollback, "roll back the transaction")->excludes(commit);
+    resolve->add_option("--server", options->server, "resolve it only on this server; use `tx deliver` for the others")->type_name("NAME");
+    resolve->add_option("--reason", options->reason, "the evidence for this outcome, to record in the audit log")
+        ->required()
+        ->type_name("TEXT");
+    resolve->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");
+    resolve->footer("Requires a running `indoubt --databases` or `indoubtd --databases`, which records the action in the audit log.");
     resolve->callback([&context, options] { resolve_branch(context, *options); });
 }
 

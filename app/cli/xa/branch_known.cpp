@@ -97,8 +97,10 @@ Json apart_json(const EndedApart& one) {
 }
 
 void say_apart(const EndedApart& one) {
-    say("\nEnded both ways: {}  {}\n  The decision is {}, and {} {}. No server takes that back: put the data right there by hand.\n"
-        "  `indoubtctl tx advise {}` tells how to take it off this list then.\n",
+    say("\n"
+        "Mixed outcome: {}  {}\n"
+        "  The decision is {}, but {} {}. The server cannot undo this; correct the data there manually.\n"
+        "  Then see `indoubtctl tx advise {}` to remove it from this list.\n",
         one.id, one.name, one.commits ? "COMMIT" : "ROLLBACK", join(one.against, " and "),
         std::string(one.against.size() == 1 ? "has " : "have ") + (one.commits ? "rolled back" : "committed"), one.xid.text());
 }

@@ -30,7 +30,7 @@ base::Result<std::string> uri_given(const DatabaseOptions& options) {
     if (!options.server.uri.empty()) return options.server.uri;
     if (!options.service.empty()) return databases::uri_of_service(options.service);
     if (!options.option_file.empty()) return databases::uri_of_option_file(options.option_file, options.group);
-    return base::invalid_argument("where is it? Name its URI, or --service, or --option-file");
+    return base::invalid_argument("no server address given; use a URI, --service or --option-file");
 }
 
 void add_database(Context& context, DatabaseOptions options) {
@@ -44,14 +44,14 @@ void add_database(Context& context, DatabaseOptions options) {
     // It is kept though it does not answer now: it may be down, which is when it is needed.
     const auto found = databases::try_out(options.server, before, databases::terminal_password);
     if (!found.same_as.empty())
-        return context.fail({base::ErrorCode::already_exists, "this server is attached already, as " + found.same_as +
-                                                                  ": all its databases are looked at through one of them"});
+        return context.fail({base::ErrorCode::already_exists,
+                             "this server is already attached as " + found.same_as + "; one attachment covers all of its databases"});
     if (const auto written = attached->write(); !written) return context.fail(written.error());
     if (context.json) return context.print(server_json(found.asked));
     const auto& [server, open, look] = found.asked;
     if (!look) {
-        context.message(server.name + " does not answer: " + look.error().message);
-        return say("{} is attached all the same.\n", server.name);
+        context.message(server.name + " is unreachable: " + look.error().message);
+        return say("{} was attached anyway.\n", server.name);
     }
     for (const auto& remark : found.remarks) context.message(server.name + ": " + remark);
     say("{} is attached: {} {}{}, {} prepared. `indoubtctl branches list` shows them.\n", server.name,
@@ -66,7 +66,7 @@ void list_databases(Context& context) {
     Table table({{"NAME"}, {"SERVER"}, {"ENVIRONMENT"}, {"PREPARED", Align::right}, {"ADDRESS", Align::left, 0}});
     for (const auto& [attached, open, look] : *all) {
         if (!look) {
-            table.row({attached.name, Coloured("does not answer", "1;31"), attached.environment, "?", attached.uri});
+            table.row({attached.name, Coloured("unreachable", "1;31"), attached.environment, "?", attached.uri});
             context.message(attached.name + ": " + look.error().message);
             continue;
         }
@@ -84,7 +84,7 @@ void remove_database(Context& context, const std::string& name) {
     if (const auto removed = attached->remove(name); !removed) return context.fail(removed.error());
     if (const auto written = attached->write(); !written) return context.fail(written.error());
     if (context.json) return context.print({{"removed", name}});
-    say("{} is no longer attached. Nothing was changed at the server.\n", name);
+    say("{} is detached. Nothing was changed on the server.\n", name);
 }
 
 void read_decisions(Context& context, const std::string& directory, bool forget) {
@@ -100,7 +100,7 @@ void read_decisions(Context& context, const std::string& directory, bool forget)
     if (const auto written = attached->write(); !written) return context.fail(written.error());
     if (context.json) return context.print({{"decisions", attached->decisions()}});
     if (forget) return say("Decisions in {} are no longer read.\n", whole);
-    say("Decisions in {} are read from now on: `indoubtctl branches list` says what they mean.\n", whole);
+    say("Decisions in {} are read from now on; `indoubtctl branches list` shows the resulting advice.\n", whole);
 }
 
 void run_drill(Context& context) {
@@ -109,17 +109,19 @@ void run_drill(Context& context) {
     sigemptyset(&ends);
     for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
     ::pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-    context.message("starting two private servers; this takes a few seconds");
+    context.message("starting two temporary servers; this takes a few seconds");
     auto stuck = drill::Stuck::start();
     if (!context.take(stuck)) return;
     if (const auto listed = (*stuck)->list(); !listed) return context.fail(listed.error());
     if (context.json)
         context.print({{"databases", {(*stuck)->postgres().name, (*stuck)->mariadb().name}}, {"decisions", (*stuck)->logs().string()}});
     else
-        say("Two private servers are up, with transactions that nobody finishes. In another terminal:\n\n"
-            "  indoubtctl branches list\n"
-            "  indoubt --databases            the same in a window, where they can be settled\n\n"
-            "Ctrl+C ends the drill, and nothing of it stays.\n");
+        say("Two temporary servers are running, with abandoned transactions. In another terminal, run:\n"
+            "\n"
+            "  indoubtctl branches list       list the transactions\n"
+            "  indoubt --databases            resolve them in the console\n"
+            "\n"
+            "Press Ctrl+C to end the drill and delete the servers.\n");
     std::fflush(stdout);
     int signal = 0;
     ::sigwait(&ends, &signal);
@@ -132,8 +134,8 @@ std::optional<std::vector<databases::Surveyed>> surveyed(Context& context) {
     if (!context.take(attached)) return std::nullopt;
     if (attached->servers().empty()) {
         context.fail(
-            base::not_found("no database is attached yet. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database drill` "
-                            "starts two to practise on"));
+            base::not_found("no database is attached. Attach one with `indoubtctl database add NAME URI`, or start two practice servers "
+                            "with `indoubtctl database drill`"));
         return std::nullopt;
     }
     return databases::survey(attached->servers(), databases::terminal_password);
@@ -156,46 +158,47 @@ Json server_json(const databases::Surveyed& one) {
 }
 
 void add_database_commands(CLI::App& app, Context& context) {
-    auto* group = add_group(app, "database", "PostgreSQL and MariaDB servers of your own, whose prepared transactions you want to see");
+    auto* group = add_group(app, "database", "attach PostgreSQL and MariaDB servers to monitor their prepared transactions");
     auto options = std::make_shared<DatabaseOptions>();
 
-    auto* add = group->add_subcommand("add", "attach a server; it is only read");
-    add->add_option("name", options->server.name, "what to call it here, 1 to 8 letters, digits and '-'")->required()->type_name("NAME");
+    auto* add = group->add_subcommand("add", "attach a server; this changes nothing on the server");
+    add->add_option("name", options->server.name, "a name for the server: 1 to 8 letters, digits or '-'")->required()->type_name("NAME");
     auto* uri = add->add_option("uri", options->server.uri, "postgresql://USER@HOST/DATABASE or mariadb://USER@HOST, without a password")
                     ->type_name("URI");
-    auto* service =
-        add->add_option("--service", options->service, "a service of PostgreSQL's pg_service.conf")->type_name("NAME")->excludes(uri);
-    auto* file = add->add_option("--option-file", options->option_file, "an option file of MariaDB")
+    auto* service = add->add_option("--service", options->service, "a service name from PostgreSQL's pg_service.conf")
+                        ->type_name("NAME")
+                        ->excludes(uri);
+    auto* file = add->add_option("--option-file", options->option_file, "a MariaDB option file")
                      ->type_name("FILE")
                      ->excludes(uri)
                      ->excludes(service);
-    add->add_option("--group", options->group, "its group, beside [client]")->type_name("NAME")->needs(file);
+    add->add_option("--group", options->group, "the option group to read in addition to [client]")->type_name("NAME")->needs(file);
     add->add_option("--environment", options->server.environment, "sandbox, drill, test or production")
         ->type_name("NAME")
         ->capture_default_str();
-    add->footer("Passwords stay in the databases' own files (~/.pgpass, ~/.my.cnf), or you are asked for them at each command.");
+    add->footer("Passwords are read from the database clients' own files (~/.pgpass, ~/.my.cnf), or prompted for by each command.");
     add->callback([&context, options] { add_database(context, *options); });
 
-    group->add_subcommand("list", "the servers that are attached, and how many branches are prepared there")->callback([&context] {
+    group->add_subcommand("list", "list the attached servers and their numbers of prepared branches")->callback([&context] {
         list_databases(context);
     });
 
-    auto* remove = group->add_subcommand("remove", "forget a server; nothing changes there");
-    remove->add_option("name", options->server.name, "as `database list` has it")->required()->type_name("NAME");
+    auto* remove = group->add_subcommand("remove", "detach a server; this changes nothing on the server");
+    remove->add_option("name", options->server.name, "the name shown by `database list`")->required()->type_name("NAME");
     remove->callback([&context, options] { remove_database(context, options->server.name); });
 
-    auto* decisions =
-        group->add_subcommand("decisions", "read what transaction managers have decided: Narayana's object store, Atomikos' tmlog*.log");
+    auto* decisions = group->add_subcommand(
+        "decisions", "read decisions from a transaction manager's log: Narayana's object store or Atomikos' tmlog*.log");
     auto directory = std::make_shared<std::string>();
     auto forget = std::make_shared<bool>(false);
-    decisions->add_option("directory", *directory, "where it lies, at whatever depth")->required()->type_name("DIR");
-    decisions->add_flag("--forget", *forget, "read it no longer");
+    decisions->add_option("directory", *directory, "a directory that contains the log, at any depth")->required()->type_name("DIR");
+    decisions->add_flag("--forget", *forget, "stop reading this directory");
     decisions->callback([&context, directory, forget] { read_decisions(context, *directory, *forget); });
 
-    auto* practise = group->add_subcommand("drill", "start two private servers with stuck transactions, to practise on");
+    auto* practise = group->add_subcommand("drill", "start two temporary servers with stuck transactions, for practice");
     practise->footer(
-        "It needs the packages postgresql, mariadb-server-core and mariadb-client-core. The servers listen on this computer alone and end "
-        "with the command.");
+        "Requires the packages postgresql, mariadb-server-core and mariadb-client-core. The servers accept only local connections and stop "
+        "when the command exits.");
     practise->callback([&context] { run_drill(context); });
 }
 
