@@ -56,38 +56,46 @@ int main(int argc, char** argv) {
     int participants = 0, faults = 0;
     std::vector<std::string> accept_loss;
     bool cooperative = false, json = false, no_story = false, hidden = false;
-    CLI::App app{"The Indoubt cluster without a window: a coordinator and its participants, reached by indoubtctl and the console.", "indoubtd"};
+    CLI::App app{"Run an Indoubt cluster as a daemon: a coordinator and its participants, operated through indoubtctl or the console.", "indoubtd"};
     app.set_version_flag("--version", INDOUBT_VERSION);
-    auto* place = app.add_option("--data", data, "Directory of the cluster's databases")->capture_default_str();
-    auto* given = app.add_option("--participants", participants, "Participants, 1 to 16 (default: as in the directory, else 3)");
-    auto* spare = app.add_option("--faults", faults, "F, 0 to 2: 2F+1 managers, any F of which may fail, for a protocol that uses them (default: as in the directory, else 0)");
-    app.add_flag("--colocated", options.colocated, "The further managers live on participants' nodes (default: as in the directory)");
-    auto* chosen = app.add_option("--protocol", protocol, "Commit protocol of payments that name none (default: as in the directory, else 2pc-pa)");
-    app.add_flag("--cooperative", cooperative, "In-doubt branches may ask each other");
-    app.add_option("--listen", options.listen, "Where operators connect: unix, unix:PATH, or a loopback HOST:PORT (port 0: any free one)")->capture_default_str();
-    app.add_option("--metrics", options.metrics, "Where Prometheus may ask, with the token: a loopback HOST:PORT (port 0: any free one; default: nowhere)")->type_name("HOST:PORT");
-    app.add_option("--trace", trace, "off, sampled or all")->capture_default_str();
-    auto* environment = app.add_option("--environment", options.environment, "sandbox, drill, test or production")->capture_default_str();
+    auto* place = app.add_option("--data", data, "The data directory")->capture_default_str();
+    auto* given = app.add_option("--participants", participants, "The number of participants, 1 to 16 (default: as stored in the data "
+                                                                 "directory, or 3)");
+    auto* spare = app.add_option("--faults", faults, "The number of failures F to tolerate, 0 to 2, with 2F+1 acceptors or replicas if "
+                                                     "the protocol uses them (default: as stored in the data directory, or 0)");
+    app.add_flag("--colocated", options.colocated, "Run the additional acceptors or replicas on participant nodes (default: as stored "
+                                                   "in the data directory)");
+    auto* chosen = app.add_option("--protocol", protocol, "The default commit protocol for payments (default: as stored in the data "
+                                                          "directory, or 2pc-pa)");
+    app.add_flag("--cooperative", cooperative, "Enable cooperative termination: in-doubt branches query each other");
+    app.add_option("--listen", options.listen, "The address for clients: unix, unix:PATH or a loopback HOST:PORT (port 0 picks a free "
+                                               "port)")->capture_default_str();
+    app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by the token, on a loopback HOST:PORT (port 0 "
+                                                 "picks a free port; default: off)")->type_name("HOST:PORT");
+    app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
+    auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production")->capture_default_str();
     bool databases = false;
-    app.add_flag("--databases", databases, "Stand for the PostgreSQL and MariaDB servers of `indoubtctl database list` that belong to --environment, in place of participants");
-    auto* called = app.add_option("--name", options.name, "Shown in the console's title")->capture_default_str();
-    app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator collects votes")->capture_default_str();
-    app.add_option("--memory", options.memory_mb, "About how much the process takes at most; older payments and events are then read from disk")
+    app.add_flag("--databases", databases, "Monitor the PostgreSQL and MariaDB servers in `indoubtctl database list` that belong to "
+                                           "--environment, instead of running participants");
+    auto* called = app.add_option("--name", options.name, "The cluster name, shown in the console's title")->capture_default_str();
+    app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator waits for votes")->capture_default_str();
+    app.add_option("--memory", options.memory_mb, "The approximate memory limit; older payments and events are read from disk")
         ->type_name("MB")
         ->capture_default_str();
     app.add_option("--memory-payments", options.memory_payments)->check(CLI::Range(1, 1'000'000))->group("");  // for tests
     app.add_option("--search-days")->check(CLI::Range(0, 36'500))->group("");  // released; it has no effect
-    app.add_option("--bench-accounts", options.bench_accounts, "Further accounts at each new participant, for load");
+    app.add_option("--bench-accounts", options.bench_accounts, "The number of extra accounts to open at each new participant, for load "
+                                                               "tests");
     app.add_flag("--no-demo-accounts", no_story, "Do not open the demo accounts in a new cluster");
     app.add_flag("--no-story-accounts", no_story)->group("");  // the name in earlier releases, hidden from the help
-    auto* accepted = app.add_option("--accept-loss", accept_loss, "Nodes that go on although records of their logs are gone")->type_name("NODE");
-    app.add_option("--reason", options.accept_note.reason, "Why they do; their logs keep that")->needs(accepted);
-    app.add_flag("--hidden", hidden, "Do not enter the registry of running clusters");
-    app.add_flag("--json", json, "The ready line as JSON");
-    app.add_option("--log-level", log_level, "trace, debug, info, warn, error or off")
+    auto* accepted = app.add_option("--accept-loss", accept_loss, "Start these nodes although some of their log records are lost")->type_name("NODE");
+    app.add_option("--reason", options.accept_note.reason, "The reason for accepting the loss, recorded in the nodes' logs")->needs(accepted);
+    app.add_flag("--hidden", hidden, "Do not add this cluster to the registry of running clusters");
+    app.add_flag("--json", json, "Print the ready line as JSON");
+    app.add_option("--log-level", log_level, "The log level")
         ->capture_default_str()
         ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}));
-    app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string("indoubtd: ") + error.what() + "\nRun `indoubtd --help` for what there is.\n"; });
+    app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string("indoubtd: ") + error.what() + "\nRun `indoubtd --help` for usage.\n"; });
     try {
         app.parse(argc, argv);
     } catch (const CLI::Success& success) {
