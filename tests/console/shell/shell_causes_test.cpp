@@ -106,6 +106,7 @@ class ShellCausesTest : public QObject {
             console.go(1);
             const QString key = console::feed::keyOf(cause);
             QPushButton* button = nullptr;
+            if (auto* row = console.find<QAbstractButton>(QStringLiteral("causeRow.") + key)) QTest::mouseClick(row, Qt::LeftButton);
             QTRY_VERIFY((button = console.find<QPushButton>(QStringLiteral("together.") + key)));
             if (&cause == &causes.front()) {
                 console.shoot(QStringLiteral("watch-causes"));

@@ -63,7 +63,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     auto* outer = theme::tight<QVBoxLayout>(this);
     m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString()}, m_alert);
     m_pages->setObjectName(QStringLiteral("watchPages"));
-    m_pages->setAccessibleName(tr("Page of Watch"));
+    m_pages->setAccessibleName(tr("Watch page"));
     m_alert->addRight(m_pages);
     outer->addWidget(m_alert);
     m_stack = new QStackedWidget(this);
@@ -90,6 +90,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
         activate();
     });
 
+    connect(m_causes, &CausesPane::neededHeightChanged, this, &WatchPlace::fitCauses);
     connect(m_causes, &CausesPane::filterWanted, m_payments, &PaymentsPane::setFilter);
     connect(m_payments, &PaymentsPane::tearOffRequested, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
     connect(context.feed, &feed::Feed::secondPassed, this, &WatchPlace::showAlert);
@@ -122,8 +123,8 @@ void WatchPlace::addRules() {
         this->context().navigator->open(id());
         openPage(Rules);
     };
-    feed::Command rules{QStringLiteral("watch.rules"), tr("Alert rules, and where alerts go"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openRules, {}};
-    feed::Command added{QStringLiteral("rule.new"), tr("New rule: tell me when something is too much"), tr("Watch, Rules"), {}, theme::Glyph::Bell,
+    feed::Command rules{QStringLiteral("watch.rules"), tr("Alert rules and notification channels"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openRules, {}};
+    feed::Command added{QStringLiteral("rule.new"), tr("New alert rule"), tr("Watch, Rules"), {}, theme::Glyph::Bell,
                         [this, openRules] {
                             openRules();
                             m_rules->writeNew();
@@ -186,14 +187,14 @@ void WatchPlace::showAlert() {
         return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(summary) : summary);
     }
     const auto count = alerted->payments.size();
-    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waits"), tr("%1 payments wait"));
+    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waiting"), tr("%1 payments waiting"));
     using Kind = view::Cause::Kind;
     QString told = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic ? words.size : alerted->held_minor.empty() ? wait : tr("%1, %2 on hold").arg(wait, feed::amountsText(alerted->held_minor));
     if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
     if (!words.due.isEmpty()) told = feed::listed({told, words.due});
     told = feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
-    if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are turned away.") + u' ' + told;
+    if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are rejected.") + u' ' + told;
     if (open.size() > 1) {
         // One line for all: the next one is at least named, or a damage case hides that everything stands.
         const auto& next = open[1];
@@ -203,7 +204,7 @@ void WatchPlace::showAlert() {
     }
     const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
     const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
-    m_alert->setText(strong, told, count == 0 ? tr("raised %1").arg(raised) : tr("one alert for %1, raised %2").arg(feed::counted(count, tr("1 payment"), tr("%1 payments")), raised),
+    m_alert->setText(strong, told, count == 0 ? tr("since %1").arg(raised) : tr("%1 affected, since %2").arg(feed::counted(count, tr("1 payment"), tr("%1 payments")), raised),
                      words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
 }
 
@@ -218,7 +219,7 @@ void WatchPlace::showCalm(int quiet) {
     const bool unread = context().session->databases() && !feed().notKnown().isEmpty();
     if (feed().reading() || unread) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
-    QString words = quiet == 0 ? tr("No alert.") : quiet == 1 ? tr("No new alert. 1 that you acknowledged still stands.") : tr("No new alert. %1 that you acknowledged still stand.").arg(quiet);
+    QString words = quiet == 0 ? tr("No alerts.") : quiet == 1 ? tr("No new alerts. 1 acknowledged alert is still active.") : tr("No new alerts. %1 acknowledged alerts are still active.").arg(quiet);
     if (feed().isPast()) {
         words = tr("Now: %1").arg(words);
         const std::int64_t then = feed().nowHlc();
@@ -238,7 +239,14 @@ void WatchPlace::resizeEvent(QResizeEvent* event) {
     const bool charts = width >= charts_from;
     m_flow->setVisible(charts);
     m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1240 ? causes_width : causes_width_small);
+    fitCauses();
     m_flow->parentWidget()->layout()->activate();  // now: the next turn of the event loop comes after the picture
+}
+
+// In an incident, the upper panes grow to show every cause, but leave room for the payments.
+void WatchPlace::fitCauses() {
+    constexpr int max_percent = 55;
+    m_causes->parentWidget()->setMinimumHeight(std::max(top_least, std::min(m_causes->neededHeight(), height() * max_percent / 100)));
 }
 
 void WatchPlace::activate() {

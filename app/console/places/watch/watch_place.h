@@ -54,6 +54,7 @@ class WatchPlace : public feed::Place {
     void showCalm(int quiet);
     std::vector<view::Cause>::iterator shownFirst(std::vector<view::Cause>& open) const;
     void showPages();
+    void fitCauses();
     void addRules();
     widgets::AlertBar* m_alert;
     widgets::SegmentedControl* m_pages;

@@ -7,6 +7,8 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QtTest>
+#include <algorithm>
+#include <utility>
 
 #include "console/places/timeline/timeline_scenes.h"
 #include "feed/filter/cause_filter.h"
@@ -127,13 +129,13 @@ class WatchCausesTest : public QObject {
         s.wait_ns(4 * second);
         s.commit(s.xid(9), s.payment("INV-9"));
         goOn();
-        QTRY_VERIFY2(texts().contains(QStringLiteral("whole since")), qPrintable(texts()));
+        QTRY_VERIFY2(texts().contains(QStringLiteral("restored at")), qPrintable(texts()));
         s.decide_abort(s.xid(1), payment, events::Refusal::timeout, "no vote from B within 10000 ms");
         for (const auto node : {s.A, s.B, s.C}) s.take_abort(s.xid(1), payment, node, s.send_decision(s.xid(1), node, MessageKind::abort));
         s.wait_ns(second);
         goOn();
         QTRY_COMPARE(watch.pane->causes(), 0);
-        QVERIFY2(texts().contains(QStringLiteral("cut since")) && texts().contains(until), qPrintable(until + u'\n' + texts()));
+        QVERIFY2(texts().contains(QStringLiteral("cut from")) && texts().contains(until), qPrintable(until + u'\n' + texts()));
     }
 
     // In the design's window; when it is first due stands on the last line.
@@ -146,41 +148,51 @@ class WatchCausesTest : public QObject {
         }
     }
 
-    // In the design's window the second cause was out of sight, and nothing but a number spoke of it.
-    void a_cause_that_is_out_of_sight_is_named_and_one_click_away() {
+    void every_cause_of_an_incident_is_visible_without_scrolling() {
         Script s = longCause();
         s.crash(s.C);
+        s.note(EventKind::fault_on, s.A, {}, rule("cut T and A"));
+        events::Note other = rule("cut T and B");
+        other.count = 8;
+        s.note(EventKind::fault_on, s.B, {}, other);
         s.wait_ns(3 * second);
-        const Open watch(s);
-        QTRY_COMPARE(watch.pane->causes(), 2);
-        const auto inSight = [&](const char* cause) {
-            const auto* scroll = watch.pane->findChild<QScrollArea*>();
-            for (const auto* card : watch.pane->findChildren<widgets::CauseCard*>())
-                if (card->objectName().contains(QLatin1String(cause))) {
-                    const int top = card->mapTo(scroll, QPoint()).y();
-                    return top >= 0 && top + 30 <= scroll->height();
-                }
-            return false;
+        Open watch(s, {1208, 648});  // a window of 1280 x 720
+        QTRY_COMPARE(watch.pane->causes(), 4);
+        const auto visiblePart = [&](const QString& key) -> QWidget* {
+            for (const char* prefix : {"cause.", "causeRow."})
+                if (auto* part = watch.pane->findChild<QWidget*>(QLatin1String(prefix) + key); part->isVisible())
+                    return part->visibleRegion().boundingRect() == part->rect() ? part : nullptr;
+            return nullptr;
         };
-        auto* others = watch.pane->findChild<widgets::CountRow*>(QStringLiteral("causesOutOfSight"));
-        QVERIFY(inSight("node-down.T") && !inSight("node-down.C"));
-        QVERIFY(others && others->isVisible());
-        QVERIFY2(others->text().startsWith(QStringLiteral("C down since")), qPrintable(others->text()));
-        QTest::mouseClick(others, Qt::LeftButton);
-        QTRY_VERIFY(inSight("node-down.C"));
-        QVERIFY2(others->text().startsWith(QStringLiteral("T down since")), qPrintable(others->text()));
-        QTest::mouseClick(others, Qt::LeftButton);
-        QTRY_VERIFY(inSight("node-down.T"));
+        QStringList keys;
+        for (const auto& cause : watch.all.feed->causes()) keys << feed::keyOf(cause);
+        for (const QString& key : std::as_const(keys)) {
+            QTRY_VERIFY2(visiblePart(key), qPrintable(key));
+            QTest::mouseClick(visiblePart(key), Qt::LeftButton, {}, QPoint(4, 4));
+            QTRY_VERIFY2(qobject_cast<widgets::CauseCard*>(visiblePart(key)), qPrintable(key));
+            QCOMPARE(watch.place.payments()->filter(), feed::filterOf(watch.all.context(), key));
+            QTRY_VERIFY2(std::ranges::all_of(keys, visiblePart), qPrintable(key));
+            QTRY_COMPARE(watch.pane->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
+        }
     }
 
-    // More causes than there is room for: they scroll, and none is squeezed.
+    void counters_at_zero_are_hidden() {
+        const Open watch(longCause());
+        QTRY_COMPARE(watch.pane->causes(), 1);
+        QStringList visible;
+        for (const auto* row : watch.pane->findChildren<widgets::CountRow*>())
+            if (row->isVisible()) visible << row->accessibleName();
+        QCOMPARE(visible, QStringList{QStringLiteral("in doubt > 2 s: 3")});
+    }
+
     void no_line_of_many_causes_is_crushed() {
         Script s = longCause();
         for (const auto node : {s.A, s.B, s.C}) s.crash(node);
         s.wait_ns(3 * second);
         const Open watch(s, {1208, 610});
         QTRY_COMPARE(watch.pane->causes(), 4);
-        QTRY_VERIFY(watch.pane->findChild<QScrollArea*>()->verticalScrollBar()->maximum() > 0);
+        QTRY_COMPARE(watch.pane->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
+        QCoreApplication::processEvents();
         for (const auto* words : watch.pane->findChildren<QLabel*>()) {
             if (!words->isVisible() || words->text().isEmpty()) continue;
             const int needed = words->hasHeightForWidth() ? words->heightForWidth(words->width()) : words->fontMetrics().height();

@@ -30,7 +30,7 @@ class WatchFocusTest : public QObject {
     void the_next_enter_does_no_harm_when_a_cause_is_over_data() {
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("step");
-        QTest::newRow("Heal all") << QStringLiteral("hold COMMIT from T to B always") << QStringLiteral("step.fault.clear");
+        QTest::newRow("Remove faults") << QStringLiteral("hold COMMIT from T to B always") << QStringLiteral("step.fault.clear");
         QTest::newRow("Restart T") << QStringLiteral("crash before force COMMIT at T") << QStringLiteral("step.node.restart.T");
     }
     void the_next_enter_does_no_harm_when_a_cause_is_over() {
@@ -83,7 +83,7 @@ class WatchFocusTest : public QObject {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         }
         QCOMPARE(passed, (QStringList{"cause.node-down.B", "step.node.restart.B", "cause.node-down.C", "step.node.restart.C"}));
-        QCOMPARE(focused(), QStringLiteral("counter.is:stuck"));
+        QVERIFY2(!hasFocus(pane), qPrintable(focused()));  // All counters are zero, and therefore hidden.
     }
 
     // The next alert takes the place of the one that was read.

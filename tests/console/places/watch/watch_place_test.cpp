@@ -56,6 +56,8 @@ class WatchPlaceTest : public QObject {
         const auto rows = pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter\\.")));
         QCOMPARE(rows.size(), 6);
         for (const auto* row : rows) {
+            QCOMPARE(row->isHidden(), row->accessibleName().endsWith(QStringLiteral(": 0")));
+            if (row->isHidden()) continue;
             const QRect at(row->mapTo(pane, QPoint(0, 0)), row->size());
             QVERIFY2(pane->rect().contains(at) && row->height() >= 24 && !row->visibleRegion().isEmpty() && row->visibleRegion().boundingRect() == row->rect(),
                      qPrintable(QStringLiteral("%1 at %2,%3 %4x%5").arg(row->text()).arg(at.x()).arg(at.y()).arg(at.width()).arg(at.height())));

@@ -6,6 +6,7 @@
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
 #include "feed/text/cause_words.h"
+#include "places/watch/causes_pane.h"
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
 #include "support/live_cluster.h"
@@ -80,23 +81,27 @@ class WatchRulesTest : public QObject {
         QVERIFY2(row().contains(QStringLiteral("50 % of 24 payments")), qPrintable(row()));
         console.shoot(QStringLiteral("rules-ring"));
 
-        // It is a cause on Watch. Its card leads to the payments that it counts, of all that were made, and back to it.
+        // Watch lists it as an alert, not as a cause. Its row filters the payments that the rule matches.
         console.context().navigator->openFiltered(QStringLiteral("watch"), {});
         const auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
         QTRY_VERIFY2(alert->text().contains(
                          QRegularExpression(QStringLiteral("^Mara is refused: 50 % of 24 payments were refused within 5 min, at \\d\\d:"))),
                      qPrintable(alert->text()));
         auto* listed = console.find<console::watch::PaymentsPane>(QStringLiteral("paymentsPane"));
-        QVERIFY(console.press(QStringLiteral("step.filter")));
+        QTRY_VERIFY(console.find<QAbstractButton>(QStringLiteral("firingAlert.0")));
+        auto* firing = console.find<QAbstractButton>(QStringLiteral("firingAlert.0"));
+        QVERIFY2(firing->text().startsWith(QStringLiteral("Mara is refused since ")), qPrintable(firing->text()));
+        QCOMPARE(console.find<console::watch::CausesPane>(QStringLiteral("causesPane"))->causes(), 0);
+        QVERIFY(console.find<QWidget>(QStringLiteral("nothingStuck")));
+        QTest::mouseClick(firing, Qt::LeftButton);
         QTRY_COMPARE(listed->model()->matching(), quint64{12});
         const auto causes = console.feed().newestCauses();
-        QVERIFY(console.press(QStringLiteral("together.") + console::feed::keyOf(causes.front())));
+        console.context().navigator->openCause(console::feed::keyOf(causes.front()));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("queueTable")));
         QTRY_COMPARE(console.find<QAbstractItemView>(QStringLiteral("queueTable"))->model()->rowCount(), 12);
         QVERIFY(console.find<QAbstractItemView>(QStringLiteral("queueTable"))->hasFocus());
         console.shoot(QStringLiteral("rules-desk"));
-        console.go(1);
-        QVERIFY(console.press(QStringLiteral("step.watch.rules")));
+        console.context().navigator->runFor(QStringLiteral("watch.rules"), console::feed::keyOf(causes.front()));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("rulesPage")));
         QVERIFY(console.press(QStringLiteral("rules.remove")));
         QTRY_VERIFY(console.find<QDialog>(QStringLiteral("removeRule")));
