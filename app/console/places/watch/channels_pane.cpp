@@ -32,18 +32,18 @@ QString mailText(const std::vector<std::string>& addresses) {
 
 ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("channelsPane"));
-    auto* head = new widgets::PaneHead(tr("Where alerts go"), this);
-    head->setRemark(tr("a rule chooses among these"));
+    auto* head = new widgets::PaneHead(tr("Notification channels"), this);
+    head->setRemark(tr("selected per rule"));
     m_trouble = widgets::wrappedLabel("ways.trouble", theme::TextRole::Body, widgets::Ink::Text, this);
     m_trouble->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 0);
     m_trouble->hide();
     m_off = new QWidget(this);
     m_whyOff = new widgets::TextLabel(
-        tr("This cluster was restored from a backup, and the original may run on: alerts stay in the windows until you let them out."),
+        tr("Notifications are disabled: this cluster was restored from a backup, and the original may still be running."),
         theme::TextRole::Body, widgets::Ink::Text, m_off);
     m_whyOff->setObjectName(QStringLiteral("ways.off"));
     m_whyOff->setWordWrap(true);
-    m_turnOn = widgets::secondaryButton(tr("Let alerts out"), m_off, true);
+    m_turnOn = widgets::secondaryButton(tr("Enable notifications"), m_off, true);
     m_turnOn->setObjectName(QStringLiteral("ways.on"));
     connect(m_turnOn, &QPushButton::clicked, this, &ChannelsPane::turnOn);
     auto* off = new QHBoxLayout(m_off);
@@ -55,8 +55,8 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
     lines->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, theme::grid::pad);
     lines->setHorizontalSpacing(8);
     lines->setVerticalSpacing(4);
-    addLine(lines, rules::ChannelKind::window, tr("every window, always"));
-    addLine(lines, rules::ChannelKind::desktop, tr("where the cluster runs"));
+    addLine(lines, rules::ChannelKind::window, tr("always, in every console"));
+    addLine(lines, rules::ChannelKind::desktop, tr("on the cluster's host"));
     addLine(lines, rules::ChannelKind::webhook, {});
     addLine(lines, rules::ChannelKind::mail, {});
     lines->setColumnStretch(1, 2);
@@ -82,12 +82,12 @@ void ChannelsPane::addLine(QGridLayout* lines, rules::ChannelKind channel, const
     if (words.isEmpty()) {
         line.address = new QLineEdit(this);
         line.address->setObjectName(QStringLiteral("ways.address.") + id);
-        line.address->setAccessibleName(channel == rules::ChannelKind::mail ? tr("Who gets a mail") : tr("Address of the webhook"));
+        line.address->setAccessibleName(channel == rules::ChannelKind::mail ? tr("Mail recipients") : tr("Webhook URL"));
         line.address->setMaximumWidth(address_most);
         label->setBuddy(line.address);
-        line.keep = widgets::secondaryButton(tr("Keep"), this, true);
+        line.keep = widgets::secondaryButton(tr("Save"), this, true);
         line.keep->setObjectName(QStringLiteral("ways.keep.") + id);
-        line.keep->setAccessibleName(tr("Keep: %1").arg(line.address->accessibleName()));
+        line.keep->setAccessibleName(tr("Save: %1").arg(line.address->accessibleName()));
         lines->addWidget(line.address, row, 1);
         lines->addWidget(line.keep, row, 2);
         connect(line.address, &QLineEdit::textChanged, this, &ChannelsPane::showActions);
@@ -96,9 +96,9 @@ void ChannelsPane::addLine(QGridLayout* lines, rules::ChannelKind channel, const
     } else {
         lines->addWidget(new widgets::ElidedLabel(words, theme::TextRole::Body, widgets::Ink::Muted, this), row, 1);
     }
-    line.test = widgets::secondaryButton(tr("Send a test"), this, true);
+    line.test = widgets::secondaryButton(tr("Send test"), this, true);
     line.test->setObjectName(QStringLiteral("ways.test.") + id);
-    line.test->setAccessibleName(tr("Send a test: %1").arg(name));
+    line.test->setAccessibleName(tr("Send test: %1").arg(name));
     line.outcome = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
     line.outcome->setObjectName(QStringLiteral("ways.outcome.") + id);
     lines->addWidget(line.test, row, 3);
@@ -121,7 +121,7 @@ void ChannelsPane::setChannels(const rules::ChannelSettings& channels, const QSt
     for (qsizetype i = 0; i < m_lines.size(); ++i)
         if (auto* field = m_lines[i].address; field && field->text() == before[i] && field->text() != kept(m_lines[i].channel))
             field->setText(kept(m_lines[i].channel));
-    m_trouble->setText(trouble.isEmpty() ? QString() : tr("The last alert did not reach everybody. %1").arg(trouble));
+    m_trouble->setText(trouble.isEmpty() ? QString() : tr("Notification failed. %1").arg(trouble));
     m_trouble->setVisible(!trouble.isEmpty());
     m_off->setVisible(channels.off);
     showActions();
@@ -134,13 +134,13 @@ void ChannelsPane::showActions() {
         const bool typed = line.address && line.address->text().trimmed() != kept(line.channel);
         if (line.address) {
             line.address->setReadOnly(!whyNot.isEmpty());
-            feed::allow(line.keep, !whyNot.isEmpty() ? whyNot : typed ? QString() : tr("This is what is kept"));
+            feed::allow(line.keep, !whyNot.isEmpty() ? whyNot : typed ? QString() : tr("No unsaved changes"));
         }
         feed::allow(line.test, !whyNot.isEmpty()                                              ? whyNot
-                               : line.busy                                                    ? tr("It is on its way")
-                               : typed                                                        ? tr("Keep the address first")
-                               : line.address && kept(line.channel).isEmpty()                 ? tr("There is no address yet")
-                               : m_channels.off && line.channel != rules::ChannelKind::window ? tr("Let alerts out first")
+                               : line.busy                                                    ? tr("Sending")
+                               : typed                                                        ? tr("Save the address first")
+                               : line.address && kept(line.channel).isEmpty()                 ? tr("No address is configured")
+                               : m_channels.off && line.channel != rules::ChannelKind::window ? tr("Enable notifications first")
                                                                                               : QString());
     }
 }
@@ -162,14 +162,14 @@ void ChannelsPane::keep(qsizetype place) {
     }
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
-        this, tr("keep where alerts go"), [channels, by](client::OperatorClient& c) { return c.rules().set(channels, by); },
+        this, tr("save notification channels"), [channels, by](client::OperatorClient& c) { return c.rules().set(channels, by); },
         [this, place, typed](const base::Result<rules::ChannelSettings>& answer) {
             if (!answer.ok()) return say(place, feed::errorText(answer.error()));
             auto* field = m_lines[place].address;
             const bool typesOn = field->text().trimmed() != typed;
             setChannels(*answer, {});
             if (!typesOn) field->setText(kept(m_lines[place].channel));
-            say(place, typed.isEmpty() ? tr("Nobody is told on this way.") : tr("Kept. A test shows whether it arrives."));
+            say(place, typed.isEmpty() ? tr("Saved. This channel sends no notifications.") : tr("Saved. Send a test to check delivery."));
             emit changed(*answer);
         });
 }
@@ -177,7 +177,7 @@ void ChannelsPane::keep(qsizetype place) {
 void ChannelsPane::turnOn() {
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
-        this, tr("let alerts out"),
+        this, tr("enable notifications"),
         [by](client::OperatorClient& c) {
             return c.rules().set(rules::ChannelsChange{{}, {}, false}, by);
         },
@@ -190,16 +190,17 @@ void ChannelsPane::turnOn() {
 
 void ChannelsPane::test(qsizetype place) {
     m_lines[place].busy = true;
-    say(place, tr("On its way ..."));
+    say(place, tr("Sending…"));
     showActions();
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
-        this, tr("send a test"), [channel = m_lines[place].channel, by](client::OperatorClient& c) { return c.rules().test(channel, by); },
+        this, tr("send a test notification"),
+        [channel = m_lines[place].channel, by](client::OperatorClient& c) { return c.rules().test(channel, by); },
         [this, place](const base::Result<Text>& answer) {
             m_lines[place].busy = false;
             const QString at = feed::timeText(m_context.feed->liveHlc(), m_context.session->zone(), feed::Precision::Seconds);
             say(place, answer.ok() ? tr("%1: %2", "when a test was sent, and what came of it").arg(at, feed::localized(*answer))
-                                   : tr("%1: it did not arrive. %2").arg(at, feed::errorText(answer.error())));
+                                   : tr("%1: delivery failed. %2").arg(at, feed::errorText(answer.error())));
             showActions();
         });
 }

@@ -81,7 +81,7 @@ QString ClusterMap::asText() const {
     QStringList lines;
     for (const auto& node : m_nodes) {
         QString line = QStringLiteral("%1 %2: %3, %4").arg(node.id, node.name, node.first, node.second);
-        if (!node.link.isEmpty()) line += tr(", with the coordinator %1").arg(node.link);
+        if (!node.link.isEmpty()) line += tr(", link to the coordinator: %1").arg(node.link);
         for (const QString& cut : {cutText(node), node.apart})
             if (!cut.isEmpty()) line += QStringLiteral(", ") + cut;
         lines << line;

@@ -70,8 +70,8 @@ void showCuts(MapNode& node, const std::vector<view::CutLink>& cuts, base::NodeI
 void showPrepared(MapNode& node, const view::NodeRow& row) {
     node.link.clear();
     if (row.state != view::NodeState::up) return;
-    node.first = row.coordinator ? ClusterPane::tr("looks at them") : feed::counted(row.in_doubt, ClusterPane::tr("1 prepared"), ClusterPane::tr("%1 prepared"));
-    node.second = row.coordinator ? ClusterPane::tr("every second") : ClusterPane::tr("is in reach");
+    node.first = row.coordinator ? ClusterPane::tr("polls servers") : feed::counted(row.in_doubt, ClusterPane::tr("1 prepared"), ClusterPane::tr("%1 prepared"));
+    node.second = row.coordinator ? ClusterPane::tr("every second") : ClusterPane::tr("reachable");
 }
 
 }  // namespace
@@ -129,7 +129,7 @@ void ClusterPane::tellBroken() {
     const auto& first = m_invariants->verdict().summary.first;
     if (first.name == m_toldBroken) return;
     m_toldBroken = first.name;
-    if (!first.name.empty()) m_context.navigator->say(tr("Invariant broken: %1. %2").arg(feed::invariantName(first.name), feed::localized(first.why)), true);
+    if (!first.name.empty()) m_context.navigator->say(tr("Invariant violated: %1. %2").arg(feed::invariantName(first.name), feed::localized(first.why)), true);
 }
 
 void ClusterPane::ask() {
@@ -196,18 +196,18 @@ void ClusterPane::refresh() {
         node.state = lost || partly ? view::NodeState::unknown : row.state;
         if (lost) {
             // As of then it was up or down; now nobody here knows.
-            node.first = tr("not known");
+            node.first = tr("unknown");
             node.second = row.state == view::NodeState::down ? tr("was down") : row.state == view::NodeState::suspended ? tr("was suspended") : tr("was up");
         } else if (partly) {
-            node.first = tr("not known yet");
+            node.first = tr("loading");
         } else if (past && row.state == view::NodeState::unknown) {
-            node.first = tr("not known");  // its log tells what it wrote, and not whether it answered
+            node.first = tr("unknown");  // its log tells what it wrote, and not whether it answered
             node.second = row.coordinator ? QString() : feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
         } else if (row.state == view::NodeState::down) {
-            node.word = tr("no answer");
+            node.word = tr("no response");
             node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
-            node.first = tr("no answer %1").arg(node.age);
-            node.second = tr("last %1").arg(feed::timeText(row.last_hlc, zone).chopped(2));
+            node.first = tr("no response %1").arg(node.age);
+            node.second = tr("seen %1").arg(feed::timeText(row.last_hlc, zone).chopped(2));
         } else if (row.state == view::NodeState::suspended) {
             node.word = tr("suspended");
             node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
@@ -215,9 +215,9 @@ void ClusterPane::refresh() {
             node.second = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
         } else {
             if (!row.coordinator) node.first = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
-            else if (replicates) node.first = row.leads_term > 0 ? tr("leads, term %1").arg(row.leads_term) : tr("follows");
-            else if (row.node == rows.front().node) node.first = tr("%1 begin/s").arg(std::lround(begunPerSecond(view, now)));
-            else node.first = declared.acceptors ? tr("acceptor") : tr("stands by");
+            else if (replicates) node.first = row.leads_term > 0 ? tr("leader, term %1").arg(row.leads_term) : tr("follower");
+            else if (row.node == rows.front().node) node.first = tr("%1 started/s").arg(std::lround(begunPerSecond(view, now)));
+            else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
             node.second = syncText(row);
         }
         if (!row.coordinator) {
@@ -225,7 +225,7 @@ void ClusterPane::refresh() {
             if (counted != m_counted.end() && counted->second.rate >= 0 && m_context.feed->actable()) {
                 const double rate = counted->second.rate;
                 const QString text = rate > 0 && rate < 9.95 ? QString::number(rate, 'f', 1) : feed::countText(static_cast<std::uint64_t>(std::lround(rate)));
-                node.link = !coordinatorDown ? text : rate > 0 ? tr("asks %1/s").arg(text) : QString();
+                node.link = !coordinatorDown ? text : rate > 0 ? tr("%1 queries/s").arg(text) : QString();
             }
         }
         if (m_context.session->databases()) showPrepared(node, row);

@@ -113,7 +113,7 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
     const auto& range = window();
     const QString until = !m_context.feed->actable() ? feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds) : QString();
     const QString length = m_range->label(m_range->currentIndex()).toLower(), bucket = feed::ageText(range.bucketSeconds * 1'000'000'000);
-    m_head->setRemark(until.isEmpty() ? tr("last %1, %2 buckets, worst value kept").arg(length, bucket) : tr("%1 up to %2, %3 buckets, worst value kept").arg(length, until, bucket));
+    m_head->setRemark(until.isEmpty() ? tr("last %1, worst value per %2").arg(length, bucket) : tr("%1 up to %2, worst value per %3").arg(length, until, bucket));
     const double to = static_cast<double>(now) / 1e6, from = to - static_cast<double>(range.spanSeconds) * 1000.0;
     QList<plots::Marker> markers;
     for (const auto& mark : m_context.feed->marks())
@@ -123,9 +123,9 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
         plot->setWindow(from, to);
         plot->setEndLabel(until.isEmpty() ? QString() : tr("then"));
         plot->setMarkers(markers);
-        plot->setGapText(from, known ? QString() : tr("not known yet"));
-        plot->setUnknownUntil(static_cast<double>(since.second) * 1000, known && since.more ? tr("not read", "in a chart: the time before what is known") : QString());
-        if (!known) plot->setBigNumber(QStringLiteral("?"), tr("not known yet"));
+        plot->setGapText(from, known ? QString() : tr("loading"));
+        plot->setUnknownUntil(static_cast<double>(since.second) * 1000, known && since.more ? tr("not loaded", "in a chart: the time before what is known") : QString());
+        if (!known) plot->setBigNumber(QStringLiteral("?"), tr("loading"));
     }
     m_throughput->setData(m_commit, series.times, series.commits);
     m_throughput->setData(m_abort, series.times, series.aborts);
@@ -138,17 +138,17 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
     const bool stopped = series.commitsNow == 0 && series.commitsBefore >= 1;
     constexpr int roomy = 450;  // narrower charts have room for a unit, and none for more words
     const bool brief = width() < roomy;
-    if (series.commitsNow < 0) m_throughput->setBigNumber(QStringLiteral("?"), tr("not known"));
+    if (series.commitsNow < 0) m_throughput->setBigNumber(QStringLiteral("?"), tr("unknown"));
     else m_throughput->setBigNumber(rate(series.commitsNow), brief ? tr("per s") : stopped ? tr("commits/s, was %1").arg(rate(series.commitsBefore)) : tr("commits/s"));
     if (series.p50Now >= 0) {
         const auto [number, unit] = lengthParts(series.p50Now);
         m_latency->setBigNumber(number, brief ? unit : tr("%1 p50 of commits").arg(unit));
         m_latency->setGapText(0, {});
     } else if (series.lastCommitSecond > 0) {
-        m_latency->setBigNumber(tr("none"), tr("ended since %1", "the last commit; after: none").arg(feed::timeText(series.lastSettledSecond * 1'000'000'000, m_context.session->zone(), brief ? feed::Precision::Minutes : feed::Precision::Seconds)));
+        m_latency->setBigNumber(tr("none"), tr("since %1", "the last commit; after: none").arg(feed::timeText(series.lastSettledSecond * 1'000'000'000, m_context.session->zone(), brief ? feed::Precision::Minutes : feed::Precision::Seconds)));
         m_latency->setGapText(static_cast<double>(std::max(series.lastSettledSecond + 1, since.second) * 1000), stopped ? tr("no commits") : QString());
     } else {
-        m_latency->setBigNumber(since.more ? QStringLiteral("?") : tr("none"), since.more ? tr("not known") : tr("no commit yet"));
+        m_latency->setBigNumber(since.more ? QStringLiteral("?") : tr("none"), since.more ? tr("unknown") : tr("no commits yet"));
         m_latency->setGapText(0, {});
     }
     const auto [number, unit] = lengthParts(series.oldestNow);

@@ -166,18 +166,18 @@ QString LastIncident::name(const Past& past) {
         case Kind::cut_link:
             return (cause.bidirectional ? tr("link %1 - %2 cut") : tr("link %1 → %2 cut")).arg(id, peer);
         case Kind::held_message:
-            return tr("a message to %1 held").arg(id);
+            return tr("message to %1 held").arg(id);
         case Kind::lock_wait:
-            return tr("waits behind a lock at %1").arg(id);
+            return tr("lock waits at %1").arg(id);
         case Kind::lost_records:
-            return tr("records of %1 lost").arg(id);
+            return tr("log records lost at %1").arg(id);
         case Kind::no_answer:
         case Kind::not_delivered:
             if (cause.late) return tr("%1 slow").arg(id);
             if (past.votes) return tr("votes lost at %1").arg(id);
-            return cause.kind == Kind::no_answer ? tr("no answer from %1").arg(id) : tr("not delivered to %1").arg(id);
+            return cause.kind == Kind::no_answer ? tr("%1 not responding").arg(id) : tr("not delivered to %1").arg(id);
         default:
-            return tr("not known", "a cause");
+            return tr("unknown", "a cause");
     }
 }
 
@@ -186,12 +186,12 @@ QString LastIncident::words(std::int64_t nowHlc, feed::Zone zone) const {
     QStringList names;
     for (const Past& past : m_causes) names << name(past);
     const auto time = [&](std::int64_t hlc) { return feed::momentText(hlc, nowHlc, zone, feed::Precision::Seconds); };
-    const QString form = names.size() == 1 ? tr("Last cause: %1 since %2, until %3.") : tr("Last causes: %1, since %2, until %3.");
+    const QString form = names.size() == 1 ? tr("Last cause: %1 from %2 until %3.") : tr("Last causes: %1, from %2 until %3.");
     QStringList said{
         form.arg(feed::listed(names), feed::beginText(m_causes.front().begin, time(m_causes.front().cause.since_hlc)), time(until()))};
     const std::size_t waited = m_countedHlc == 0 ? m_listed->size() : m_waited.payments;
     if (waited == 0) return said.front();
-    said << tr("%1 waited.").arg(feed::counted(waited, tr("1 payment"), tr("%1 payments")));
+    said << tr("%1 affected.").arg(feed::counted(waited, tr("1 payment"), tr("%1 payments")));
     if (m_waited.whole && m_waited.open == 0)
         said << (m_waited.aborted == 0 ? tr("None was aborted.")
                  : waited == 1         ? tr("It was aborted.")

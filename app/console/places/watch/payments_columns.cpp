@@ -98,7 +98,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
     const auto claimed = [](const Cell& cell) { return qs(cell.payment.claimed_by); };
     return Columns{{{"started", tr("started"), 104, left, Tone::MonoMuted}, time},
                    {{"state", tr("state"), 108}, state},
-                   {{"age", tr("took, age"), 100, right}, age},
+                   {{"age", tr("duration"), 100, right}, age},
                    {{"reference", tr("reference"), 132, left, Tone::Reference}, reference},
                    {{"xid", tr("xid"), 92, left, Tone::MonoMuted}, xid},
                    {{"parties", tr("debtor → creditor"), -1}, parties},
@@ -107,7 +107,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
                    {{"held", tr("on hold"), 112, right}, held},
                    {{"due", tr("due"), 64, right, Tone::Muted}, dueText},
                    {{"waiting", tr("waiting"), 60, right, Tone::Muted}, waiting},
-                   {{"waits_behind", tr("waits behind"), 108, left, Tone::Reference}, behind},
+                   {{"waits_behind", tr("lock holder"), 108, left, Tone::Reference}, behind},
                    {{"last_event", tr("last event"), 164, left, Tone::Muted}, last}} +
            referenceColumns() +
            Columns{{{"debtor_account", tr("debtor's account"), 188, left, Tone::MonoMuted, true}, debtor},

@@ -68,7 +68,7 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
     connect(m_hint, &feed::FilterHint::changed, this, &PaymentsPane::showEmpty);
     connectTable();
-    context.commands->add(this, {QStringLiteral("payments.export"), tr("Export payments"), tr("all that match, as a table for spreadsheets"),
+    context.commands->add(this, {QStringLiteral("payments.export"), tr("Export payments"), tr("all matching payments, as CSV"),
                                  {}, theme::Glyph::Copy, [this] { exportAll(); }, {}});
     loadPinned();
     arrange();
@@ -84,19 +84,19 @@ void PaymentsPane::makeHead() {
     auto* save = widgets::quietButton(tr("Export"), this);
     save->setObjectName(QStringLiteral("payments.export"));
     save->setAccessibleName(tr("Export payments"));
-    save->setToolTip(tr("All that match, as a table for spreadsheets"));
+    save->setToolTip(tr("Export all matching payments as CSV"));
     m_head->addRight(save);
     connect(save, &QPushButton::clicked, this, &PaymentsPane::exportAll);
     m_columns = widgets::quietButton({}, this);
     m_columns->setObjectName(QStringLiteral("columnsShown"));
-    m_columns->setToolTip(tr("Choose the columns; a head can be dragged to another place"));
+    m_columns->setToolTip(tr("Choose columns. Drag a header to reorder them."));
     m_head->addRight(m_columns);
     connect(m_columns, &QPushButton::clicked, this, [this] {
         QMenu* menu = m_table->columnsMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->popup(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
     });
-    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in its own window"), this);
+    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a new window"), this);
     auto* more = widgets::iconButton(theme::Glyph::More, tr("More"), this);
     m_head->addRight(tear);
     m_head->addRight(more);
@@ -251,15 +251,15 @@ void PaymentsPane::applyFilter(const QString& text) {
 
 void PaymentsPane::showRemark() {
     m_pay->setVisible(!m_context.session->databases());
-    feed::allow(m_pay, feed::whyNoOrder(m_context), tr("One, or many from a file"));
+    feed::allow(m_pay, feed::whyNoOrder(m_context), tr("Create a payment, or import a payment file"));
     const bool stuck = m_model->order() == M::Order::ByCause;
     const auto& sort = m_model->sort();
     const bool money = sort && (sort->column == M::Amount || sort->column == M::OnHold);
     const QString order = money ? tr("by currency, then %1").arg(m_model->columns()[sort->column].title) : sort ? (sort->column == M::Age ? tr("by duration") : tr("by %1").arg(m_model->columns()[sort->column].title)) : stuck ? tr("most urgent first, by cause") : tr("newest first");
-    m_head->setRight(stuck && !sort ? tr("due, then (1 + waiting) × age × amount") : QString());
+    m_head->setRight(stuck && !sort ? tr("by due time, then (1 + waiting) × age × amount") : QString());
     const bool still = m_model->held() && m_model->pending() > 0;
     if (!m_context.feed->actable()) m_head->setRemark(tr("as of %1, %2").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds), order));
-    else if (still) m_head->setRemark(tr("%1, standing still under your hand").arg(order));
+    else if (still) m_head->setRemark(tr("%1, paused while in use").arg(order));
     else m_head->setRemark(stuck ? order : tr("live, %1").arg(order));
 }
 
@@ -289,10 +289,10 @@ void PaymentsPane::arrange() {
 }
 
 void PaymentsPane::showColumns() {
-    const QString text = tr("%1 columns, %2 shown").arg(static_cast<int>(M::ColumnCount)).arg(m_table->shownColumns());
+    const QString text = tr("%2 of %1 columns").arg(static_cast<int>(M::ColumnCount)).arg(m_table->shownColumns());
     if (m_columns->text() == text) return;
     m_columns->setText(text);
-    m_columns->setAccessibleName(tr("%1: choose the columns").arg(text));
+    m_columns->setAccessibleName(tr("%1: choose columns").arg(text));
 }
 
 void PaymentsPane::resizeEvent(QResizeEvent* event) {
@@ -321,7 +321,7 @@ bool PaymentsPane::eventFilter(QObject* watched, QEvent* event) {
     m_table->letGo();
     m_table->scrollToTop();
     m_model->setSort(widgets::ColumnSort{sort.column, !sort.down});
-    m_context.navigator->say(tr("The order is reversed: the end of the list is now at the top."));
+    m_context.navigator->say(tr("Sort order reversed: the end of the list is now at the top."));
     return true;
 }
 
@@ -404,7 +404,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     QMenu menu(this);
     const auto xid = index.isValid() ? m_model->xidAt(index.row()) : base::Xid{};
     if (!xid.empty()) {
-        for (const auto& [place, label] : {std::pair{"timeline", tr("Open the timeline")}, {"desk", tr("Open at the Desk")}, {"log", tr("Open in the Log")}})
+        for (const auto& [place, label] : {std::pair{"timeline", tr("Open in the Timeline")}, {"desk", tr("Open on the Desk")}, {"log", tr("Open in the Log")}})
             menu.addAction(label, this, [this, xid, place = QString::fromLatin1(place)] { m_context.navigator->openPayment(place, xid); });
         menu.addSeparator();
         const QString term = cellFilter(index);
@@ -417,14 +417,14 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
         menu.addAction(tr("Copy xid"), this, [xid] { widgets::copyText(feed::qs(xid.text())); });
         menu.addAction(tr("Copy ticket text"), this, [this] { m_context.navigator->run(QStringLiteral("copy.ticket")); });
     }
-    menu.addAction(tr("Go to a time..."), this, [this] { m_context.navigator->run(QStringLiteral("time.go")); });
+    menu.addAction(tr("Go to time..."), this, [this] { m_context.navigator->run(QStringLiteral("time.go")); });
     menu.addMenu(m_table->columnsMenu(&menu));
     menu.addAction(tr("Copy table as CSV"), this, &PaymentsPane::copyListed);
-    menu.addAction(tr("Export all that match..."), this, &PaymentsPane::exportAll);
+    menu.addAction(tr("Export all matches..."), this, &PaymentsPane::exportAll);
     if (!m_filter.isEmpty()) {
         menu.addAction(tr("Pin this filter..."), this, [this] {
             bool ok = false;
-            const QString name = QInputDialog::getText(this, tr("Pin a filter"), tr("Name"), QLineEdit::Normal, m_filter, &ok).trimmed();
+            const QString name = QInputDialog::getText(this, tr("Pin filter"), tr("Name"), QLineEdit::Normal, m_filter, &ok).trimmed();
             if (!ok || name.isEmpty()) return;
             QSettings settings;
             auto pinned = settings.value(QStringLiteral("watch/pinned")).toStringList();
@@ -495,39 +495,40 @@ void PaymentsPane::showEmpty() {
     if (ofNow && !notKnown.isEmpty())
         m_empty->setText(notKnown, {}, theme::Glyph::Undetermined);
     else if (ofNow && m_context.session->databases() && !feed::silentNodes(*m_context.feed).empty())
-        m_empty->setText(tr("Not known: a server cannot be checked."), {}, theme::Glyph::Undetermined);
+        m_empty->setText(tr("Unknown: a server cannot be checked."), {}, theme::Glyph::Undetermined);
     else if (!m_model->answered())
-        m_empty->setText(notice.isEmpty() ? tr("Searching...") : tr("The payments could not be listed."), notice, theme::Glyph::Undetermined);
+        m_empty->setText(notice.isEmpty() ? tr("Searching...") : tr("Cannot list payments."), notice, theme::Glyph::Undetermined);
     else if (!notice.isEmpty() && asked == feed::CauseAsked::None && m_model->order() != M::Order::ByCause)
-        m_empty->setText(tr("None found yet."), notice, theme::Glyph::Undetermined);
+        m_empty->setText(tr("No matches yet."), notice, theme::Glyph::Undetermined);
     else if (m_context.feed->isPast() && m_filter.isEmpty())
-        m_empty->setText(tr("No payment had begun."));
+        m_empty->setText(tr("No payments had started."));
     else if (m_filter.isEmpty())
-        m_empty->setText(tr("No payment yet."), m_context.session->faultsAllowed()
-                                                    ? tr("Ctrl+N makes one, Ctrl+O pays a file; \"Generate traffic\" in Ctrl+K makes many.")
-                                                    : tr("Ctrl+N makes one, Ctrl+O pays a file."));
+        m_empty->setText(tr("No payments yet."), m_context.session->faultsAllowed()
+                                                    ? tr("Ctrl+N creates a payment and Ctrl+O imports a file. For test load, run "
+                                                         "\"Generate traffic\" from Ctrl+K.")
+                                                    : tr("Ctrl+N creates a payment and Ctrl+O imports a file."));
     else if (m_filter == QLatin1String("is:stuck"))
-        m_empty->setText(m_context.feed->isPast() ? tr("Nothing was stuck.") : tr("Nothing is stuck."), {}, theme::Glyph::Check);
+        m_empty->setText(m_context.feed->isPast() ? tr("No payments were stuck.") : tr("No stuck payments."), {}, theme::Glyph::Check);
     else if (m_context.feed->isFar() && (asked == feed::CauseAsked::NotBegun || asked == feed::CauseAsked::Over))
-        m_empty->setText(tr("Nothing is known to have waited for this cause then."),
-                         tr("No log tells who was down, and what payments waited for."));
+        m_empty->setText(tr("No payments are known to have been affected by this cause at that time."),
+                         tr("The logs do not record node outages or what payments were waiting for."));
     else if (asked == feed::CauseAsked::NotBegun)
-        m_empty->setText(m_context.feed->isPast() ? tr("This cause had not begun.") : tr("This cause has not begun."),
+        m_empty->setText(m_context.feed->isPast() ? tr("This cause had not occurred yet.") : tr("This cause has not occurred."),
                          tr("\"Clear\" shows all payments."), theme::Glyph::Check);
     else if (asked == feed::CauseAsked::Over)
         m_empty->setText(
-            m_context.feed->isPast() ? tr("Nothing waited for this cause any more.") : tr("Nothing waits for this cause any more."),
+            m_context.feed->isPast() ? tr("This cause no longer affected any payments.") : tr("This cause no longer affects any payments."),
             whatMayFollow(), theme::Glyph::Check);
     else if (asked == feed::CauseAsked::NeverWas)
-        m_empty->setText(tr("0 match."), tr("The cluster has no node of that name."));
+        m_empty->setText(tr("No matches."), tr("The cluster has no node with that name."));
     else if (const QString elsewhere = asked == feed::CauseAsked::Lasts ? feed::listedElsewhere(m_context, m_filter) : QString();
              !elsewhere.isEmpty())
-        m_empty->setText(tr("None waits for this cause alone."), elsewhere);
+        m_empty->setText(tr("No payments are affected by this cause alone."), elsewhere);
     else if (asked == feed::CauseAsked::Lasts)
-        m_empty->setText(m_context.feed->isPast() ? tr("Nothing waited for this cause then.") : tr("Nothing waits for this cause now."), {},
+        m_empty->setText(m_context.feed->isPast() ? tr("This cause affected no payments at that time.") : tr("This cause currently affects no payments."), {},
                          theme::Glyph::Check);
     else
-        m_empty->setText(tr("0 match."), m_hint->of(m_filter));
+        m_empty->setText(tr("No matches."), m_hint->of(m_filter));
 }
 
 // The model may still hold rows of another filter, or keep some under a hand: only those count that wait for this cause.
@@ -551,7 +552,7 @@ bool PaymentsPane::showListedNow() {
         return std::find_first_of(one.payments.begin(), one.payments.end(), m_listed.begin(), m_listed.end()) != one.payments.end();
     });
     if (cause == causes.end()) return false;
-    m_empty->setText(tr("They wait for another cause now."),
+    m_empty->setText(tr("These payments are now listed under another cause."),
                      feed::headOf(m_context.feed->view(), *cause, m_context.feed->nowHlc(), *m_context.session).title);
     m_listedNow->setProperty("filter", feed::filterOf(m_context, feed::keyOf(*cause)));
     return true;
@@ -564,7 +565,7 @@ QString PaymentsPane::whatMayFollow() const {
         for (const view::FaultRow& fault : view::faults_at(m_context.feed->view(), m_filter.section(u':', 1).toStdString()))
             set << feed::localized(base::fault_rule(fault.rule));
     return set.isEmpty() ? tr("\"Clear\" shows all payments.")
-                         : tr("Payments may get stuck again: %1 is still set.").arg(feed::listed(set));
+                         : tr("Payments may get stuck again. Still active: %1.").arg(feed::listed(set));
 }
 
 }  // namespace indoubt::console::watch

@@ -68,13 +68,13 @@ QWidget* RuleEditor::makeForm() {
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_name = new QLineEdit(box);
     m_name->setObjectName(QStringLiteral("rule.name"));
-    m_name->setAccessibleName(tr("Name of the rule"));
-    m_name->setPlaceholderText(tr("Many refusals"));
+    m_name->setAccessibleName(tr("Rule name"));
+    m_name->setPlaceholderText(tr("High abort rate"));
     form->addRow(tr("Name"), m_name);
     m_language = feed::paymentFilterLanguage(m_context);
     m_filter = new widgets::FilterField(box);
     m_filter->setObjectName(QStringLiteral("rule.filter"));
-    m_filter->setAccessibleName(tr("Which payments it counts"));
+    m_filter->setAccessibleName(tr("Payments that the rule applies to"));
     m_filter->setLanguage(m_language.get());
     m_filter->setFieldHint(tr("all, or party: account: node:"));
     m_filter->setKeyHintText(QStringLiteral("Ctrl F"));
@@ -82,25 +82,25 @@ QWidget* RuleEditor::makeForm() {
     form->addRow(tr("Payments"), m_filter);
     m_measure = new QComboBox(box);
     m_measure->setObjectName(QStringLiteral("rule.measure"));
-    m_measure->setAccessibleName(tr("What is measured"));
-    m_measure->addItem(tr("refused: a share of them"), QStringLiteral("20%"));
-    m_measure->addItem(tr("took: 1 in 100 longer"), QStringLiteral("2s"));
-    m_measure->addItem(tr("open: one for longer"), QStringLiteral("10m"));
-    m_measure->addItem(tr("amount: all together"), QStringLiteral("100000 EUR"));
-    m_measure->addItem(tr("number: so many ended"), QStringLiteral("1000"));
-    form->addRow(tr("Measure"), m_measure);
+    m_measure->setAccessibleName(tr("Metric"));
+    m_measure->addItem(tr("abort rate"), QStringLiteral("20%"));
+    m_measure->addItem(tr("p99 latency"), QStringLiteral("2s"));
+    m_measure->addItem(tr("age of oldest open payment"), QStringLiteral("10m"));
+    m_measure->addItem(tr("total amount"), QStringLiteral("100000 EUR"));
+    m_measure->addItem(tr("number of finished payments"), QStringLiteral("1000"));
+    form->addRow(tr("Metric"), m_measure);
     m_limit = new QLineEdit(box);
     m_limit->setObjectName(QStringLiteral("rule.limit"));
-    m_limit->setAccessibleName(tr("It rings above this"));
-    form->addRow(tr("Rings above"), m_limit);
+    m_limit->setAccessibleName(tr("The alert fires above this threshold"));
+    form->addRow(tr("Threshold"), m_limit);
     m_within = new QComboBox(box);
     m_within->setObjectName(QStringLiteral("rule.within"));
-    m_within->setAccessibleName(tr("Of payments that ended within"));
+    m_within->setAccessibleName(tr("Time window for finished payments"));
     form->addRow(tr("Within"), m_within);
     for (const rules::ChannelKind channel : optionalChannels) {
         auto* check = new QCheckBox(box);
         check->setObjectName(QStringLiteral("rule.way.") + QString::fromLatin1(rules::word(channel).data()));
-        form->addRow(m_channels.isEmpty() ? tr("Rings also by") : QString(), check);
+        form->addRow(m_channels.isEmpty() ? tr("Notify by") : QString(), check);
         m_channels << check;
     }
     // What was found is the answer to another question as soon as one of these changes.
@@ -122,9 +122,9 @@ QWidget* RuleEditor::makeFoot() {
     m_note = widgets::wrappedLabel("rule.note", theme::TextRole::Small, widgets::Ink::Muted, foot);
     m_cancel = widgets::secondaryButton(tr("Cancel"), foot);
     m_cancel->setObjectName(QStringLiteral("rule.cancel"));
-    m_try = widgets::secondaryButton(tr("Try on the past"), foot);
+    m_try = widgets::secondaryButton(tr("Test on history"), foot);
     m_try->setObjectName(QStringLiteral("rule.try"));
-    m_keep = widgets::primaryButton(tr("Keep the rule"), foot);
+    m_keep = widgets::primaryButton(tr("Save rule"), foot);
     m_keep->setObjectName(QStringLiteral("rule.keep"));
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
@@ -148,12 +148,12 @@ QWidget* RuleEditor::makeFoot() {
 
 void RuleEditor::begin(const rules::Rule& rule, bool isKept) {
     m_isKept = isKept;
-    m_head->setTitle(isKept ? tr("Change a rule") : tr("New rule"));
-    m_head->setRemark(m_context.session->endsWithWindow() ? tr("watched while this window is open")
-                                                          : tr("the cluster watches it, with or without a window"));
+    m_head->setTitle(isKept ? tr("Edit rule") : tr("New rule"));
+    m_head->setRemark(m_context.session->endsWithWindow() ? tr("evaluated while this window is open")
+                                                          : tr("evaluated even when no console is open"));
     m_name->setText(feed::exact(rule.name));
     m_name->setReadOnly(isKept);
-    m_name->setToolTip(isKept ? tr("A rule keeps its name. For another name, make a new one and remove this one.") : QString());
+    m_name->setToolTip(isKept ? tr("Rules cannot be renamed. Create a new rule and remove this one.") : QString());
     m_filter->setText(feed::exact(rule.filter));
     const auto limit = rules::read_limit(rule.when);
     m_measure->setCurrentIndex(limit ? static_cast<int>(limit->measure) : 0);
@@ -187,7 +187,7 @@ void RuleEditor::setKept(const client::RuleList& list) {
 base::Result<rules::Rule> RuleEditor::rule() const { return ruleNamed(m_name->text()); }
 
 // For a trial nobody has to think of a name first.
-base::Result<rules::Rule> RuleEditor::ruleToTry() const { return ruleNamed(named() ? m_name->text() : tr("Trial")); }
+base::Result<rules::Rule> RuleEditor::ruleToTry() const { return ruleNamed(named() ? m_name->text() : tr("Test")); }
 
 bool RuleEditor::named() const { return !m_name->text().trimmed().isEmpty(); }
 
@@ -207,26 +207,26 @@ base::Result<rules::Rule> RuleEditor::ruleNamed(const QString& name) const {
 
 void RuleEditor::showActions() {
     const bool spans = static_cast<rules::Measure>(m_measure->currentIndex()) != rules::Measure::age;
-    feed::allow(m_within, spans ? QString() : tr("It is about payments that are open now"));
+    feed::allow(m_within, spans ? QString() : tr("This metric applies to open payments and has no time window"));
     for (qsizetype i = 0; i < m_channels.size(); ++i) {
         const bool nowhere = (optionalChannels[i] == rules::ChannelKind::webhook && m_list.channels.webhook.empty()) ||
                              (optionalChannels[i] == rules::ChannelKind::mail && m_list.channels.mail.empty());
-        m_channels[i]->setText(nowhere ? tr("%1 (no address yet)").arg(channelName(optionalChannels[i]))
+        m_channels[i]->setText(nowhere ? tr("%1 (not configured)").arg(channelName(optionalChannels[i]))
                                        : channelName(optionalChannels[i]));
     }
     const auto written = rule();
     const auto sameName = [&](const client::RuleState& one) { return written && one.rule.name == written->name; };
     const QString wrong = !written                                                   ? feed::errorText(written.error())
-                          : !m_isKept && std::ranges::any_of(m_list.rules, sameName) ? tr("There is a rule of this name. Take another one.")
+                          : !m_isKept && std::ranges::any_of(m_list.rules, sameName) ? tr("A rule with this name already exists.")
                                                                                      : QString();
     const QString silent = feed::whyNoAnswer(m_context), whyNot = feed::whyNoOrder(m_context);
     const auto toTry = ruleToTry();
-    feed::allow(m_try, m_trial->runs()     ? tr("It is being tried")
+    feed::allow(m_try, m_trial->runs()     ? tr("The test is running")
                        : !silent.isEmpty() ? silent
                        : toTry             ? QString()
                                            : feed::errorText(toTry.error()));
-    feed::allow(m_keep, m_busy ? tr("It is being kept") : !whyNot.isEmpty() ? whyNot : wrong);
-    const QString note = !m_problem.isEmpty() ? m_problem : !named() ? tr("Still needed: a name.") : !wrong.isEmpty() ? wrong : whyNot;
+    feed::allow(m_keep, m_busy ? tr("Saving") : !whyNot.isEmpty() ? whyNot : wrong);
+    const QString note = !m_problem.isEmpty() ? m_problem : !named() ? tr("A name is required.") : !wrong.isEmpty() ? wrong : whyNot;
     m_note->setText(note);
     m_note->setVisible(!note.isEmpty());
 }
@@ -244,7 +244,7 @@ void RuleEditor::keep() {
     showActions();
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
-        this, tr("keep a rule"), [rule = *written, by](client::OperatorClient& c) { return c.rules().set(rule, by); },
+        this, tr("save an alert rule"), [rule = *written, by](client::OperatorClient& c) { return c.rules().set(rule, by); },
         [this](const base::Result<rules::Rule>& answer) {
             m_busy = false;
             if (!answer.ok()) m_problem = feed::errorText(answer.error());

@@ -23,8 +23,8 @@ constexpr int trial_tick_ms = 100, trial_steps = 1000;
 
 RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("ruleTrial"));
-    auto* head = new widgets::PaneHead(tr("On the past"), this);
-    m_open = widgets::secondaryButton(tr("Open that moment"), this, true);
+    auto* head = new widgets::PaneHead(tr("Test on history"), this);
+    m_open = widgets::secondaryButton(tr("Go to that time"), this, true);
     m_open->setObjectName(QStringLiteral("trial.open"));
     head->addRight(m_open);
     m_answer = widgets::wrappedLabel("trial.answer", theme::TextRole::Body, widgets::Ink::Text, this);
@@ -32,16 +32,16 @@ RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(pa
     m_answer->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
     m_progress = new QProgressBar(this);
     m_progress->setObjectName(QStringLiteral("trial.progress"));
-    m_progress->setAccessibleName(tr("Part of the past that was looked at"));
+    m_progress->setAccessibleName(tr("Test progress"));
     m_progress->setTextVisible(false);
     m_progress->setRange(0, trial_steps);
     m_stop = widgets::secondaryButton(tr("Stop"), this, true);
     m_stop->setObjectName(QStringLiteral("trial.stop"));
-    m_rows = new widgets::CellsModel({{"since", tr("Would have rung"), 150, Qt::AlignLeft},
-                                      {"for", tr("For"), 90, Qt::AlignRight},
-                                      {"worst", tr("At worst"), -1, Qt::AlignLeft}},
+    m_rows = new widgets::CellsModel({{"since", tr("Would have fired"), 150, Qt::AlignLeft},
+                                      {"for", tr("Duration"), 90, Qt::AlignRight},
+                                      {"worst", tr("Worst value"), -1, Qt::AlignLeft}},
                                      this);
-    m_table = new widgets::DataTable("trialTable", tr("When it would have rung"), m_rows, this);
+    m_table = new widgets::DataTable("trialTable", tr("Times when the alert would have fired"), m_rows, this);
     m_table->sortByHead();
 
     auto* busy = new QHBoxLayout;
@@ -64,7 +64,7 @@ RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(pa
     connect(m_stop, &QPushButton::clicked, this, [this] {
         m_stopper.request_stop();
         end();
-        m_answer->setText(tr("Stopped: nothing is known of the past."));
+        m_answer->setText(tr("Test cancelled."));
     });
     connect(m_open, &QPushButton::clicked, this, &RuleTrial::open);
     connect(m_table, &widgets::DataTable::rowActivated, this, &RuleTrial::open);
@@ -86,7 +86,7 @@ void RuleTrial::forget() {
     m_rows->setRows({});
     m_table->hide();
     m_open->setEnabled(false);
-    m_answer->setText(tr("\"Try on the past\" tells when this rule would have rung in the last seven days. Nobody is rung by that."));
+    m_answer->setText(tr("\"Test on history\" shows when this alert would have fired in the last seven days. No notifications are sent."));
 }
 
 void RuleTrial::end() {
@@ -103,14 +103,14 @@ void RuleTrial::begin(const rules::Rule& rule) {
     m_rule = rule;
     m_done = std::make_shared<std::atomic<double>>(0);
     m_stopper = {};
-    m_answer->setText(tr("Looking at the past ..."));
+    m_answer->setText(tr("Testing…"));
     m_progress->setValue(0);
     m_progress->show();
     m_stop->show();
     m_tick.start();
     emit changed();
     m_context.executor->run(
-        this, tr("try a rule on the past"),
+        this, tr("test an alert rule on history"),
         [rule, done = m_done, stop = m_stopper.get_token()](client::OperatorClient& c) {
             return c.rules().attempt(
                 rule, 0, [done](double part) { *done = part; }, stop);
@@ -127,11 +127,11 @@ void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
     const auto zone = m_context.session->zone();
     const std::int64_t now = m_context.feed->liveHlc();
     const QString since = feed::datedText(answer->from_hlc, now, zone, feed::Precision::Minutes);
-    QString words = answer->count == 0   ? tr("It would not have rung since %1.").arg(since)
-                    : answer->count == 1 ? tr("It would have rung once since %1.").arg(since)
-                                         : tr("It would have rung %1 times since %2.").arg(feed::countText(answer->count), since);
-    words += u' ' + feed::counted(answer->payments, tr("It counts 1 payment of that time."), tr("It counts %1 payments of that time."));
-    if (answer->count > answer->alerts.size()) words += u' ' + tr("The last %1 are listed.").arg(answer->alerts.size());
+    QString words = answer->count == 0   ? tr("Would not have fired since %1.").arg(since)
+                    : answer->count == 1 ? tr("Would have fired once since %1.").arg(since)
+                                         : tr("Would have fired %1 times since %2.").arg(feed::countText(answer->count), since);
+    words += u' ' + feed::counted(answer->payments, tr("1 payment checked."), tr("%1 payments checked."));
+    if (answer->count > answer->alerts.size()) words += u' ' + tr("The last %1 alerts are listed.").arg(answer->alerts.size());
     if (!answer->missing.empty()) words += u' ' + feed::localized(answer->missing);
     m_answer->setText(words);
     m_alerts.assign(answer->alerts.rbegin(), answer->alerts.rend());  // the newest on top, as in every list

@@ -25,11 +25,11 @@ QString limitText(const rules::Rule& rule) {
     const QString time = limit->more_than % s == 0 ? spanText(limit->more_than / s) : feed::ageText(limit->more_than);
     switch (limit->measure) {
         case rules::Measure::refused:
-            return Rules::tr("over %1 refused within %2").arg(written, span);
+            return Rules::tr("over %1 aborted within %2").arg(written, span);
         case rules::Measure::took:
-            return Rules::tr("over 1% took over %1 within %2").arg(time, span);
+            return Rules::tr("p99 latency over %1 within %2").arg(time, span);
         case rules::Measure::age:
-            return Rules::tr("one open for over %1").arg(time);
+            return Rules::tr("a payment open for over %1").arg(time);
         case rules::Measure::amount:
             return Rules::tr("over %1 within %2").arg(feed::amountText(limit->more_than, limit->currency), span);
         case rules::Measure::count:
@@ -45,8 +45,8 @@ QString channelName(rules::ChannelKind channel) {
 
 QString whoWatches(const feed::Context& context) {
     return context.session->endsWithWindow()
-               ? Rules::tr("The cluster of this window watches it, and ends with the window. One that indoubtd runs watches on.")
-               : Rules::tr("The cluster watches it, also while no window is open.");
+               ? Rules::tr("Rules are evaluated only while this window is open. For continuous monitoring, run the cluster with indoubtd.")
+               : Rules::tr("The cluster evaluates rules even when no console is open.");
 }
 
 }  // namespace indoubt::console::watch

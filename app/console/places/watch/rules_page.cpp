@@ -39,7 +39,7 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
     connect(m_editor, &RuleEditor::kept, this, [this](const rules::Rule& rule) {
         m_stack->setCurrentIndex(0);
         m_table->setFocus();
-        m_context.navigator->say(tr("The rule \"%1\" is kept: %2.").arg(feed::qs(rule.name), limitText(rule)));
+        m_context.navigator->say(tr("Saved the rule \"%1\": %2.").arg(feed::qs(rule.name), limitText(rule)));
         choose(rule.name);
     });
     connect(m_channels, &ChannelsPane::changed, this, &RulesPage::refresh);
@@ -89,11 +89,11 @@ QWidget* RulesPage::makeList() {
 
 void RulesPage::makeTable() {
     m_rows = new widgets::CellsModel({{"rule", tr("Rule"), 170, Qt::AlignLeft},
-                                      {"rings", tr("Rings"), 130, Qt::AlignLeft},
-                                      {"now", tr("Now"), -1, Qt::AlignLeft},
-                                      {"when", tr("Rings when"), 270, Qt::AlignLeft},
+                                      {"rings", tr("Firing"), 130, Qt::AlignLeft},
+                                      {"now", tr("Current value"), -1, Qt::AlignLeft},
+                                      {"when", tr("Condition"), 270, Qt::AlignLeft},
                                       {"of", tr("Payments"), 140, Qt::AlignLeft},
-                                      {"ways", tr("Rings also by"), 130, Qt::AlignLeft}},
+                                      {"ways", tr("Notify by"), 130, Qt::AlignLeft}},
                                      this);
     m_table = new widgets::DataTable("rulesTable", tr("Rules"), m_rows, this);
     m_table->setStretchMinimum(220);
@@ -149,7 +149,7 @@ void RulesPage::showList() {
             firingCount += firing ? 1 : 0;
             if (rule.name == m_chosen) current = static_cast<int>(rows.size());
             const QString when =
-                firing ? tr("since %1").arg(feed::momentText(since, now, m_context.session->zone())) : tr("no", "a rule does not ring");
+                firing ? tr("since %1").arg(feed::momentText(since, now, m_context.session->zone())) : tr("no", "the alert is not firing");
             rows << widgets::CellRow{{{feed::qs(rule.name), widgets::Tone::Strong},
                                       {.text = when,
                                        .tone = firing ? widgets::Tone::Strong : widgets::Tone::Muted,
@@ -169,18 +169,18 @@ void RulesPage::showList() {
         m_table->selectionModel()->setCurrentIndex(m_rows->index(current, 0),
                                                    QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     const bool stale = m_list && !m_problem.isEmpty();
-    m_head->setRemark(stale ? tr("as they were; the cluster does not tell") : tr("what is too much, as of now"));
-    m_head->setRight(firingCount == 0 ? QString() : feed::counted(static_cast<std::uint64_t>(firingCount), tr("1 rings"), tr("%1 ring")));
+    m_head->setRemark(stale ? tr("last known state; cannot refresh") : tr("current state"));
+    m_head->setRight(firingCount == 0 ? QString()
+                                      : feed::counted(static_cast<std::uint64_t>(firingCount), tr("1 firing"), tr("%1 firing")));
     m_empty->setVisible(rows.isEmpty());
     m_suggested->offer(m_list ? rules::suggested_beside(kept) : std::vector<rules::Rule>());
     if (m_list)
-        m_empty->setText(tr("No rule watches yet."),
-                         tr("Every window tells what keeps payments. A rule tells what is too much for you: a share of refusals, a time, "
-                            "an age, an amount or a number.") +
-                             u' ' + whoWatches(m_context));
+        m_empty->setText(
+            tr("No alert rules."),
+            tr("Stuck payments are always shown on Watch. Add a rule to alert on abort rate, latency, payment age, amount or count.") +
+                u' ' + whoWatches(m_context));
     else
-        m_empty->setText(m_problem.isEmpty() ? tr("Asking the cluster ...") : tr("The rules are not known."), m_problem,
-                         theme::Glyph::Undetermined);
+        m_empty->setText(m_problem.isEmpty() ? tr("Loading…") : tr("Cannot load the rules."), m_problem, theme::Glyph::Undetermined);
     showActions();
 }
 
@@ -192,7 +192,7 @@ const client::RuleState* RulesPage::chosen() const {
 }
 
 void RulesPage::showActions() {
-    const QString whyNot = feed::whyNoOrder(m_context), none = chosen() ? whyNot : tr("No rule is chosen");
+    const QString whyNot = feed::whyNoOrder(m_context), none = chosen() ? whyNot : tr("No rule is selected");
     feed::allow(m_new, whyNot);
     m_suggested->allow(whyNot);
     feed::allow(m_edit, none);
@@ -229,11 +229,12 @@ void RulesPage::askRemove() {
                                             tr("Remove the rule \"%1\"").arg(feed::qs(one->rule.name)), window());
     dialog->setObjectName(QStringLiteral("removeRule"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(one->since_hlc == 0
-                         ? tr("Nobody is told any more when this happens: %1.").arg(limitText(one->rule))
-                         : tr("It rings, and that is over then. Nobody is told any more when this happens: %1.").arg(limitText(one->rule)));
-    auto* reason = dialog->addField(tr("Reason, for the audit"), false);
-    dialog->setSafeButton(tr("Keep it"));
+    dialog->addWords(
+        one->since_hlc == 0
+            ? tr("No more alerts will fire for this condition: %1.").arg(limitText(one->rule))
+            : tr("The firing alert will be resolved. No more alerts will fire for this condition: %1.").arg(limitText(one->rule)));
+    auto* reason = dialog->addField(tr("Reason (for the audit log)"), false);
+    dialog->setSafeButton(tr("Cancel"));
     dialog->setActButton(tr("Remove"), false);
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, name = one->rule.name] {
         remove(name, reason->text().trimmed());
@@ -245,12 +246,12 @@ void RulesPage::askRemove() {
 void RulesPage::remove(const std::string& name, const QString& reason) {
     const client::By by{m_context.session->actor(), reason.toStdString(), feed::newKey()};
     m_context.executor->run(
-        this, tr("remove a rule"), [name, by](client::OperatorClient& c) { return c.rules().remove(name, by); },
+        this, tr("remove an alert rule"), [name, by](client::OperatorClient& c) { return c.rules().remove(name, by); },
         [this, name](const base::Result<>& answer) {
             if (!answer.ok())
-                m_context.navigator->say(tr("It was not removed. %1").arg(feed::errorText(answer.error())), true);
+                m_context.navigator->say(tr("Cannot remove the rule. %1").arg(feed::errorText(answer.error())), true);
             else
-                m_context.navigator->say(tr("The rule \"%1\" is gone.").arg(feed::qs(name)));
+                m_context.navigator->say(tr("Removed the rule \"%1\".").arg(feed::qs(name)));
             if (answer.ok()) m_chosen.clear();
             refresh();
         });

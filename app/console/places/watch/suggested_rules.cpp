@@ -18,7 +18,7 @@ SuggestedRules::SuggestedRules(QWidget* parent) : QWidget(parent) {
     m_line = new QHBoxLayout(this);
     m_line->setContentsMargins(theme::grid::pad, 6, theme::grid::pad, 6);
     m_line->setSpacing(8);
-    m_line->addWidget(new widgets::TextLabel(tr("Try on the past:"), theme::TextRole::Small, widgets::Ink::Muted, this));
+    m_line->addWidget(new widgets::TextLabel(tr("Suggested rules:"), theme::TextRole::Small, widgets::Ink::Muted, this));
     m_line->addStretch(1);
     hide();
 }
@@ -44,8 +44,7 @@ void SuggestedRules::offer(const std::vector<rules::Rule>& rules) {
 }
 
 void SuggestedRules::allow(const QString& whyNot) {
-    for (auto* button : std::as_const(m_buttons))
-        feed::allow(button, whyNot, tr("Opens this rule, and tells when it would have rung last week"));
+    for (auto* button : std::as_const(m_buttons)) feed::allow(button, whyNot, tr("Open this rule and test it on the last seven days"));
 }
 
 }  // namespace indoubt::console::watch
