@@ -26,7 +26,7 @@ using namespace std::chrono_literals;
 namespace {
 
 channels::Message alert(const std::string& rule = "many refusals") {
-    return {{rule, 1'700'000'000'000'000'000, true, "25 % of 40 payments were refused within 5 min", "party:\"<b> & Söhne\""},
+    return {{rule, 1'700'000'000'000'000'000, true, "25 % of 40 payments were aborted within 5 min", "party:\"<b> & Söhne\""},
             "Local sandbox",
             false};
 }
@@ -178,7 +178,8 @@ class ChannelsTest : public QObject {
         notifier.use({bad.address(), {}});
         notifier.dispatch(alert("another"), {rules::ChannelKind::webhook});
         clock.advance();
-        QVERIFY(QString::fromStdString(notifier.trouble()).contains("\"another\" did not reach anybody. webhook: the server answered 500"));
+        QVERIFY(QString::fromStdString(notifier.trouble())
+                    .contains("\"another\" was not delivered. webhook: the server returned HTTP status 500"));
         notifier.use({good.address(), {}});
         clock.advance();
         QCOMPARE(good.bodies().size(), std::size_t{1});
@@ -230,12 +231,12 @@ class ChannelsTest : public QObject {
         notifier.dispatch(alert("second"), {rules::ChannelKind::webhook});
         clock.advance();
         QCOMPARE(good.bodies().size(), std::size_t{1});
-        QVERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
+        QVERIFY(notifier.trouble().find("mail: no recipient is configured") != std::string::npos);
         notifier.use({bad.address(), {}});
         notifier.dispatch(alert("third"), {rules::ChannelKind::webhook});
         clock.advance();
-        QVERIFY(notifier.trouble().find("the server answered 500") != std::string::npos);
-        QVERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
+        QVERIFY(notifier.trouble().find("HTTP status 500") != std::string::npos);
+        QVERIFY(notifier.trouble().find("mail: no recipient is configured") != std::string::npos);
     }
 
     void a_webhook_that_hangs_holds_up_no_mail() {
@@ -290,7 +291,7 @@ class ChannelsTest : public QObject {
         make_sendmail("#!/bin/sh\ncat > /dev/null\nexit 75\n");
         const auto sent = channels::mail({"ops@example.org"}, alert(), m_go_on);
         QVERIFY(!sent.ok());
-        QVERIFY2(sent.error().message.ends_with("refused it with exit code 75"), sent.error().message.c_str());
+        QVERIFY2(sent.error().message.ends_with("failed with exit code 75"), sent.error().message.c_str());
         make_sendmail("#!/bin/sh\nexec sleep 60\n");  // whoever stops does not wait for it
         const std::atomic<bool> stops{true};
         const auto stopped = channels::mail({"ops@example.org"}, alert(), stops);
@@ -311,7 +312,7 @@ class ChannelsTest : public QObject {
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=" + m_directory.path().toUtf8() + "/nothing");
         const auto sent = channels::notify_desktop(alert());
         QVERIFY(!sent.ok());
-        QVERIFY2(sent.error().message.find("there is no session bus") != std::string::npos, sent.error().message.c_str());
+        QVERIFY2(sent.error().message.find("no session bus") != std::string::npos, sent.error().message.c_str());
     }
 
     void metrics_need_the_token_and_stay_on_this_machine() {

@@ -215,18 +215,18 @@ class GaugeTest : public QObject {
         const auto keep = [&](const Gauge::Turn& turn) { turns.push_back(turn); };
         gauge.advance(begin + second, keep);
         QCOMPARE(turns.size(), std::size_t{1});
-        QCOMPARE(turns[0].text, std::string("25 % of 40 payments were refused within 5 min"));
+        QCOMPARE(turns[0].text, std::string("25 % of 40 payments were aborted within 5 min"));
         QCOMPARE(gauge.firing_since_ns(), begin + second);
         for (std::uint64_t i = 40; i < 60; ++i) gauge.over(life(i + 1, begin + 2 * second, second / 2, false, 100).payment);
         gauge.advance(begin + 4 * second, keep);
-        QCOMPARE(gauge.worst(), std::string("50 % of 60 payments were refused within 5 min"));
+        QCOMPARE(gauge.worst(), std::string("50 % of 60 payments were aborted within 5 min"));
         QCOMPARE(turns.size(), std::size_t{1});
         gauge.advance(begin + 400 * second, keep);
         QCOMPARE(turns.size(), std::size_t{2});
         QVERIFY(!turns[1].firing && turns[1].since_ns == begin + second);
-        QCOMPARE(turns[1].worst, std::string("100 % of 20 payments were refused within 5 min"));  // when the first ones were too old
+        QCOMPARE(turns[1].worst, std::string("100 % of 20 payments were aborted within 5 min"));  // when the first ones were too old
         QVERIFY(gauge.worst().empty());
-        QCOMPARE(turns[1].text, std::string("no payment ended within 5 min"));
+        QCOMPARE(turns[1].text, std::string("no payments finished within 5 min"));
     }
 
     // A rule for some payments asks who they were, and their number alone says nothing to it.
@@ -241,11 +241,13 @@ class GaugeTest : public QObject {
             gauge.advance(begin + 2 * second, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
             QCOMPARE(!turns.empty(), firing);
             if (firing)
-                QCOMPARE(turns[0].text, std::string("100 % of 600 payments were refused within 5 min, 600 of them before they began"));
+                QCOMPARE(turns[0].text,
+                         std::string("100 % of 600 payments were aborted or rejected within 5 min (600 rejected on submission)"));
         }
-        for (const auto& [rule, says] : {std::pair(refused, "no payment ended within 5 min"),
-                                         {of_some, "100 % of 20 payments were refused within 5 min, 20 of them before they began"},
-                                         {count, "0 payments ended within 5 min"}}) {
+        for (const auto& [rule, says] :
+             {std::pair(refused, "no payments finished within 5 min"),
+              {of_some, "100 % of 20 payments were aborted or rejected within 5 min (20 rejected on submission)"},
+              {count, "0 payments finished within 5 min"}}) {
             Gauge gauge(rule, begin);
             for (std::uint64_t number = 1; number <= 60; ++number)
                 gauge.turned_away(*view::rejected_payment(life(number, begin, 1, false, 100).payment.payment, {}, base::NodeId::of("T"),
@@ -292,8 +294,8 @@ class GaugeTest : public QObject {
         QCOMPARE(look(payment), News::again);
         QCOMPARE(look(payment), News::known);
         pass(begin + (20 + reopened) * second);
-        QCOMPARE(count.reading(), std::string("1 payments ended within 1 h"));
-        QCOMPARE(age.reading(), std::string("no payment is open"));
+        QCOMPARE(count.reading(), std::string("1 payments finished within 1 h"));
+        QCOMPARE(age.reading(), std::string("no open payments"));
     }
 
     // The text of an alert is read minutes later, too.
@@ -305,14 +307,14 @@ class GaugeTest : public QObject {
         const auto keep = [&](const Gauge::Turn& turn) { turns.push_back(turn); };
         gauge.advance(begin + 240 * second, keep);
         QCOMPARE(turns.size(), std::size_t{1});
-        QCOMPARE(turns[0].text, std::string("a payment is open for longer than 5s"));
-        QCOMPARE(gauge.reading(), std::string("the oldest open payment began 4 min ago"));
+        QCOMPARE(turns[0].text, std::string("a payment has been open for more than 5s"));
+        QCOMPARE(gauge.reading(), std::string("the oldest open payment started 4 min ago"));
         payment.ended_hlc = begin + 240 * second;
         payment.state = view::PaymentState::committed;
         gauge.over(payment);
         gauge.advance(begin + 400 * second, keep);
         QCOMPARE(turns.size(), std::size_t{2});
-        QCOMPARE(turns[1].worst, std::string("the oldest open payment began 4 min ago"));
+        QCOMPARE(turns[1].worst, std::string("the oldest open payment started 4 min ago"));
     }
 
     void few_payments_say_nothing_of_a_share() {

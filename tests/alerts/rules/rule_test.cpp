@@ -40,17 +40,17 @@ class RuleTest : public QObject {
         QTest::addColumn<QString>("when");
         QTest::addColumn<QString>("filter");
         QTest::addColumn<QString>("says");
-        for (const auto& [when, filter, says] : {std::tuple("refused", "", "write refused>20%"),
-                                                 {"refused>20", "", "needs a share"},
-                                                 {"refused>100%", "", "below 100 %"},
-                                                 {"took>2", "", "with its unit"},
+        for (const auto& [when, filter, says] : {std::tuple("refused", "", "examples: refused>20%"),
+                                                 {"refused>20", "", "requires a percentage"},
+                                                 {"refused>100%", "", "below 100,"},
+                                                 {"took>2", "", "with a unit"},
                                                  {"amount>100", "", "needs its currency"},
-                                                 {"count>many", "", "whole number"},
+                                                 {"count>many", "", "requires an integer"},
                                                  {"count>1", "stat:open", "did you mean state"},
-                                                 {"count>1", "is:stuck", "\"is:stuck\" depends on when"},
-                                                 {"count>1", "party:mara or age>2s", "\"age\" depends on when"},
+                                                 {"count>1", "is:stuck", "\"is:stuck\" depends on the current time"},
+                                                 {"count>1", "party:mara or age>2s", "\"age\" depends on the current time"},
                                                  {"count>1", "claimed:me", "by whom"},
-                                                 {"count>1", "kind:vote", "asks for events"}})
+                                                 {"count>1", "kind:vote", "event terms are not allowed"}})
             QTest::addRow("%s %s", when, filter) << when << filter << says;
     }
     void what_is_no_rule_is_refused() {

@@ -31,7 +31,7 @@ class SuggestedTest : public QObject {
             QCOMPARE(beside({one}), others);
             QCOMPARE(beside({{"of my own", one.filter, one.when, 3600, {}}}), others);
         }
-        QVERIFY(!beside({{"Of my own", {}, "refused>35%", 300, {}}}).contains("Many refusals"));
+        QVERIFY(!beside({{"Of my own", {}, "refused>35%", 300, {}}}).contains("High abort rate"));
         QCOMPARE(beside({{"Mara is refused", "party:Mara", "refused>20%", 300, {}}}), all);  // of other payments nobody would know
         QCOMPARE(beside(rules::suggested()), QStringList());
     }

@@ -152,7 +152,7 @@ class FeedCauseWordsTest : public QObject {
         s.sync(s.T);
         s.wait_ns(40 * a_second);
         const auto card = cardOf(s.log, s.now);
-        QCOMPARE(card.title, QStringLiteral("Records of T lost"));
+        QCOMPARE(card.title, QStringLiteral("Log records lost at T"));
         QCOMPARE(card.age, feed::ageText(40 * a_second));
     }
 
@@ -175,12 +175,12 @@ class FeedCauseWordsTest : public QObject {
         for (const std::uint64_t number : {1, 2, 3}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
         s.crash(s.T);
         s.wait_ns(3 * a_second);
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined."));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 are undetermined."));
         for (const std::uint64_t number : {1, 2}) claim(s, number, "Ben Roth");
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined. Others have claimed 2 of them."));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 are undetermined. Other users have claimed 2 of them."));
         QCOMPARE(cardOf(s.log, s.now).detail, QStringLiteral("1 undetermined, 2 claimed"));
         claim(s, 3, "Cara Lind");
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined. Others have claimed 3 of them."));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 are undetermined. Other users have claimed 3 of them."));
     }
 
     // "95 payments in all" beside "in doubt > 2 s: 110": the others had been answered just now.
@@ -194,7 +194,7 @@ class FeedCauseWordsTest : public QObject {
         s.decide_commit(s.xid(1));
         const view::View later = tests::fold(s.log);
         QCOMPARE(console::feed::heldUp(later.causes(s.now)), std::size_t(0));
-        QCOMPARE(console::feed::stuckText(later, later.causes(s.now), s.now), QStringLiteral("in doubt > 2 s, 1 gets on"));
+        QCOMPARE(console::feed::stuckText(later, later.causes(s.now), s.now), QStringLiteral("in doubt > 2 s, 1 finishing"));
     }
 
     void title_and_sentence_of_each_kind_tell_the_same() {
@@ -218,7 +218,7 @@ class FeedCauseWordsTest : public QObject {
         lost_vote.payments = missed_vote.payments = {s.xid(1)};
         std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "does not answer"},
                                     {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
-                                    {causeOf(Kind::no_answer), "No answer from B", "does not answer"},
+                                    {causeOf(Kind::no_answer), "B not responding", "does not answer"},
                                     {late, "B slow", "answers late"},
                                     {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
                                     {cut, "Link B → C cut", "the link from B to C is cut"},
@@ -229,23 +229,23 @@ class FeedCauseWordsTest : public QObject {
                                     {lost_vote, "Votes of B lost", "a vote of %1 was lost"},
                                     {missed_vote, "Votes not received by T", "a vote has not reached %1"},
                                     {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
-                                    {causeOf(Kind::damage), "Damage", "contradicts the decision"},
-                                    {causeOf(Kind::lost_records), "Records of B lost", "%1 has lost its records"},
-                                    {causeOf(Kind::not_known), "Cause not known", "not known"},
+                                    {causeOf(Kind::damage), "Heuristic damage", "contradicts the decision"},
+                                    {causeOf(Kind::lost_records), "Log records lost at B", "%1 has lost its records"},
+                                    {causeOf(Kind::not_known), "Unknown cause", "not known"},
                                     {slow, "Payments slow", "not known who is slow: payments take 912 ms"},
                                     {rule, "Slow banks", "Slow banks: 7 payments"}};
         // What was mended and is still waited for; and what is over.
-        for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B back", "%1 is back"},
-                                             {Kind::node_suspended, "B back", "%1 goes on"},
+        for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is back"},
+                                             {Kind::node_suspended, "B up again", "%1 goes on"},
                                              {Kind::cut_link, "Link B - C whole", "the link between B and C is whole again"}}) {
             Cause repaired = kind == Kind::cut_link ? cut : causeOf(kind);
             repaired.repaired_hlc = repaired.since_hlc + 1;
             Cause over = repaired;
             repaired.payments = {s.xid(1)};
             list.push_back({repaired, title, sentence});
-            list.push_back({over, "nothing waits for B", "nothing waits for %1 any more"});
+            list.push_back({over, "no payments waiting for B", "nothing waits for %1 any more"});
             over.in_time = true;
-            list.push_back({over, "B in time again", "%1 answers in time again"});
+            list.push_back({over, "B responsive again", "%1 answers in time again"});
         }
         std::map<Kind, int> seen;
         for (const auto& [cause, title, sentence] : list) {
@@ -276,8 +276,8 @@ class FeedCauseWordsTest : public QObject {
                 if (cause.kind == Cause::Kind::node_down) return feed::wordsOf(view, cause, s.now, *tests::Surroundings().session).remark;
             return QString();
         };
-        QVERIFY2(!remark(false).contains(QStringLiteral("forced, and")), qPrintable(remark(false)));
-        QCOMPARE(remark(true), QStringLiteral("1 was forced, and may turn out to be damage."));
+        QVERIFY2(!remark(false).contains(QStringLiteral("heuristic damage")), qPrintable(remark(false)));
+        QCOMPARE(remark(true), QStringLiteral("1 has a forced outcome and risks heuristic damage."));
     }
 
     // "2 also wait for T - B" stood on one card, and "nothing waits" on that of the link.
@@ -300,7 +300,7 @@ class FeedCauseWordsTest : public QObject {
         QVERIFY2(size().startsWith(QStringLiteral("1 payment")), qPrintable(size()));
         s.crash(s.T);
         s.wait_ns(3'000'000'000);
-        QCOMPARE(size(), QStringLiteral("nothing waits for it alone"));
+        QCOMPARE(size(), QStringLiteral("affected payments are listed under other causes"));
     }
 
     // Every COMMIT to A is lost, and A was down: "Try again now" led nowhere, for the fault was still on.
@@ -328,15 +328,15 @@ class FeedCauseWordsTest : public QObject {
         s.crash(s.A);
         s.wait_ns(1'000'000'000);
         const auto down = words();
-        QCOMPARE(down.best, QStringLiteral("Best next step: bring A back."));
-        QVERIFY2(down.remark.contains(QStringLiteral("A fault is on")), qPrintable(down.remark));
+        QCOMPARE(down.best, QStringLiteral("Next step: restart A."));
+        QVERIFY2(down.remark.contains(QStringLiteral("Active fault")), qPrintable(down.remark));
         QVERIFY(offers(down, "node.restart.A") && offers(down, "fault.clear"));
         s.restart(s.A);
         s.wait_ns(1'000'000'000);
         const auto back = words();
-        QVERIFY2(back.title.startsWith(QStringLiteral("A back")), qPrintable(back.title));
-        QCOMPARE(back.best, QStringLiteral("Best next step: heal all."));
-        QVERIFY2(back.remark.startsWith(QStringLiteral("A fault is on")), qPrintable(back.remark));
+        QVERIFY2(back.title.startsWith(QStringLiteral("A up again")), qPrintable(back.title));
+        QCOMPARE(back.best, QStringLiteral("Next step: remove all faults."));
+        QVERIFY2(back.remark.startsWith(QStringLiteral("Active fault")), qPrintable(back.remark));
         QVERIFY(offers(back, "fault.clear") && !offers(back, "cause.retry"));
         s.note(events::EventKind::fault_off, s.T, {}, rule);
         s.wait_ns(100'000'000);

@@ -92,7 +92,7 @@ class FeedReadingTest : public QObject {
         look();
         QTRY_COMPARE(claim(watch), QString());
         QTRY_COMPARE(claim(desk), QString());
-        QVERIFY(watch.findChild<console::widgets::AlertBar*>()->text().contains(QStringLiteral("still reading")));
+        QVERIFY(watch.findChild<console::widgets::AlertBar*>()->text().contains(QStringLiteral("Loading events")));
 
         (*cluster->sink).events(std::vector(half));
         parts.context.selection->selectPayment(story->xid());
@@ -106,7 +106,7 @@ class FeedReadingTest : public QObject {
         const auto advises = [&] {
             const auto labels = desk.findChild<console::desk::AdvicePane*>()->findChildren<QLabel*>();
             return std::none_of(labels.begin(), labels.end(), [&](const QLabel* label) {
-                return label->isVisible() && label->text() == QStringLiteral("Not known yet: still reading.");
+                return label->isVisible() && label->text() == QStringLiteral("Loading events…");
             });
         };
         QVERIFY(!advises());
@@ -124,7 +124,7 @@ class FeedReadingTest : public QObject {
         (*cluster->sink).whole(true);
         QTRY_VERIFY(!parts.feed.reading());
         QVERIFY(parts.feed.view().find(story->xid()) && !parts.feed.view().find(story->xid())->open());
-        QTRY_COMPARE(watch.findChild<console::widgets::AlertBar*>()->text().trimmed(), QStringLiteral("No alert."));
+        QTRY_COMPARE(watch.findChild<console::widgets::AlertBar*>()->text().trimmed(), QStringLiteral("No alerts."));
         QCOMPARE(watch.findChild<console::widgets::AlertBar*>()->glyph(), console::theme::Glyph::Check);
         QTRY_VERIFY(!watch.findChild<console::plots::TimeSeriesPlot*>()->asText().contains(u'?'));
         QTRY_VERIFY(!claim(desk).isEmpty());

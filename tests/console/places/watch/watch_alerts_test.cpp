@@ -56,7 +56,7 @@ class WatchAlertsTest : public QObject {
             watch.place.activate();
             QTRY_VERIFY(all.feed->newest().find(made.xid()));
             QVERIFY2(watch.alert->isCalm(), qPrintable(watch.alert->text()));
-            QVERIFY2(watch.alert->text().contains(QStringLiteral("1 that you acknowledged")), qPrintable(watch.alert->text()));
+            QVERIFY2(watch.alert->text().contains(QStringLiteral("1 acknowledged alert")), qPrintable(watch.alert->text()));
         }
     }
 
@@ -75,7 +75,7 @@ class WatchAlertsTest : public QObject {
         Surroundings all;
         all.show(notified);
         Open watch(all);
-        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral("1 that you acknowledged")), qPrintable(watch.alert->text()));
+        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral("1 acknowledged alert")), qPrintable(watch.alert->text()));
         QVERIFY(watch.alert->isCalm());
         made->restart("T");
         made->passMs(3000);
@@ -100,7 +100,7 @@ class WatchAlertsTest : public QObject {
         show(all, made);
         Open watch(all);
         QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("Outcomes were forced")), qPrintable(watch.alert->text()));
-        QVERIFY2(!watch.alert->text().contains(QStringLiteral("waits")), qPrintable(watch.alert->text()));  // it is over
+        QVERIFY2(!watch.alert->text().contains(QStringLiteral("waiting")), qPrintable(watch.alert->text()));  // it is over
         made.fault("T", "drop COMMIT from T to B times 30");
         made.pay("INV-2032");
         made.passMs(5000);
@@ -115,7 +115,7 @@ class WatchAlertsTest : public QObject {
         Surroundings all;
         show(all, *made);
         Open watch(all);
-        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" s). New payments are turned away. 1 payment waits")),
+        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" s). New payments are rejected. 1 payment waiting")),
                      qPrintable(watch.alert->text()));
     }
 
@@ -129,13 +129,13 @@ class WatchAlertsTest : public QObject {
         made->passMs(3000);
         show(all, *made);
         Open watch(all);
-        QTRY_COMPARE(watch.alert->text().trimmed(), QStringLiteral("No alert."));
+        QTRY_COMPARE(watch.alert->text().trimmed(), QStringLiteral("No alerts."));
         all.feed->scrubTo(then);
         QTRY_COMPARE(all.feed->shownEvents(), then);
         const auto says = [&](const char* words) { return watch.alert->text().contains(QLatin1String(words)); };
-        QTRY_VERIFY2(says("Now: No alert. At ") && says(": T down since "), qPrintable(watch.alert->text()));
+        QTRY_VERIFY2(says("Now: No alerts. At ") && says(": T down since "), qPrintable(watch.alert->text()));
         all.feed->setLive();
-        QTRY_COMPARE(watch.alert->text().trimmed(), QStringLiteral("No alert."));
+        QTRY_COMPARE(watch.alert->text().trimmed(), QStringLiteral("No alerts."));
     }
 };
 

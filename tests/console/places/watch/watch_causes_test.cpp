@@ -149,12 +149,24 @@ class WatchCausesTest : public QObject {
     }
 
     void every_cause_of_an_incident_is_visible_without_scrolling() {
-        Script s = longCause();
-        s.crash(s.C);
-        s.note(EventKind::fault_on, s.A, {}, rule("cut T and A"));
-        events::Note other = rule("cut T and B");
-        other.count = 8;
-        s.note(EventKind::fault_on, s.B, {}, other);
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+        s.start();
+        for (const auto& [number, node] : {std::pair{1U, s.A}, {2U, s.B}}) {  // The decision of each payment misses one bank.
+            events::Note cut = rule("cut T and " + std::string(node.name()));
+            cut.count = number;
+            const auto payment = s.payment("INV-" + std::to_string(number));
+            s.all_yes(s.xid(number), payment);
+            s.decide_commit(s.xid(number));
+            for (const auto other : {s.A, s.B, s.C})
+                if (other != node) s.take_commit(s.xid(number), payment, other, s.send_decision(s.xid(number), other, MessageKind::commit));
+            s.note(EventKind::fault_on, s.T, {}, cut);
+        }
+        s.wait_ns(5 * second);
+        s.ask(s.xid(1), s.A);
+        s.ask(s.xid(2), s.B);
+        s.all_yes(s.xid(3), s.payment("INV-3"));
+        for (const auto node : {s.C, s.T}) s.crash(node);
         s.wait_ns(3 * second);
         Open watch(s, {1208, 648});  // a window of 1280 x 720
         QTRY_COMPARE(watch.pane->causes(), 4);
@@ -252,9 +264,9 @@ class WatchCausesTest : public QObject {
         payments->setFilter(QStringLiteral("cause:no-answer.Aamount>5"));
         QVERIFY(!field->verdict().ok);
         payments->setFilter(QStringLiteral("cause:node-down.Z"));
-        QTRY_VERIFY(said().contains(QStringLiteral("0 match.")));
+        QTRY_VERIFY(said().contains(QStringLiteral("No matches.")));
         payments->setFilter(QStringLiteral("cause:node-down.A"));
-        QTRY_VERIFY(said().contains(QStringLiteral("This cause has not begun.")));
+        QTRY_VERIFY(said().contains(QStringLiteral("This cause has not occurred.")));
     }
 
     // The kind that `alerts --json` tells: with a tick in place of payments somebody would go home.
@@ -325,13 +337,13 @@ class WatchCausesTest : public QObject {
             const auto labels = watch.place.payments()->findChildren<QLabel*>();
             return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->text() == QLatin1String(words); });
         };
-        QTRY_VERIFY(says("Nothing waits for this cause any more."));
-        QVERIFY(says("Payments may get stuck again: drop COMMIT from T to B always is still set."));
+        QTRY_VERIFY(says("This cause no longer affects any payments."));
+        QVERIFY(says("Payments may get stuck again. Still active: drop COMMIT from T to B always."));
         // Of an earlier moment nobody knows whether it is.
         watch.all.feed->scrubTo(watch.all.feed->totalEvents());
         QTRY_VERIFY(watch.all.feed->isPast());
-        QTRY_VERIFY(!says("Payments may get stuck again: drop COMMIT from T to B always is still set."));
-        QVERIFY(says("Nothing waited for this cause any more."));
+        QTRY_VERIFY(!says("Payments may get stuck again. Still active: drop COMMIT from T to B always."));
+        QVERIFY(says("This cause no longer affected any payments."));
     }
 
     // What T has decided an order takes to B, whatever the link does. Where T still has to decide, only the link helps.
@@ -378,7 +390,7 @@ class WatchCausesTest : public QObject {
             QCOMPARE(causes[0].kind, view::Cause::Kind::not_delivered);
             const auto words = feed::wordsOf(view, causes[0], watch.all.feed->nowHlc(), *watch.all.context().session);
             const bool ofB = QLatin1String(fault).contains(QLatin1String("to B"));
-            QCOMPARE(words.remark.contains(QStringLiteral("each COMMIT from T to B gets lost")), ofB);
+            QCOMPARE(words.remark.contains(QStringLiteral("each COMMIT from T to B is dropped")), ofB);
             QCOMPARE(watch.buttons().front(), ofB ? QStringLiteral("step.fault.clear") : QStringLiteral("step.cause.deliver"));
         }
     }

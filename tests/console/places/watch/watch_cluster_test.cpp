@@ -97,7 +97,7 @@ class WatchClusterTest : public QObject {
         tests::Surroundings s;
         showAt(s, script);
         const auto nodes = map(s);
-        static const QRegularExpression down(QStringLiteral("^T Coordinator: no answer 41 s, last .*\\d\\d:14:10\\.\\d$"));
+        static const QRegularExpression down(QStringLiteral("^T Coordinator: no response 41 s, seen .*\\d\\d:14:10\\.\\d$"));
         QVERIFY2(down.match(nodes[0]).hasMatch(), qPrintable(nodes[0]));
         QCOMPARE(nodes[2], QStringLiteral("B Banque du Lac: suspended 41 s, 1 lock held"));
         const auto rows = list(s);
@@ -133,7 +133,7 @@ class WatchClusterTest : public QObject {
             showAt(s, script);
             const auto nodes = map(s);
             QCOMPARE(nodes.size(), 6);
-            QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: leads, term 1")), qPrintable(nodes[0]));
+            QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: leader, term 1")), qPrintable(nodes[0]));
             QVERIFY2(nodes[1].startsWith(QStringLiteral("T2 Manager 2: follows")), qPrintable(nodes[1]));
             QVERIFY2(nodes[3].startsWith(QStringLiteral("A Hafenbank: 0 locks held")), qPrintable(nodes[3]));
         }
@@ -141,7 +141,7 @@ class WatchClusterTest : public QObject {
         tests::Surroundings later;
         showAt(later, script);
         QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: follows")), qPrintable(map(later)[0]));
-        QVERIFY2(map(later)[2].startsWith(QStringLiteral("T3 Manager 3: leads, term 2")), qPrintable(map(later)[2]));
+        QVERIFY2(map(later)[2].startsWith(QStringLiteral("T3 Manager 3: leader, term 2")), qPrintable(map(later)[2]));
         script.crash(T3);
         tests::Surroundings last;
         showAt(last, script);
@@ -183,11 +183,11 @@ class WatchClusterTest : public QObject {
         tests::Surroundings s;
         showAt(s, script);
         QCOMPARE(links(s) == 0, others);
-        QCOMPARE(remark(s), QStringLiteral("Nothing needs forcing."));
+        QCOMPARE(remark(s), QStringLiteral("No forced outcome is needed."));
         script.crash(T2);
         tests::Surroundings later;
         showAt(later, script);
-        QCOMPARE(remark(later), others ? QStringLiteral("2 of 3 managers are down: any one of them back is enough.") : QStringLiteral("Nothing needs forcing."));
+        QCOMPARE(remark(later), others ? QStringLiteral("2 of 3 coordinator nodes are down: restart any one to restore the quorum.") : QStringLiteral("No forced outcome is needed."));
     }
 
     // Its log is lost: a restart will not do, and nobody should have to click to learn that.
@@ -202,7 +202,7 @@ class WatchClusterTest : public QObject {
         const auto causes = s.feed->view().causes(s.feed->nowHlc());
         QVERIFY(!causes.empty());
         const auto words = feed::wordsOf(s.feed->view(), causes.front(), s.feed->nowHlc(), *s.context().session);
-        QCOMPARE(words.remark, QStringLiteral("It did not start: the database /srv/A.db is missing."));
+        QCOMPARE(words.remark, QStringLiteral("Start failed: the database /srv/A.db is missing."));
         QCOMPARE(words.steps.front().command, QStringLiteral("node.restart.A"));
     }
 
@@ -281,8 +281,8 @@ class WatchClusterTest : public QObject {
         QTRY_COMPARE(s.feed->shownEvents(), static_cast<quint64>(before));
         const auto nodes = map(s);
         QCOMPARE(nodes.size(), 4);
-        QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: not known")), qPrintable(nodes[0]));
-        QVERIFY2(nodes[1].startsWith(QStringLiteral("A Hafenbank: not known")), qPrintable(nodes[1]));
+        QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: unknown")), qPrintable(nodes[0]));
+        QVERIFY2(nodes[1].startsWith(QStringLiteral("A Hafenbank: unknown")), qPrintable(nodes[1]));
         QVERIFY2(list(s)[1].startsWith(QStringLiteral("A | Hafenbank | unknown")), qPrintable(list(s)[1]));
     }
 };

@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
+#include <QSplitter>
 #include <QtTest>
 
 #include "console/places/timeline/timeline_scenes.h"
@@ -104,7 +105,7 @@ class WatchHandTest : public QObject {
         QVERIFY(more && more->isVisible());
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->xidAt(0), s.xid(1));
-        QCOMPARE(head->remark(), QStringLiteral("newest first, standing still under your hand"));
+        QCOMPARE(head->remark(), QStringLiteral("newest first, paused while in use"));
         QTest::mouseClick(more, Qt::LeftButton);
         QTRY_COMPARE(model->rowCount(), 3);
         QCOMPARE(model->xidAt(0), s.xid(3));
@@ -153,8 +154,8 @@ class WatchHandTest : public QObject {
         Open watch(s);
         QTRY_COMPARE(watch.pane->causes(), 1);
         const QString said = watch.said();
-        QVERIFY2(said.contains(QStringLiteral("B in time again since")), qPrintable(said));
-        QVERIFY2(said.contains(QStringLiteral("Nothing is to be done.")), qPrintable(said));
+        QVERIFY2(said.contains(QStringLiteral("B responsive again since")), qPrintable(said));
+        QVERIFY2(said.contains(QStringLiteral("No action needed.")), qPrintable(said));
         QVERIFY(static_cast<widgets::CauseCard*>(watch.card())->actions().isEmpty());
         const auto* alert = watch.place.findChild<widgets::AlertBar*>(QStringLiteral("alertBar"));
         QVERIFY2(alert->isCalm() && alert->text().contains(QStringLiteral("answers in time again, since")), qPrintable(alert->text()));
@@ -167,6 +168,7 @@ class WatchHandTest : public QObject {
         s.force(s.xid(1), pay, s.A, events::Outcome::abort);
         Open watch(s);
         QTRY_COMPARE(watch.pane->causes(), 1);
+        watch.place.findChild<QSplitter*>(QStringLiteral("watchSplit"))->setSizes({500, 290});  // room for two cards
         watch.look();
         watch.card()->parentWidget()->setAttribute(Qt::WA_UnderMouse);  // all the cards stand still
         s.decide_commit(s.xid(1));
@@ -174,9 +176,9 @@ class WatchHandTest : public QObject {
         watch.hear();
         watch.look();
         const QString said = watch.said();
-        QVERIFY2(said.contains(QStringLiteral("at stake")), qPrintable(said));
+        QVERIFY2(said.contains(QStringLiteral("at risk")), qPrintable(said));
         QVERIFY2(said.contains(QStringLiteral("No longer a cause")), qPrintable(said));
-        QVERIFY2(!said.contains(QStringLiteral("Nothing is to be done")), qPrintable(said));
+        QVERIFY2(!said.contains(QStringLiteral("No action needed")), qPrintable(said));
     }
 
     void buttons_hold_still_while_somebody_aims_at_the_card() {

@@ -150,7 +150,7 @@ class WatchHistoryTest : public QObject {
     void the_rows_stay_while_the_service_is_unreachable() {
         m_cluster->unreachable = true;
         payMany(1);
-        QTRY_VERIFY2(m_model->notice().startsWith(QStringLiteral("The list is not up to date.")), qPrintable(m_model->notice()));
+        QTRY_VERIFY2(m_model->notice().startsWith(QStringLiteral("The list is out of date.")), qPrintable(m_model->notice()));
         QVERIFY(countsDownFrom(oldPayments));
         m_cluster->unreachable = false;
         QTRY_VERIFY_WITH_TIMEOUT(countsDownFrom(m_count) && m_model->notice().isEmpty(), 30'000);

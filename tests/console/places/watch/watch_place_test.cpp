@@ -89,14 +89,14 @@ class WatchPlaceTest : public QObject {
         QCOMPARE(top("watchSplit"), before);
         emit alert->acknowledged();
         QVERIFY(alert->isCalm());
-        QVERIFY2(alert->text().contains(QStringLiteral("1 that you acknowledged")), qPrintable(alert->text()));
+        QVERIFY2(alert->text().contains(QStringLiteral("1 acknowledged alert")), qPrintable(alert->text()));
         tests::drainEvents();
         QCOMPARE(top("watchSplit"), before);
         made->restart("T");
         made->passMs(3000);
         show(all, *made);
         place.activate();
-        QTRY_COMPARE(alert->text().trimmed(), QStringLiteral("No alert."));
+        QTRY_COMPARE(alert->text().trimmed(), QStringLiteral("No alerts."));
         tests::drainEvents();
         QCOMPARE(top("watchSplit"), before);
     }
@@ -270,7 +270,7 @@ class WatchPlaceTest : public QObject {
         };
         auto place = opened();
         auto* said = place->findChild<QAbstractButton*>(QStringLiteral("columnsShown"));
-        const auto shown = [](int columns) { return QStringLiteral("%1 columns, %2 shown").arg(int(PaymentsModel::ColumnCount)).arg(columns); };
+        const auto shown = [](int columns) { return QStringLiteral("%2 of %1 columns").arg(int(PaymentsModel::ColumnCount)).arg(columns); };
         QCOMPARE(said->text(), shown(12));
         const auto choose = [&](const QString& name) {
             const std::unique_ptr<QMenu> menu(place->payments()->table()->columnsMenu(nullptr));

@@ -62,7 +62,7 @@ class WatchRulesTest : public QObject {
 
         QVERIFY(console.press(QStringLiteral("rule.try")));
         const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };
-        QTRY_VERIFY2_WITH_TIMEOUT(answer().startsWith(QStringLiteral("It would have rung once since")), qPrintable(answer()), 20000);
+        QTRY_VERIFY2_WITH_TIMEOUT(answer().startsWith(QStringLiteral("Would have fired once since")), qPrintable(answer()), 20000);
         QVERIFY2(answer().contains(QStringLiteral("24 payments")), qPrintable(answer()));
         QVERIFY(!console.find<QWidget>(QStringLiteral("trial.stop")));
         console.shoot(QStringLiteral("rules-tried"));
@@ -85,7 +85,7 @@ class WatchRulesTest : public QObject {
         console.context().navigator->openFiltered(QStringLiteral("watch"), {});
         const auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
         QTRY_VERIFY2(alert->text().contains(
-                         QRegularExpression(QStringLiteral("^Mara is refused: 50 % of 24 payments were refused within 5 min, at \\d\\d:"))),
+                         QRegularExpression(QStringLiteral("^Mara is refused: 50 % of 24 payments were aborted within 5 min, at \\d\\d:"))),
                      qPrintable(alert->text()));
         auto* listed = console.find<console::watch::PaymentsPane>(QStringLiteral("paymentsPane"));
         QTRY_VERIFY(console.find<QAbstractButton>(QStringLiteral("firingAlert.0")));
@@ -124,10 +124,10 @@ class WatchRulesTest : public QObject {
         QVERIFY(console.choose(QStringLiteral("rule.measure"), QStringLiteral("open")));
         QVERIFY(!console.find<QComboBox>(QStringLiteral("rule.within"))->isEnabled());
         QVERIFY(console.type(QStringLiteral("rule.limit"), QStringLiteral("ten")));
-        QVERIFY2(!keeps() && note().contains(QStringLiteral("needs a time")), qPrintable(note()));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("requires a duration")), qPrintable(note()));
         QVERIFY(console.type(QStringLiteral("rule.limit"), QStringLiteral("10m")));
         QVERIFY(console.type(QStringLiteral("rule.filter"), QStringLiteral("age>3s ")));
-        QVERIFY2(!keeps() && note().contains(QStringLiteral("depends on when")), qPrintable(note()));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("depends on the current time")), qPrintable(note()));
         QVERIFY(console.type(QStringLiteral("rule.filter"), {}));
         QVERIFY(console.press(QStringLiteral("rule.keep")));
         QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Old")).contains(QStringLiteral("over 10 min")));
@@ -135,7 +135,7 @@ class WatchRulesTest : public QObject {
         // Another one of that name would take its place in silence.
         QVERIFY(console.press(QStringLiteral("rules.new")));
         QVERIFY(console.type(QStringLiteral("rule.name"), QStringLiteral("Old")));
-        QVERIFY2(!keeps() && note().contains(QStringLiteral("of this name")), qPrintable(note()));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("with this name")), qPrintable(note()));
         QVERIFY(console.press(QStringLiteral("rule.cancel")));
         QVERIFY(console.press(QStringLiteral("rules.edit")));
         QVERIFY(console.type(QStringLiteral("rule.limit"), QStringLiteral("20m")) && console.press(QStringLiteral("rule.keep")));
@@ -148,10 +148,11 @@ class WatchRulesTest : public QObject {
         QVERIFY(openRules(console));
         QVERIFY(console.press(QStringLiteral("suggested.age")));
         const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };
-        QTRY_VERIFY2_WITH_TIMEOUT(answer().startsWith(QStringLiteral("It would not have rung")), qPrintable(answer()), 20000);
+        QTRY_VERIFY2_WITH_TIMEOUT(answer().startsWith(QStringLiteral("Would not have fired")), qPrintable(answer()), 20000);
         QVERIFY(console.client().rules().list()->rules.empty());
         QVERIFY(console.press(QStringLiteral("rule.keep")));
-        QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Open for long")).contains(QStringLiteral("over 2 min")));
+        QTRY_VERIFY(
+            console.row(QStringLiteral("rulesTable"), QStringLiteral("Long-running payment")).contains(QStringLiteral("over 2 min")));
         QTRY_VERIFY2(!console.find<QWidget>(QStringLiteral("suggested.age")), "what is kept is suggested no more");
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")) && console.find<QWidget>(QStringLiteral("suggested.took")));
     }
@@ -178,7 +179,7 @@ class WatchRulesTest : public QObject {
         QStringList words;
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")));
         for (const auto* label : console.find<QWidget>(QStringLiteral("rules.empty"))->findChildren<QLabel*>()) words << label->text();
-        QVERIFY2(words.join(u' ').contains(QStringLiteral("ends with the window")), qPrintable(words.join(u' ')));
+        QVERIFY2(words.join(u' ').contains(QStringLiteral("only while this window is open")), qPrintable(words.join(u' ')));
         console.context().navigator->run(QStringLiteral("rule.new"));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("ruleEditor")));
         const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };
@@ -214,12 +215,12 @@ class WatchRulesTest : public QObject {
         QVERIFY(console.type(QStringLiteral("ways.address.webhook"), QString::fromStdString(server.address())));
         QTest::keyClick(console.find<QLineEdit>(QStringLiteral("ways.address.webhook")), Qt::Key_Return);
         QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
-        QTRY_VERIFY2(outcome().contains(QStringLiteral("has taken it")), qPrintable(outcome()));
+        QTRY_VERIFY2(outcome().contains(QStringLiteral("accepted the notification")), qPrintable(outcome()));
         QCOMPARE(server.bodies().size(), std::size_t{1});
         QVERIFY2(server.bodies().front().find("\"test\":true") != std::string::npos, server.bodies().front().c_str());
         server.refuse();
         QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
-        QTRY_VERIFY2(outcome().contains(QStringLiteral("did not arrive")), qPrintable(outcome()));
+        QTRY_VERIFY2(outcome().contains(QStringLiteral("delivery failed")), qPrintable(outcome()));
         QVERIFY2(outcome().contains(QStringLiteral("503")), qPrintable(outcome()));
 
         QVERIFY(console.press(QStringLiteral("ways.test.window")));

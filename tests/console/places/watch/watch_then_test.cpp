@@ -103,7 +103,7 @@ class WatchThenTest : public QObject {
         QVERIFY2(anew.count() == all || anew.count() == QStringLiteral("counting…") || anew.count().endsWith(u'+'),
                  qPrintable(anew.count()));
         QTRY_COMPARE_WITH_TIMEOUT(anew.count(), all, 30'000);
-        QTRY_VERIFY2(!anew.commits().contains(QStringLiteral("not read")), qPrintable(anew.commits()));  // nor are its charts empty
+        QTRY_VERIFY2(!anew.commits().contains(QStringLiteral("not loaded")), qPrintable(anew.commits()));  // nor are its charts empty
         QVERIFY(payMany(cluster.client(), paidThen + 1, 1));
         QTRY_COMPARE(anew.count(), QStringLiteral("2,401"));
 
