@@ -106,7 +106,7 @@ class HistoryTest : public QObject {
         std::vector<Event> retained;
         for (const auto id : rest.events().rows_of(s.xid(1))) retained.push_back(rest.events().event(id));
         const auto model = view::make_timeline(s.xid(1), retained);
-        QCOMPARE(model.messages.back().label, "asks T x" + std::to_string(tries));
+        QCOMPARE(model.messages.back().label, "asks T #" + std::to_string(tries));
     }
 
     void what_is_told_again_is_looked_at_and_not_counted_twice() {

@@ -261,12 +261,25 @@ class TimelineModelTest : public QObject {
         for (const auto& message : model.messages) by_label[message.label + (message.from == 0 ? std::to_string(message.to) : "")] = &message;
         QCOMPARE(by_label.at("COMMIT1")->fate, MessageFate::lost);
         QVERIFY(by_label.at("COMMIT1")->injected);
-        QCOMPARE(by_label.at("COMMIT x21")->fate, MessageFate::received);
-        QCOMPARE(by_label.at("COMMIT x21")->again.size(), std::size_t(1));
-        QVERIFY(by_label.at("COMMIT x21")->repeat);
+        QCOMPARE(by_label.at("COMMIT #21")->fate, MessageFate::received);
+        QCOMPARE(by_label.at("COMMIT #21")->again.size(), std::size_t(1));
+        QVERIFY(by_label.at("COMMIT #21")->repeat);
         bool told = false;
         for (const auto& mark : model.marks) told = told || (mark.kind == MarkKind::fault && mark.label == "drop COMMIT to A");
         QVERIFY(told);
+    }
+
+    void lanes_are_ordered_by_node_whichever_bank_is_debited() {
+        Script s;
+        const auto xid = s.xid(1);
+        auto reversed = std::make_shared<events::Payment>(*s.payment("INV-1"));
+        std::swap(reversed->legs.front().node, reversed->legs.back().node);
+        s.commit(xid, reversed);
+        const auto model = model_of(s.log, xid);
+        std::string order;
+        for (const auto& lane : model.lanes) order += lane.node.name();
+        QCOMPARE(order, std::string("TABC"));
+        QCOMPARE(model.lanes.back().role, LaneRole::debit);
     }
 
     void records_alone_still_show_the_payment() {
@@ -301,7 +314,7 @@ class TimelineModelTest : public QObject {
         s.forget(xid, s.A);
         const auto model = model_of(s.log, xid);
         QCOMPARE(band(model, BandKind::heuristic, 1)->label, std::string("forced ROLLBACK"));
-        QCOMPARE(band(model, BandKind::damage, 1)->label, std::string("damage 120.00 EUR"));
+        QCOMPARE(band(model, BandKind::damage, 1)->label, std::string("heuristic damage 120.00 EUR"));
         QVERIFY(band(model, BandKind::damage, 1)->end >= 0);
         QCOMPARE(model.lanes[1].heuristic, events::Heuristic::rollback);
         QVERIFY(model.lanes[1].damage);
@@ -324,7 +337,7 @@ class TimelineModelTest : public QObject {
         };
         QCOMPARE(decision(), std::string("decides COMMIT"));
         s.crash(s.T);
-        QCOMPARE(decision(), std::string("decides COMMIT, perhaps lost"));  // its sync may have landed: only the log knows
+        QCOMPARE(decision(), std::string("decides COMMIT, possibly lost"));  // its sync may have landed: only the log knows
         s.restart(s.T);
         QCOMPARE(decision(), std::string("decides COMMIT, lost"));
         const auto written = [&](const Event& event) { return event.kind == EventKind::append && event.node == s.T && event.record()->kind == events::RecordKind::decision; };
@@ -386,7 +399,7 @@ class TimelineModelTest : public QObject {
         const std::string text = view::render_text(model_of(log, s.xid(1)));
         if (qEnvironmentVariableIsSet("INDOUBT_SHOW")) std::fputs(text.c_str(), stdout);
         for (const char* line : {"INV-2042  120.00 EUR  Mara Lindholm -> Velo Atelier  committed after", "A Hafenbank", "debit 120.00 EUR", "[YES]", "PREPARE", "# PREPARED on disk",
-                                 "decides COMMIT", "X CRASH (FAULT)", "asks T lost", "~ 41 s", "restart, reads record", "12 of 12 messages and 3 more, 7 of 7 forced writes", "beyond it: 3 INQUIRY"})
+                                 "decides COMMIT", "X CRASH (FAULT)", "asks T lost", "~ 41 s", "restart, reads record", "12 of 12 messages (+3 extra), 7 of 7 forced writes", "extra: 3 INQUIRY"})
             QVERIFY2(text.find(line) != std::string::npos, line);
         std::size_t start = 0;
         while (start < text.size()) {
@@ -394,7 +407,7 @@ class TimelineModelTest : public QObject {
             QVERIFY2(end - start <= 100, text.substr(start, end - start).c_str());
             start = end + 1;
         }
-        QVERIFY(view::render_text(model_of(log, s.xid(99))).starts_with("no events of "));
+        QVERIFY(view::render_text(model_of(log, s.xid(99))).starts_with("no events found for "));
     }
 
     // A terminal gives a Chinese character two columns: heads stand over their lanes all the same.
@@ -436,7 +449,7 @@ class TimelineModelTest : public QObject {
         const auto model = model_of(s.log, xid, s.now);
         QVERIFY(model.events.size() > 13'000);
         QCOMPARE(count(model, BandKind::blocked), 3);
-        QCOMPARE(model.messages.back().label, std::string("asks T x1500"));
+        QCOMPARE(model.messages.back().label, std::string("asks T #1500"));
         qInfo("%lld ms for %zu events", static_cast<long long>(timer.elapsed()), model.events.size());
     }
 

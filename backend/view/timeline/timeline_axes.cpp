@@ -122,7 +122,7 @@ void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptio
         }
         ++cost.extra_messages;
         const std::string_view name = events::word(message.kind);
-        ++cost.extra[message.repeat || message.number > 1 ? msg("%1 again", name) : base::verbatim(name)];
+        ++cost.extra[message.repeat || message.number > 1 ? msg("%1 (repeat)", name) : base::verbatim(name)];
     }
     for (const Event& event : model.events) {
         const auto* record = event.record();

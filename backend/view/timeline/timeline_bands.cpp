@@ -155,7 +155,7 @@ class LaneBands {
                 m_forced_begin = -1;
                 m_damage_begin = at;
                 const auto& amount = m_model.lanes[static_cast<std::size_t>(m_lane)].amount;
-                m_damage_label = amount.currency.empty() ? msg("damage") : msg("damage %1", base::text(amount, true));
+                m_damage_label = amount.currency.empty() ? msg("damage") : msg("heuristic damage %1", base::text(amount, true));
                 break;
             }
             case RecordKind::forget: close_forced(at); break;

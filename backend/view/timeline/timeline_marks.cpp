@@ -54,7 +54,7 @@ Text commit_label(const TimelineModel& model, int decide) {
     if (written == model.writes.end()) return msg("about to decide %1", "COMMIT");
     if (written->durable >= 0) return stands;
     // The crash came while the record was being written. Only the restart shows that it is not in the log.
-    return msg("decides %1, %2", "COMMIT", next(crash, EventKind::restart) == model.events.end() ? msg("perhaps lost") : msg("lost"));
+    return msg("decides %1, %2", "COMMIT", next(crash, EventKind::restart) == model.events.end() ? msg("possibly lost") : msg("lost"));
 }
 
 Text decision_label(const TimelineModel& model, int decide, const events::Note& note) {
@@ -92,7 +92,7 @@ void build_marks(TimelineModel& model) {
                 for (const TimelineWrite& write : model.writes)
                     if (write.lane == lane && write.append < static_cast<int>(i) && write.lsn <= event.lsn && !write.lost)
                         reads = std::max(reads, write.lsn);
-                add(MarkKind::restart, reads != 0 ? msg("restart, reads record %1", reads) : msg("restart, knows nothing of it"));
+                add(MarkKind::restart, reads != 0 ? msg("restart, reads record %1", reads) : msg("restart, no record found"));
                 break;
             }
             case EventKind::suspend:
@@ -128,8 +128,8 @@ void build_marks(TimelineModel& model) {
                 add(MarkKind::forget, msg("forgotten"));
                 break;
             case EventKind::refuse:
-                add(MarkKind::refuse,
-                    note ? msg("refused, %1", note->text.empty() ? base::term(events::word(note->refusal)) : note->text) : msg("refused"));
+                add(MarkKind::refuse, note ? msg("rejected: %1", note->text.empty() ? base::term(events::word(note->refusal)) : note->text)
+                                           : msg("rejected"));
                 break;
             case EventKind::gap:
                 add(MarkKind::gap, gap_label(event));

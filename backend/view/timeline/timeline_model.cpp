@@ -26,7 +26,7 @@ using events::RecordKind;
 std::string_view word(LaneRole role) {
     switch (role) {
         case LaneRole::coordinator: return translatable("coordinator");
-        case LaneRole::manager: return translatable("manager");
+        case LaneRole::manager: return translatable("replica");
         case LaneRole::debit: return translatable("debit");
         case LaneRole::credit: return translatable("credit");
         case LaneRole::fee: return translatable("fee");
@@ -150,7 +150,7 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
             lane.account = leg.name();
         }
     }
-    // Whoever else took part: another manager, or a branch whose enrolment was not seen, which stands last.
+    // Whoever else took part: another manager, or a branch whose enrolment was not seen.
     for (const Event& event : model.events) {
         if (event.xid != model.xid) continue;
         const int known = model.lane_index(event.node);
@@ -159,12 +159,14 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
         const bool as_manager = (event.record() && event.record()->coordinator) || (message && message->xid.empty()) || (event.kind == EventKind::receive && message && events::for_coordinator(message->kind));
         if (as_manager && lane.role == LaneRole::none && !tx.branch(event.node)) lane.role = LaneRole::manager;
     }
-    std::stable_sort(model.lanes.begin() + 1, model.lanes.end(), [](const TimelineLane& a, const TimelineLane& b) { return a.role < b.role; });
+    // The order does not depend on the direction of the payment, so that a node keeps its position from one diagram to the next.
+    std::ranges::sort(model.lanes.begin() + 1, model.lanes.end(), {},
+                      [](const TimelineLane& lane) { return std::pair(lane.role != LaneRole::manager, lane.node.name()); });
 }
 
 Text message_label(const TimelineMessage& message, NodeId to) {
     const Text label = message.kind == MessageKind::inquiry ? msg("asks %1", to.name()) : base::verbatim(events::word(message.kind));
-    return message.number > 1 ? msg("%1 x%2", label, message.number) : label;
+    return message.number > 1 ? msg("%1 #%2", label, message.number) : label;
 }
 
 // The lane's node is down at this event, or crashes later.

@@ -42,10 +42,10 @@ struct TimelineMessage {
     int sent = -1, received = -1, dropped = -1, held = -1, released = -1;  // events
     MessageFate fate = MessageFate::under_way;
     bool repeat = false, presumed = false;
-    int number = 1;                        // how many of this kind went this way, this one included: "COMMIT x2"
+    int number = 1;                        // how many of this kind went this way, this one included: "COMMIT #2"
     std::vector<int> again = {};           // events: deliveries beyond the first
     bool injected = false;                 // a fault made its fate
-    Text label;                            // "PREPARE", "COMMIT x2", "asks T"
+    Text label;                            // "PREPARE", "COMMIT #2", "asks T"
 };
 
 enum class BandKind : std::uint8_t { in_doubt, blocked, waiting, down, suspended, heuristic, damage };
@@ -113,7 +113,7 @@ struct TimelineModel {
     // Causal order; of this payment, and node events that bear on it. What the managers of a replicated coordinator said and wrote of its
     // decision, and their elections meanwhile, count as its own and have its XID here.
     std::vector<events::Event> events;
-    std::vector<TimelineLane> lanes;       // coordinator, then debit, credit, fee, check
+    std::vector<TimelineLane> lanes;       // the coordinator, its replicas, then the participants by name
     std::vector<TimelineMessage> messages;
     std::vector<TimelineBand> bands;
     std::vector<TimelineWrite> writes;

@@ -108,7 +108,7 @@ class Sheet {
             if (!m_model.payment->debtor.name.empty()) line += "  " + m_model.payment->debtor.name + " -> " + m_model.payment->creditor.name;
         }
         const bool over = m_model.state == PaymentState::committed || m_model.state == PaymentState::aborted;
-        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns).english() : ", begun " + base::short_duration_text(m_model.age_ns).english() + " ago"), m_width));
+        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns).english() : ", started " + base::short_duration_text(m_model.age_ns).english() + " ago"), m_width));
         // What happened to whole nodes stands between them, and is none of its own.
         const auto own = std::count_if(m_model.events.begin(), m_model.events.end(), [&](const Event& event) { return event.xid == m_model.xid; });
         std::string second = "xid " + m_model.xid.short_text() + ", " + m_model.protocol.name + (m_model.protocol.cooperative ? ", cooperative" : "") + ", " + std::to_string(own) + (own == 1 ? " event" : " events");
@@ -207,11 +207,11 @@ class Sheet {
                 if (both) arrow(at, message.from, message.to, (message.injected ? "FAULT " : "") + message.label.english(), true, false);
                 return;
             }
-            if (message.held == at) return say(at, lane, "(" + message.label.english() + " held back)");
+            if (message.held == at) return say(at, lane, "(" + message.label.english() + " held)");
             if (message.released == at) return say(at, lane, "(" + message.label.english() + " released)");
             if (message.sent == at) {
                 if (message.fate == MessageFate::lost && message.dropped < 0 && both) arrow(at, message.from, message.to, message.label.english(), true, false);
-                else if (message.fate == MessageFate::under_way) say(at, lane, message.label.english() + " under way");
+                else if (message.fate == MessageFate::under_way) say(at, lane, message.label.english() + " in transit");
                 return;  // drawn where it arrives
             }
         }
@@ -258,7 +258,7 @@ class Sheet {
         const TimelineCost& cost = m_model.cost;
         std::string line = "cost: ";
         const auto of = [](std::uint32_t have, std::uint32_t due, bool known) { return std::to_string(have) + (known ? " of " + std::to_string(due) : ""); };
-        const auto more = [](std::uint32_t extra) { return extra == 0 ? std::string() : " and " + std::to_string(extra) + " more"; };
+        const auto more = [](std::uint32_t extra) { return extra == 0 ? std::string() : " (+" + std::to_string(extra) + " extra)"; };
         const bool known = cost.messages_due != 0;
         if (cost.traced) line += of(cost.messages, cost.messages_due, known) + " messages" + more(cost.extra_messages) + ", ";
         line += of(cost.forced_writes, cost.forced_writes_due, known) + " forced writes" + more(cost.extra_forced);
@@ -266,7 +266,7 @@ class Sheet {
         put(line);
         std::string beyond;
         for (const auto& [name, count] : cost.extra) beyond += (beyond.empty() ? "" : ", ") + (count == 1 ? "" : std::to_string(count) + " ") + name.english();
-        if (!beyond.empty()) put("beyond it: " + beyond);
+        if (!beyond.empty()) put("extra: " + beyond);
     }
 
     const TimelineModel& m_model;
@@ -277,7 +277,7 @@ class Sheet {
 }  // namespace
 
 std::string render_text(const TimelineModel& model, std::size_t width) {
-    if (model.events.empty()) return "no events of " + model.xid.short_text() + " are here\n";
+    if (model.events.empty()) return "no events found for " + model.xid.short_text() + '\n';
     return Sheet(model, width).draw();
 }
 

@@ -149,7 +149,7 @@ EventsModel::Columns EventsModel::describe() const {
     };
     return {{{"number", QStringLiteral("#"), 44, right, Tone::Muted}, [](int row) { return countText(static_cast<std::uint64_t>(row) + 1); }},
             {{"node", {}, 34}, [this](int row) { return qs(at(row).node.name()); }},
-            {{"since", m_short ? tr("ms") : tr("since begin"), 100, right, Tone::Mono}, [this](int row) { return sinceText(at(row).hlc - m_model->begin_hlc); }},
+            {{"since", m_short ? tr("ms") : tr("elapsed"), 100, right, Tone::Mono}, [this](int row) { return sinceText(at(row).hlc - m_model->begin_hlc); }},
             {{"event", tr("event"), 214}, [this](int row) { return title(at(row)); }},
             {{"on_disk", tr("on disk"), -1, left, Tone::Muted}, [this](int row) { return onDisk(row); }},
             {{"bytes", tr("bytes"), 72, right, Tone::Muted}, bytes},

@@ -55,7 +55,7 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(640);
     const events::Payment& first = *m_before.payment;
-    addWords(tr("%1, %2. Of this %3 is left.")
+    addWords(tr("%1, %2. Remaining amount: %3.")
                  .arg(feed::partiesText(first.debtor, first.creditor), doneText(first),
                       feed::amountText(leftFor(m_type, m_before), first.amount.currency)));
     beginRow();
@@ -84,7 +84,7 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
 void FollowDialog::addCode() {
     m_code = addField(tr("Reason code"), false);
     m_code->setObjectName(QStringLiteral("follow.code"));
-    m_code->setPlaceholderText(tr("such as AC04, or a word: closed"));
+    m_code->setPlaceholderText(tr("a code or keyword, such as AC04 or closed"));
     QStringList usual;
     for (const std::string_view code : types::usual_reason_codes()) usual << reasonCodeText(std::string(code));
     auto* completer = new QCompleter(usual, m_code);
@@ -122,10 +122,10 @@ void FollowDialog::review() {
     const auto payment = wanted();
     if (!payment) return setBlockedWhy(feed::localized(payment.error().message), m_amount);
     const base::Currency currency = payment->amount.currency;
-    if (payment->amount.minor <= 0) return setBlockedWhy(tr("The amount must be more than nothing."), m_amount);
+    if (payment->amount.minor <= 0) return setBlockedWhy(tr("The amount must be greater than zero."), m_amount);
     if (payment->amount.minor > leftFor(m_type, m_before))
         return setBlockedWhy(
-            tr("%1 is too much: only %2 is left of this payment.")
+            tr("%1 exceeds the remaining amount of %2.")
                 .arg(feed::amountText(payment->amount.minor, currency), feed::amountText(leftFor(m_type, m_before), currency)),
             m_amount);
     const types::Asked asked{*payment, accountOf(m_before.payment->debtor), accountOf(m_before.payment->creditor),
@@ -134,9 +134,9 @@ void FollowDialog::review() {
         const auto filled = types::fill(m_type, asked);
         if (!filled) return setBlockedWhy(feed::errorText(filled.error()), m_amount);
         m_legs->showLegs(*filled);
-        m_words->setText(feesOf(*filled) == 0 ? tr("No fees.") : tr("Fees in all: %1.").arg(feed::amountText(feesOf(*filled), currency)));
+        m_words->setText(feesOf(*filled) == 0 ? tr("No fees.") : tr("Total fees: %1.").arg(feed::amountText(feesOf(*filled), currency)));
     } else {
-        m_words->setText(tr("The legs cannot be shown: one of the accounts is not known here."));
+        m_words->setText(tr("Cannot preview the legs: an account is unknown."));
     }
     setBlockedWhy(types::is_reason_code(payment->reason_code) ? QString() : tr("A reason code has four letters or digits, such as AC04."),
                   m_code);
@@ -145,15 +145,16 @@ void FollowDialog::review() {
 void FollowDialog::carryOut() {
     const auto payment = wanted();
     if (!payment) return;
-    setBusy(true, tr("Paying"));
+    setBusy(true, tr("Submitting"));
     m_context.executor->run(
-        this, tr("pay"), [one = *payment](client::OperatorClient& c) { return c.submit(one, std::nullopt, client::Wait::decided); },
+        this, tr("submit the payment"),
+        [one = *payment](client::OperatorClient& c) { return c.submit(one, std::nullopt, client::Wait::decided); },
         [this](const base::Result<client::SubmitReply>& answer) {
             setBusy(false);
             emit answered();
             if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
             if (answer->outcome == events::Outcome::abort) return setBlockedWhy(feed::localized(answer->text));
-            if (answer->duplicate) m_context.navigator->say(tr("The same payment had just been made. Nothing was paid a second time."));
+            if (answer->duplicate) m_context.navigator->say(tr("This payment was already submitted. No duplicate was created."));
             m_context.selection->selectPayment(answer->xid);
             accept();
         });

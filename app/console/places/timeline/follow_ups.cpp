@@ -215,12 +215,12 @@ QString FollowUps::leftText() const {
     const std::int64_t paid = client::left_of(m_chain) - reserved;
     QStringList parts;
     if (paid != 0)
-        parts << (toContinue(m_chain, m_xid, "refund")   ? tr("%1 can still be refunded")
-                  : toContinue(m_chain, m_xid, "return") ? tr("%1 can still be returned")
-                                                         : tr("%1 stays paid"))
+        parts << (toContinue(m_chain, m_xid, "refund")   ? tr("%1 refundable")
+                  : toContinue(m_chain, m_xid, "return") ? tr("%1 returnable")
+                                                         : tr("net paid %1"))
                      .arg(amount(paid));
-    if (reserved != 0) parts << tr("reserved %1").arg(amount(reserved));
-    return parts.isEmpty() ? tr("nothing stays paid") : parts.join(QStringLiteral(" · "));
+    if (reserved != 0) parts << tr("%1 on hold").arg(amount(reserved));
+    return parts.isEmpty() ? tr("net paid 0") : parts.join(QStringLiteral(" · "));
 }
 
 // The oldest links go first. The dots in their place have the whole chain in their tool tip.
@@ -253,7 +253,7 @@ void FollowUps::showButtons() {
         for (const auto& offer : offered) {
             // Here the customer pays: that must not read like what gives them money.
             const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
-            const QString words = undoes ? tr("Take this refund back") : feed::localized(types::title(offer.second));
+            const QString words = undoes ? tr("Reverse this refund") : feed::localized(types::title(offer.second));
             auto* button = widgets::secondaryButton(words, m_buttons, true);
             button->setObjectName(QStringLiteral("follow.") + qs(offer.second));
             connect(button, &QPushButton::clicked, this, [this, offer] {
@@ -279,7 +279,7 @@ void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
         [this, xid, type](const base::Result<Chain>& chain) {
             if (!chain) return m_context.navigator->say(feed::errorText(chain.error()), true);
             if (const auto* before = toContinue(*chain, xid, type)) return begin(*before, type);
-            m_context.navigator->say(tr("%1: that cannot follow this payment now.").arg(feed::localized(types::title(type))));
+            m_context.navigator->say(tr("%1 is not available for this payment now.").arg(feed::localized(types::title(type))));
         });
 }
 

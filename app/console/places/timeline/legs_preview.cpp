@@ -35,8 +35,9 @@ std::int64_t feesOf(const events::Payment& payment) {
 
 LegsPreview::LegsPreview(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     m_model = new widgets::CellsModel(
-        {{"who", tr("who", "of a leg"), -1}, {"does", tr("what", "of a leg"), 130}, {"amount", tr("amount"), 150, Qt::AlignRight}}, this);
-    m_table = new widgets::DataTable("legsPreview", tr("Who pays and who gets what"), m_model, this);
+        {{"account", tr("account", "of a leg"), -1}, {"does", tr("leg", "of a leg"), 130}, {"amount", tr("amount"), 150, Qt::AlignRight}},
+        this);
+    m_table = new widgets::DataTable("legsPreview", tr("Payment legs"), m_model, this);
     m_table->setStretchMinimum(120);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
     m_table->setItemDelegateForColumn(2, new widgets::AmountDelegate(m_table));
@@ -61,11 +62,11 @@ void LegsPreview::showLegs(const events::Payment& payment) {
         who.tail = bank;
         if (events::is_own_name(leg.account)) who.text = bank, who.tail = feed::qs(leg.account);
         const bool frees = leg.kind == events::LegKind::own_out && leg.account.starts_with(types::own_account(leg.node, "reserved"));
-        const QString does = frees                              ? tr("frees")
-                             : events::takes(leg.kind)          ? tr("pays")
-                             : leg.kind == events::LegKind::fee ? tr("gets as a fee")
-                             : events::gives(leg.kind)          ? tr("gets")
-                                                                : tr("is only checked");
+        const QString does = frees                              ? tr("release")
+                             : events::takes(leg.kind)          ? tr("debit")
+                             : leg.kind == events::LegKind::fee ? tr("fee")
+                             : events::gives(leg.kind)          ? tr("credit")
+                                                                : tr("check only");
         widgets::Cell amount;
         if (leg.moves_money()) {
             amount.text = feed::amountText(leg.amount.minor, leg.amount.currency);
@@ -73,7 +74,7 @@ void LegsPreview::showLegs(const events::Payment& payment) {
         }
         rows << widgets::CellRow{{who, {does}, amount}};
     }
-    if (rows.empty()) rows << widgets::CellRow{{{tr("Shown once the fields above are right"), Tone::Muted}, {}, {}}};
+    if (rows.empty()) rows << widgets::CellRow{{{tr("Complete the fields above to see a preview"), Tone::Muted}, {}, {}}};
     m_model->setRows(rows);
 }
 

@@ -52,8 +52,8 @@ void CostBox::setCost(const Cost& cost) {
     QStringList words;
     for (const Cell& cell : cells(true)) words << QStringLiteral("%1 %2 %3").arg(cell.name, cell.number, cell.remark).trimmed();
     setAccessibleName(tr("Cost: %1").arg(words.join(QStringLiteral(", "))));
-    setToolTip(tr("Seen, of what the protocol needs without faults; every message that crosses nodes counts, and every forced write") +
-               (cost.beyond.isEmpty() ? QString() : QStringLiteral("\n") + tr("Beyond it: %1").arg(feed::listed(cost.beyond))));
+    setToolTip(tr("Actual / expected without faults. Counts messages between nodes, forced writes and message delays.") +
+               (cost.beyond.isEmpty() ? QString() : QStringLiteral("\n") + tr("Extra: %1").arg(feed::listed(cost.beyond))));
     updateGeometry();
     update();
 }
@@ -116,7 +116,7 @@ PaymentHead::PaymentHead(QWidget* parent) : QWidget(parent) {
 
 void PaymentHead::clear(const QString& why) {
     m_empty = true;
-    m_why = why.isEmpty() ? tr("No payment chosen") : why;
+    m_why = why.isEmpty() ? tr("No payment selected") : why;
     m_state->hide();
     m_fault->hide();
     m_cost->hide();

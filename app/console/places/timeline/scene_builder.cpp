@@ -51,7 +51,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
     out.name = feed::localized(events::stored_name(lane.title));
     out.muted = down;
     if (lane.node == view::own_node) {
-        out.role = Words::tr("keeps the decisions");
+        out.role = Words::tr("decision log");
     } else if (lane.role == view::LaneRole::coordinator) {
         out.role = protocolWords(model.protocol, false);
         if (lane.outcome == events::Outcome::commit) {
@@ -70,7 +70,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         // What was done against the decision stays done, whatever is written down later.
         const bool commits = lane.heuristic == events::Heuristic::none ? lane.outcome == events::Outcome::commit : lane.heuristic == events::Heuristic::commit;
         const bool over = lane.heuristic != events::Heuristic::none || lane.outcome != events::Outcome::none;
-        out.role = !over ? Words::tr("has it prepared") : commits ? Words::tr("has committed") : Words::tr("has rolled back");
+        out.role = !over ? Words::tr("prepared") : commits ? Words::tr("committed") : Words::tr("rolled back");
     } else {
         out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())
@@ -337,7 +337,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         scene->messages.push_back(out);
         for (const int arrives : m.again) {  // a copy, which may decide more than the first
             out.arrive = arrives;
-            out.text = Words::tr("%1 again").arg(feed::localized(m.label));
+            out.text = Words::tr("%1 (repeat)").arg(feed::localized(m.label));
             out.repeat = true;
             out.lost = false;
             scene->messages.push_back(out);

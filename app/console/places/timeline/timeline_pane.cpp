@@ -94,8 +94,8 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     m_head->setInvariants(m_badge);
     auto* report = widgets::secondaryButton(tr("Report"), m_head, true);
     report->setObjectName(QStringLiteral("report"));
-    report->setAccessibleName(tr("Report of this payment"));
-    report->setToolTip(tr("All that a colleague needs to go on with it: to read, print, save or send"));
+    report->setAccessibleName(tr("Payment report"));
+    report->setToolTip(tr("Open a report on this payment to print, save or share"));
     m_followUps = new FollowUps(context, this);
     auto* right = new QWidget(m_head);
     auto* buttons = theme::tight<QHBoxLayout>(right);
@@ -106,12 +106,12 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(m_followUps, &FollowUps::buttonsChanged, this, [this, right] { m_head->addRight(right); });  // its width is another one
     connect(report, &QPushButton::clicked, this, [this] { this->context().navigator->report(m_panel->xid()); });
     m_panel = new TimelinePanel(context, PanelStyle::Large, this);
-    m_pin = widgets::iconButton(theme::Glyph::Pin, tr("Pin: keep this payment"), this);
+    m_pin = widgets::iconButton(theme::Glyph::Pin, tr("Pin this payment"), this);
     m_pin->setCheckable(true);
     connect(m_pin, &QPushButton::toggled, this, &TimelinePane::setPinned);
-    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in its own window"), this);
+    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a new window"), this);
     connect(tear, &QPushButton::clicked, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
-    m_customer = widgets::quietButton(tr("Tell the customer"), this);
+    m_customer = widgets::quietButton(tr("Customer message"), this);
     m_customer->setObjectName(QStringLiteral("timelineCustomer"));
     connect(m_customer, &QPushButton::clicked, this, &TimelinePane::tellCustomer);
     m_panel->head()->addRight(m_customer);
@@ -165,28 +165,28 @@ void TimelinePane::registerCommands() {
             context().navigator->open(this->id());
             run();
         };
-        const auto none = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is chosen.") : QString(); };
+        const auto none = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is selected.") : QString(); };
         command.whyNot = whyNot ? std::move(whyNot) : none;
         commands.add(this, std::move(command));
     };
     TimelineCanvas* canvas = m_panel->canvas();
-    add("folded", tr("Folded axis: empty stretches left out"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Folded); });
-    add("order", tr("Order axis: one column for each causal step"), QStringLiteral("x"),
+    add("folded", tr("Folded axis: collapse long waits and retries"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Folded); });
+    add("order", tr("Order axis: one column per causal step"), QStringLiteral("x"),
         [canvas] { canvas->setAxisKind(AxisKind::Order); });
-    add("clock", tr("Clock axis: each node's own clock"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Clock); });
-    add("fit", tr("Fit the whole payment"), QStringLiteral("f"), [canvas] { canvas->fit(); });
+    add("clock", tr("Clock axis: each node's local clock"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Clock); });
+    add("fit", tr("Zoom to fit"), QStringLiteral("f"), [canvas] { canvas->fit(); });
     add("export", tr("Export the timeline"), {}, [this] { m_panel->exportDialog(); });
-    add("copy", tr("Copy the timeline as a picture"), {}, [this] { m_panel->copyPicture(); });
-    add("invariants", tr("Invariants: what was judged of this payment"), {}, [this] { m_badge->openSheet(); });
-    add("customer", tr("Tell the customer: copy the words"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
+    add("copy", tr("Copy the timeline as an image"), {}, [this] { m_panel->copyPicture(); });
+    add("invariants", tr("Show invariant checks for this payment"), {}, [this] { m_badge->openSheet(); });
+    add("customer", tr("Copy the customer message"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
     // One for each type: who asks for a refund must never be led to a return.
-    for (const auto& [name, words] : {std::pair("card-capture", tr("Capture: continue this payment")),
-                                      std::pair("card-capture-part", tr("Capture a part: continue this payment")),
-                                      std::pair("card-release", tr("Release the money: continue this payment")),
-                                      std::pair("refund", tr("Refund: continue this payment")), std::pair("return", tr("Return: continue this payment"))})
+    for (const auto& [name, words] : {std::pair("card-capture", tr("Capture this payment")),
+                                      std::pair("card-capture-part", tr("Capture part of this payment")),
+                                      std::pair("card-release", tr("Release this authorisation")),
+                                      std::pair("refund", tr("Refund this payment")), std::pair("return", tr("Return this payment"))})
         add((std::string("continue.") + name).c_str(), words, {},
             [this, type = name] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); });
-    add("pin", tr("Pin the timeline to this payment, or unpin it"), {}, [this] { setPinned(!m_pinned); });
+    add("pin", tr("Pin or unpin this payment in the timeline"), {}, [this] { setPinned(!m_pinned); });
 }
 
 QWidget* TimelinePane::buildBelow() {
@@ -210,7 +210,7 @@ QWidget* TimelinePane::buildBelow() {
     connect(m_inspector, &log::EventInspector::filterRequested, this,
             [this](const QString& term) { context().navigator->openFiltered(QStringLiteral("log"), term); });
     m_inspector->facts()->choosePath(QStringLiteral("causes[0]"));  // what one asks first, and its bytes
-    auto* detail = new widgets::Pane(tr("Detail"), m_inspector->facts(), this);
+    auto* detail = new widgets::Pane(tr("Details"), m_inspector->facts(), this);
     m_detailHead = detail->head();
     auto* right = new QSplitter(Qt::Vertical, this);
     right->setObjectName(QStringLiteral("timelineRight"));
@@ -272,7 +272,7 @@ void TimelinePane::showPayment(const base::Xid& xid) {
 void TimelinePane::setPinned(bool pinned) {
     m_pinned = pinned;
     m_pin->setChecked(pinned);
-    m_pin->setAccessibleName(pinned ? tr("Pinned: keeps this payment") : tr("Pin: keep this payment"));
+    m_pin->setAccessibleName(pinned ? tr("Unpin this payment") : tr("Pin this payment"));
     m_panel->setFollowsSelection(!pinned);
     if (!pinned) showPayment(selection().xid());
 }
@@ -284,14 +284,14 @@ QString TimelinePane::customerWords() const {
 }
 
 QString TimelinePane::whyNoWords() const {
-    if ((m_pinned ? m_panel->xid() : selection().xid()).empty()) return tr("No payment is chosen.");
-    return feed().isPast() ? tr("This is the past, read only") : feed().notKnown();
+    if ((m_pinned ? m_panel->xid() : selection().xid()).empty()) return tr("No payment is selected.");
+    return feed().isPast() ? tr("History is read-only") : feed().notKnown();
 }
 
 void TimelinePane::tellCustomer() {
     const QString words = customerWords();
     // Or the clipboard's old words would be taken for these.
-    if (words.isEmpty()) return context().navigator->say(tr("Nothing is copied: this payment is not known here yet."), true);
+    if (words.isEmpty()) return context().navigator->say(tr("Nothing copied: this payment has not been loaded yet."), true);
     widgets::copyText(words);
     context().navigator->say(tr("Copied: \"%1\"").arg(words));
 }
@@ -308,7 +308,7 @@ void TimelinePane::refreshHead() {
     showCustomer();
     const view::TimelineModel& model = *m_panel->payment()->model();
     if (!tx) {
-        m_head->clear(m_panel->payment()->notYet() ? tr("Not begun yet at this moment") : QString());
+        m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : QString());
         m_tableHead->setRight({});
         return;
     }

@@ -70,10 +70,10 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
 
     m_axis = new widgets::SegmentedControl({tr("Folded"), tr("Order"), tr("Clock")}, this);
     m_axis->setObjectName(QStringLiteral("timelineAxis"));
-    m_axis->setAccessibleName(tr("Axis of the timeline"));
+    m_axis->setAccessibleName(tr("Timeline axis"));
     m_axis->setToolTip(
-        tr("Folded: to scale, empty stretches left out. Order: one column for each causal step. Clock: each node's own clock.") +
-        u'\n' + tr("Key: x"));
+        tr("Folded: to scale, with long waits and retries collapsed. Order: one column per causal step. Clock: each node's local clock.") +
+        u'\n' + tr("Shortcut: x"));
     const auto gap = [this](int width) {
         auto* made = new QWidget(this);
         made->setFixedWidth(width);
@@ -116,7 +116,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         hint({QStringLiteral(","), QStringLiteral(".")}, tr("event"));
         auto* replay = button(tr("Replay"), tr("Replay this payment slowly"));
         replay->setObjectName(QStringLiteral("timelineReplay"));
-        replay->setToolTip(tr("Event by event, slowly. F8 holds it and lets it go on, End goes back to now."));
+        replay->setToolTip(tr("Replay the events one at a time. F8 pauses or resumes; End returns to live."));
         const auto held = [this] { return !m_payment->xid().empty() && m_context.feed->held() == m_payment->xid(); };
         connect(replay, &QPushButton::clicked, this, [this, held] {
             if (m_context.feed->plays()) m_context.feed->setLive();
@@ -131,21 +131,21 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         connect(m_payment, &PaymentTimeline::changed, replay, show);
         show();
     } else {
-        connect(button(tr("Zoom"), tr("Zoom in about the selected event")), &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
-        connect(button(tr("Fit"), tr("Fit the whole payment")), &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
+        connect(button(tr("Zoom"), tr("Zoom in on the selected event")), &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
+        connect(button(tr("Fit"), tr("Zoom to fit")), &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
     }
     auto* save = button(tr("Export"), tr("Export the timeline"));
     connect(save, &QPushButton::clicked, this, [this, save] {
         QMenu menu(this);
         menu.addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
         menu.addSeparator();
-        menu.addAction(tr("Copy picture"), this, &TimelinePanel::copyPicture);
-        menu.addAction(tr("Copy events as a table"), this, [this] {
+        menu.addAction(tr("Copy image"), this, &TimelinePanel::copyPicture);
+        menu.addAction(tr("Copy events as CSV"), this, [this] {
             widgets::copyText(m_events->asCsv());
         });
         menu.exec(save->mapToGlobal(QPoint(0, save->height())));
     });
-    m_table = button(tr("Table"), tr("The same as a table"));
+    m_table = button(tr("Table"), tr("Show as a table"));
     if (style == PanelStyle::Embedded) {
         m_head->layout()->setContentsMargins(0, 0, 12, 1);  // quiet buttons show no edge: their words end at the pad
         m_head->layout()->setSpacing(6);
@@ -190,7 +190,8 @@ void TimelinePanel::setFollowsSelection(bool follows) {
 
 void TimelinePanel::refresh() {
     const view::TimelineModel& model = *m_payment->model();
-    m_canvas->setEmptyText(m_payment->notYet() ? tr("This payment had not begun yet. One event on, or End for now.") : tr("Choose a payment: its messages, votes, forced writes and locks stand here."));
+    m_canvas->setEmptyText(m_payment->notYet() ? tr("This payment had not started at this point in time. Step forward, or press End to "
+                                                    "return to live.") : tr("Select a payment to see its messages, votes, forced writes and locks."));
     m_canvas->setScene(m_payment->scene(), QString::fromStdString(m_payment->xid().empty() ? std::string() : m_payment->xid().text()));
     m_canvas->setNow(model.end_hlc);
     m_events->setModel(m_payment->model());
@@ -208,8 +209,8 @@ QString TimelinePanel::countsText() const {
     // What happened to this payment before the cluster's last start is read from the nodes' logs, and these hold only records.
     const auto& lives = m_context.feed->rows().node_rows();
     const bool before = !lives.empty() && m_context.feed->rows().row(lives.front()).hlc > model.begin_hlc;
-    if (before && model.untraced) return tr("%1, from the nodes' logs: without messages, crashes and faults").arg(text);
-    if (before) return tr("%1; from before the last start only the nodes' records").arg(text);
+    if (before && model.untraced) return tr("%1, from node logs (no messages, crashes or faults)").arg(text);
+    if (before) return tr("%1; only log records before the last cluster start").arg(text);
     text += model.untraced == 0 ? tr(", all traced") : feed::counted(static_cast<std::uint64_t>(model.untraced), tr(", 1 message not traced"), tr(", %1 messages not traced"));
     if (const auto& stretches = m_payment->scene()->stretches; m_canvas->axisKind() == AxisKind::Folded && !stretches.empty()) {
         QStringList lengths;
@@ -270,7 +271,7 @@ void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens)
     if (model.begin_hlc) {
         const auto offset = feed::offsetMinutes(model.begin_hlc, session->zone());
         const QString began = QDateTime::fromMSecsSinceEpoch(model.begin_hlc / 1'000'000, Qt::OffsetFromUTC, offset * 60).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
-        second += tr("   begun %1 %2").arg(began, feed::zoneText(model.begin_hlc, session->zone()));
+        second += tr("   started %1 %2").arg(began, feed::zoneText(model.begin_hlc, session->zone()));
     }
     if (!m_remark.isEmpty()) second = m_remark + QStringLiteral("   ") + second;
     painter.fillRect(QRect(0, 0, size.width(), caption_height), tokens.surface);
@@ -296,11 +297,11 @@ void TimelinePanel::exportTo(const QString& path) {
 // Bound to the payment it was opened for: the selection may move on while the dialog is open.
 void TimelinePanel::exportDialog() {
     auto* dialog = new widgets::ExportDialog(tr("Export the timeline"), exportName(),
-                                             {{tr("Picture, SVG"), QStringLiteral("svg")}, {tr("Picture, PNG"), QStringLiteral("png")}, {tr("Document, PDF"), QStringLiteral("pdf")}, {tr("Table of events, CSV"), QStringLiteral("csv")}}, this);
+                                             {{tr("SVG image"), QStringLiteral("svg")}, {tr("PNG image"), QStringLiteral("png")}, {tr("PDF document"), QStringLiteral("pdf")}, {tr("Events as CSV"), QStringLiteral("csv")}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &widgets::ExportDialog::chosen, this, [this, xid = m_payment->xid()](const QString& path) {
         if (m_payment->xid() == xid) return exportTo(path);
-        m_context.navigator->say(tr("Not saved: another payment is shown now. Export again."), true);
+        m_context.navigator->say(tr("Not saved: the selected payment changed. Export again."), true);
     });
     dialog->open();
 }
@@ -308,7 +309,7 @@ void TimelinePanel::exportDialog() {
 void TimelinePanel::copyPicture() {
     QGuiApplication::clipboard()->setImage(widgets::renderImage(
         pictureSize(), 2, [this](QPainter& painter, const theme::Tokens& t) { paintPicture(painter, t); }, theme::tokensOf(this)));
-    m_context.navigator->say(tr("Picture copied"));
+    m_context.navigator->say(tr("Image copied"));
 }
 
 void TimelinePanel::showEvent(QShowEvent* event) {

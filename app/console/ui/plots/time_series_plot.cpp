@@ -295,7 +295,7 @@ void TimeSeriesPlot::Impl::placeItems() {
         above->position->setCoords(xOf(at) + (left ? 4 : -4), box.top());
     }
     if (placed && !hasValues() && !std::isfinite(threshold) && gapText.isEmpty() && (unknownText.isEmpty() || unknownTo <= from))
-        words(TimeSeriesPlot::tr("nothing measured"), theme::font(TextRole::Axis), t.muted, Qt::AlignCenter)->position->setCoords(box.center());
+        words(TimeSeriesPlot::tr("no data"), theme::font(TextRole::Axis), t.muted, Qt::AlignCenter)->position->setCoords(box.center());
 }
 
 void TimeSeriesPlot::Impl::placeLabels() {

@@ -69,7 +69,7 @@ bool AimGuard::eventFilter(QObject* watched, QEvent* event) {
     const QPoint pointer = press->globalPosition().toPoint();
     m_refused = !isMeant(button, pointer);
     m_aimed = m_last = seenNow(pointer);
-    if (m_refused) m_say(tr("Nothing was ordered: this button came under the pointer after you had aimed. Click again if you mean it."));
+    if (m_refused) m_say(tr("Click ignored: the button had just moved under the pointer. Click again to confirm."));
     return m_refused;
 }
 

@@ -161,7 +161,7 @@ CommandPalette::CommandPalette(QWidget* window)
     m_query->setTextMargins(36, 0, 12, 0);
     m_query->installEventFilter(this);
     m_list->setObjectName(QStringLiteral("palette.list"));
-    m_list->setAccessibleName(tr("Matches"));
+    m_list->setAccessibleName(tr("Results"));
     m_list->setModel(m_model);
     m_list->setItemDelegate(new PaletteDelegate(m_model, m_list));
     m_list->setFrameShape(QFrame::NoFrame);
@@ -247,10 +247,10 @@ void CommandPalette::list(const QString& query, bool keep) {
         into.append({provider, {.id = {}, .text = provider->heading(), .detail = {}, .key = {}, .why = {}}, true});
         const qsizetype shown = std::min<qsizetype>(items.size(), mostPerProvider);
         for (qsizetype i = 0; i < shown; ++i) into.append({provider, items[i], false});
-        if (shown < items.size()) into << remark(tr("%1 more; type on to narrow them").arg(items.size() - shown));
+        if (shown < items.size()) into << remark(tr("%1 more; keep typing to narrow the results").arg(items.size() - shown));
     }
     rows = first + rows;
-    if (rows.isEmpty()) rows << remark(tr("Nothing is called that"));
+    if (rows.isEmpty()) rows << remark(tr("No results"));
     m_model->set(rows);
     int choice = -1;
     for (int i = 0; i < rows.size(); ++i) {

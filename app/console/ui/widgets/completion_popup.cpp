@@ -45,7 +45,7 @@ void CompletionPopup::show(const CompletionList& list, int cursorX) {
     const int below = window->height() - corner.y();
     const int y = below >= high ? corner.y() : std::max(0, m_field->mapTo(window, QPoint(0, 0)).y() - high - 3);
     setGeometry(std::clamp(corner.x(), 4, std::max(4, window->width() - width - 4)), y, width, high);
-    setAccessibleName(tr("Completions: %1").arg(rowText(m_current)));
+    setAccessibleName(tr("Suggestions: %1").arg(rowText(m_current)));
     QWidget::show();
     raise();
     update();
@@ -68,7 +68,7 @@ void CompletionPopup::move(int rows) {
     m_current = std::clamp(m_current + rows, 0, std::max(0, count - 1));
     m_top = std::clamp(m_top, m_current - mostChoices + 1, m_current);
     m_top = std::clamp(m_top, 0, std::max(0, count - mostChoices));
-    setAccessibleName(tr("Completions: %1").arg(rowText(m_current)));
+    setAccessibleName(tr("Suggestions: %1").arg(rowText(m_current)));
     QAccessibleEvent said(this, QAccessible::NameChanged);
     QAccessible::updateAccessibility(&said);
     update();
@@ -154,9 +154,9 @@ void CompletionPopup::paintEvent(QPaintEvent*) {
     };
     key(QStringLiteral("↑"));
     key(QStringLiteral("↓"));
-    say(tr("choose"));
+    say(tr("select"));
     key(tr("Tab"));
-    say(tr("take it"));
+    say(tr("insert"));
     p.setFont(small);
     p.setPen(t.muted);
     p.drawText(foot.adjusted(10, 0, -10, 0), Qt::AlignVCenter | Qt::AlignRight, footText());

@@ -33,7 +33,7 @@ TableHead::TableHead(Qt::Orientation orientation, QWidget* parent) : QHeaderView
     setSectionsMovable(true);
     setMinimumSectionSize(24);
     setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    setAccessibleName(tr("Column heads"));
+    setAccessibleName(tr("Column headers"));
 }
 
 void TableHead::setLetters(int column, const QStringList& letters) {

@@ -251,7 +251,7 @@ QMenu* DataTable::columnsMenu(QWidget* parent) {
         // The one that takes what room there is stays; so does the last.
         if (name.isEmpty() || column == m_stretchColumn) continue;
         const bool noRoom = isLeftOut(column);
-        auto* entry = menu->addAction(buttonText(noRoom ? tr("%1 (left out here)").arg(name) : name));
+        auto* entry = menu->addAction(buttonText(noRoom ? tr("%1 (does not fit)").arg(name) : name));
         entry->setData(column);
         entry->setCheckable(true);
         entry->setChecked(!isColumnHidden(column));
@@ -265,7 +265,7 @@ QMenu* DataTable::columnsMenu(QWidget* parent) {
         for (int column = 0; column < model()->columnCount(); ++column)
             if (isColumnHidden(column) && !columnName(column).isEmpty()) choose(column, true);
     });
-    auto* usual = menu->addAction(tr("The usual columns"));
+    auto* usual = menu->addAction(tr("Default columns"));
     usual->setEnabled(!m_hiddenByHand.isEmpty() || !m_shownByHand.isEmpty());
     connect(usual, &QAction::triggered, this, [this] {
         const QSet<int> chosen = m_hiddenByHand + m_shownByHand;
@@ -275,10 +275,10 @@ QMenu* DataTable::columnsMenu(QWidget* parent) {
         stretch();
         keepChosen();
     });
-    auto* widths = menu->addAction(tr("Widths as they were"));
+    auto* widths = menu->addAction(tr("Reset column widths"));
     widths->setEnabled(!m_widthsByHand.isEmpty());
     connect(widths, &QAction::triggered, this, &DataTable::forgetWidths);
-    auto* order = menu->addAction(tr("Order as it was"));
+    auto* order = menu->addAction(tr("Reset column order"));
     order->setEnabled(!m_orderByHand.isEmpty());
     connect(order, &QAction::triggered, this, &DataTable::forgetOrder);
     return menu;

@@ -60,7 +60,7 @@ void DataTable::showWaiting() {
         m_new->setObjectName(QStringLiteral("newRows"));
         m_new->setFocusPolicy(Qt::NoFocus);
         m_new->setCursor(Qt::ArrowCursor);
-        m_new->setToolTip(tr("The list stands still while you are on it; this shows what has come since"));
+        m_new->setToolTip(tr("Updates are paused while you use the list. Click to show the new rows."));
         connect(m_new, &QPushButton::clicked, this, [this] {
             letGo();
             emit waitingWanted();

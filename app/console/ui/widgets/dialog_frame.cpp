@@ -182,10 +182,10 @@ void DialogFrame::review() {
     if (m_busy) return;
     QString note = m_why;
     if (note.isEmpty() && !missing.isEmpty() && m_act->isVisibleTo(this))
-        note = tr("Still needed: %1").arg(missing.join(QStringLiteral(", ")));
+        note = tr("Required: %1").arg(missing.join(QStringLiteral(", ")));
     m_note->setInk(m_wrong ? Ink::Text : Ink::Muted);  // what is wrong in a field is no aside
     showNote(*this, *m_note, note);
-    m_act->setAccessibleDescription(note.isEmpty() && m_dangerous ? tr("Ctrl+Enter does it") : note);
+    m_act->setAccessibleDescription(note.isEmpty() && m_dangerous ? tr("Press Ctrl+Enter to confirm") : note);
 }
 
 void DialogFrame::showEvent(QShowEvent* event) {
@@ -232,7 +232,8 @@ bool DialogFrame::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_act && m_dangerous && (event->type() == QEvent::KeyPress || event->type() == QEvent::KeyRelease)) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Space || key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Select) {
-            showNote(*this, *m_note, tr("Enter and Space do not do this, so that neither does it by accident: Ctrl+Enter does, or a click."));
+            showNote(*this, *m_note, tr("To confirm, press Ctrl+Enter or click the button. Enter and Space are disabled to prevent "
+                                        "accidents."));
             return true;
         }
     }

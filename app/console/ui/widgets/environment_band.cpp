@@ -164,7 +164,7 @@ EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(ne
     connect(m_search, &QAbstractButton::clicked, this, [this] { emit searchRequested({}); });
     connect(m_search, &SearchButton::typed, this, &EnvironmentBand::searchRequested);
     connect(m_notifications, &QAbstractButton::clicked, this, &EnvironmentBand::notificationsRequested);
-    m_notifications->setAccessibleName(tr("News for you, also what you have closed"));
+    m_notifications->setAccessibleName(tr("Notifications, including dismissed ones"));
     m_notifications->setToolTip(m_notifications->accessibleName());
     m_notifications->hide();
     m_person->hide();
@@ -230,7 +230,7 @@ void EnvironmentBand::setPerson(const QString& name, const QString& role) {
     auto* person = static_cast<PersonButton*>(m_person);
     person->name = name;
     person->role = role;
-    person->setAccessibleName(tr("Person: %1, %2").arg(name, role));
+    person->setAccessibleName(tr("User: %1, %2").arg(name, role));
     person->setVisible(!name.isEmpty());
     place();
     update();

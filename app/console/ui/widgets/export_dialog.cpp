@@ -42,7 +42,7 @@ void ExportDialog::accept() {
     if (typed.isEmpty() || QFileInfo(typed).isDir()) return QFileDialog::accept();  // goes there
     const QString path = completed(typed, endingNow(), m_kinds);
     if (QFileInfo::exists(path) &&
-        QMessageBox::warning(this, windowTitle(), tr("%1 exists. Write over it?").arg(QFileInfo(path).fileName()), QMessageBox::Yes | QMessageBox::No, QMessageBox::No) != QMessageBox::Yes)
+        QMessageBox::warning(this, windowTitle(), tr("%1 already exists. Replace it?").arg(QFileInfo(path).fileName()), QMessageBox::Yes | QMessageBox::No, QMessageBox::No) != QMessageBox::Yes)
         return;
     QSettings().setValue(folderKey(), QFileInfo(path).absolutePath());
     QDialog::accept();

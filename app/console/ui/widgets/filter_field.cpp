@@ -145,7 +145,7 @@ void FilterField::closeCompletion() {
 void FilterField::showReason() { m_reason->say(m_verdict.ok || unfinished() || completionOpen() ? QString() : m_verdict.message); }
 
 QString FilterField::rightText() const {
-    if (completionOpen()) return tr("Tab completes");
+    if (completionOpen()) return tr("Tab to complete");
     return m_count.isEmpty() && m_verdict.ok && hasFocus() ? m_verdict.remark : m_count;
 }
 

@@ -21,7 +21,7 @@ QString tr(const char* text) { return QCoreApplication::translate("indoubt::cons
 ExportResult save(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        return {false, tr("%1 could not be written: %2").arg(path, file.errorString())};
+        return {false, tr("Cannot write %1: %2").arg(path, file.errorString())};
     return {true, {}};
 }
 
@@ -41,7 +41,7 @@ static ExportResult exportPng(const QString& path, QSize size, const PaintFuncti
     QByteArray bytes;
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
-    if (!renderImage(size, 2, paint).save(&buffer, "PNG")) return {false, tr("the picture is too large for PNG")};
+    if (!renderImage(size, 2, paint).save(&buffer, "PNG")) return {false, tr("The image is too large for PNG")};
     return save(path, bytes);
 }
 
@@ -105,7 +105,7 @@ ExportResult exportByName(const QString& path, QSize size, const QString& title,
     if (path.endsWith(QLatin1String(".png"), Qt::CaseInsensitive)) return exportPng(path, size, paint);
     if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) return exportPdf(path, size, title, paint);
     if (path.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive)) return exportSvg(path, size, title, paint);
-    return {false, tr("%1: the name must end in .svg, .png or .pdf").arg(path)};
+    return {false, tr("%1: the file name must end in .svg, .png or .pdf").arg(path)};
 }
 
 }  // namespace indoubt::console::widgets

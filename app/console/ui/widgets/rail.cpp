@@ -87,7 +87,7 @@ class RailButton : public QAbstractButton {
 
 Rail::Rail(QWidget* parent) : QWidget(parent), m_group(new QButtonGroup(this)) {
     setFixedWidth(grid::rail);
-    setAccessibleName(tr("Places"));
+    setAccessibleName(tr("Views"));
     m_group->setExclusive(true);
 }
 

@@ -28,7 +28,7 @@ SegmentedControl::SegmentedControl(const QStringList& labels, QWidget* parent) :
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setProperty("indoubtRing", true);
     setAccessibleName(labels.join(QStringLiteral(", ")));
-    setAccessibleDescription(tr("%1 chosen").arg(labels.value(0)));
+    setAccessibleDescription(tr("%1 selected").arg(labels.value(0)));
 }
 
 void SegmentedControl::setLabel(int index, const QString& label) {
@@ -41,7 +41,7 @@ void SegmentedControl::setLabel(int index, const QString& label) {
 void SegmentedControl::setCurrentIndex(int index) {
     if (index < 0 || index >= count() || index == m_current) return;
     m_current = index;
-    setAccessibleDescription(tr("%1 chosen").arg(m_labels.value(index)));
+    setAccessibleDescription(tr("%1 selected").arg(m_labels.value(index)));
     update();
     emit currentChanged(index);
 }

@@ -30,7 +30,7 @@ class TimeStrip : public QWidget {
   public:
     explicit TimeStrip(QWidget* parent) : QWidget(parent) {
         setObjectName(QStringLiteral("timebar.strip"));
-        setAccessibleName(tr("Position in time"));
+        setAccessibleName(tr("Point in time"));
         setFocusPolicy(Qt::TabFocus);
         setProperty("indoubtRing", true);
         setMouseTracking(true);
@@ -214,10 +214,10 @@ class PauseButton : public QPushButton {
 
 TimeBar::TimeBar(QWidget* parent)
     : QWidget(parent),
-      m_first(step(this, "first", theme::Glyph::StepFirst, tr("To the first event"))),
-      m_back(step(this, "back", theme::Glyph::StepBack, tr("One event back"))),
+      m_first(step(this, "first", theme::Glyph::StepFirst, tr("First event"))),
+      m_back(step(this, "back", theme::Glyph::StepBack, tr("Previous event"))),
       m_pause(new PauseButton(this)),
-      m_forward(step(this, "forward", theme::Glyph::StepForward, tr("One event on"))),
+      m_forward(step(this, "forward", theme::Glyph::StepForward, tr("Next event"))),
       m_last(step(this, "live", theme::Glyph::StepLast, tr("Live"))),
       m_range(new QPushButton(this)),
       m_report(new QPushButton(tr("Report"), this)),
@@ -236,12 +236,12 @@ TimeBar::TimeBar(QWidget* parent)
     connect(m_strip, &TimeStrip::scrubbed, this, &TimeBar::scrubbed);
     connect(m_strip, &TimeStrip::zoomed, this, &TimeBar::zoomed);
     m_range->setObjectName(QStringLiteral("timebar.range"));
-    m_range->setToolTip(tr("How much time the bar shows"));
+    m_range->setToolTip(tr("Time range of the bar"));
     m_range->setFocusPolicy(Qt::TabFocus);
     theme::setCompact(m_range);
     m_report->setObjectName(QStringLiteral("timebar.report"));
-    m_report->setAccessibleName(tr("Report of a stretch of time"));
-    m_report->setToolTip(tr("What happened in a stretch of time. It proposes that of the alert; both ends can be dragged"));
+    m_report->setAccessibleName(tr("Time range report"));
+    m_report->setToolTip(tr("Report on a time range. Drag either end of the range to adjust it."));
     m_report->setFocusPolicy(Qt::TabFocus);
     theme::setCompact(m_report);
     connect(m_report, &QPushButton::clicked, this, &TimeBar::reportRequested);
@@ -270,7 +270,7 @@ void TimeBar::setPaused(bool paused) {
 void TimeBar::setRange(const QString& text) {
     if (m_range->text() == text) return;
     m_range->setText(text);
-    m_range->setAccessibleName(tr("The bar shows %1").arg(text));
+    m_range->setAccessibleName(tr("Time range: %1").arg(text));
     place();
 }
 
@@ -282,13 +282,13 @@ void TimeBar::stand(bool noContact) {
     if (!m_past && m_noContact == noContact && !accessibleDescription().isEmpty()) return;
     m_past = false;
     m_noContact = noContact;
-    setAccessibleDescription(noContact ? tr("No contact") : tr("Live"));
+    setAccessibleDescription(noContact ? tr("Disconnected") : tr("Live"));
     update();
 }
 
 void TimeBar::setPast(const QString& time) {
     m_past = true;
-    setAccessibleDescription(tr("PAST %1, read only").arg(time));
+    setAccessibleDescription(tr("PAST %1, read-only").arg(time));
     update();
 }
 
@@ -349,13 +349,13 @@ namespace {
 // Where the time stands: fixed from the right so that a growing strip or lag never moves it.
 constexpr int zonedTime = 190, plainTime = 152, lagRoom = 230, rangeRoom = 64, stripLeast = 60;
 
-QString pastWord() { return TimeBar::tr("PAST, read only"); }
+QString pastWord() { return TimeBar::tr("PAST, read-only"); }
 
 }  // namespace
 
 // As wide as the longest of the words that may stand there: who clicks into the strip, and then again, finds the same time at the same place.
 int TimeBar::stateRoom() const {
-    const int word = 34 + QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(tr("No contact"));
+    const int word = 34 + QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(tr("Disconnected"));
     return std::max(word, static_cast<int>(theme::tabularWidth(theme::font(TextRole::AxisStrong), pastWord())) + 22);
 }
 
@@ -409,7 +409,7 @@ void TimeBar::paintEvent(QPaintEvent*) {
         theme::paintGlyph(p, m_noContact ? theme::Glyph::Undetermined : theme::Glyph::Dot, QRectF(x - 2, height() / 2.0 - 8, 16, 16), t);
         p.setFont(theme::font(TextRole::Strong));
         p.setPen(t.text);
-        p.drawText(QRect(x + 16, 0, m_strip->x() - x - 16, height()), Qt::AlignVCenter | Qt::AlignLeft, m_noContact ? tr("No contact") : tr("Live"));
+        p.drawText(QRect(x + 16, 0, m_strip->x() - x - 16, height()), Qt::AlignVCenter | Qt::AlignLeft, m_noContact ? tr("Disconnected") : tr("Live"));
     } else {
         theme::drawPastStrip(p, t, QRectF(x, (height() - 24) / 2, m_strip->x() - x - 8, 24), pastWord());
     }
