@@ -144,6 +144,7 @@ QStringList misread(const console::widgets::DataTable& table) {
             if (isFormula(cell)) wrong << QStringLiteral("a formula: ") + cell;
             if (steers(cell) || typedIn(cell) != shown) wrong << QStringLiteral("%1 for %2").arg(cell, shown);
         }
+        at += table.model()->index(row, 0).data(console::widgets::CopyRole).toStringList().size();
         if (at != copied.size()) wrong << QStringLiteral("%1 cells for %2: ").arg(copied.size()).arg(at) + table.rowText(row);
     }
     return wrong;

@@ -197,6 +197,10 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
             return line(idAt(index.row())).text[index.column()];
         case Qt::TextAlignmentRole:
             return widgets::alignment(m_columns[index.column()]);
+        case widgets::CopyRole: {
+            const base::Xid xid = event(idAt(index.row())).xid;
+            return xid.empty() ? QStringList() : QStringList{qs(xid.text())};
+        }
         case widgets::ToneRole:
             return static_cast<int>(m_columns[index.column()].tone);
         case widgets::GlyphRole:

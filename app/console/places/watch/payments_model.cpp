@@ -361,6 +361,7 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
     switch (role) {
         case Qt::DisplayRole: return m_columns[column].text({t, m_context, m_order == Order::ByCause, feed.nowHlc(), *m_waits});
         case Qt::TextAlignmentRole: return alignment(column);
+        case widgets::CopyRole: return QStringList{qs(t.xid.text())};
         case Qt::ToolTipRole:
             if (column == XidColumn) return qs(t.xid.text());
             if (column == LastEvent && !t.reason.empty()) return feed::localized(view::why_aborted(t));

@@ -110,6 +110,7 @@ QVariant CellsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= m_rows.size()) return {};
     const CellRow& row = this->row(index.row());
     if (role == RowTintRole) return int(row.tint);
+    if (role == CopyRole) return row.copied;
     if (index.column() >= row.cells.size()) return {};
     const Cell& cell = row.cells[index.column()];
     switch (role) {

@@ -30,6 +30,7 @@ struct CellRow {
     QList<Cell> cells = {};
     RowTint tint = RowTint::None;  // a sum stays below the others, whatever the order
     QString key = {};              // what the row is of: the selection follows it; empty: the row's place
+    QStringList copied = {};       // see CopyRole
     bool operator==(const CellRow&) const = default;
 };
 

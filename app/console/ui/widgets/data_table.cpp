@@ -12,6 +12,7 @@
 #include <QTimer>
 #include <QToolTip>
 #include <memory>
+#include <set>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
@@ -170,7 +171,18 @@ QString DataTable::rowText(int row) const {
         const int column = horizontalHeader()->logicalIndex(visual);
         if (!isColumnHidden(column)) cells << model()->index(row, column).data(Qt::DisplayRole).toString();
     }
-    return clipboardRow(cells);
+    return clipboardRow(cells + model()->index(row, 0).data(CopyRole).toStringList());
+}
+
+void DataTable::copySelectedRows() {
+    std::set<int> rows;
+    for (const QModelIndex& index : selectedIndexes()) rows.insert(index.row());
+    if (rows.empty() && currentIndex().isValid()) rows.insert(currentIndex().row());
+    if (rows.empty()) return;
+    QStringList lines;
+    for (const int row : rows) lines << rowText(row);
+    copyText(lines.join(u'\n'));
+    emit rowsCopied(static_cast<int>(rows.size()));
 }
 
 void DataTable::sortByHead() {
@@ -196,10 +208,7 @@ void DataTable::sortByHead() {
 void DataTable::keyPressEvent(QKeyEvent* event) {
     touched(true);
     const bool plain = event->modifiers() == Qt::NoModifier;
-    if (event->matches(QKeySequence::Copy)) {
-        if (currentIndex().isValid()) copyText(rowText(currentIndex().row()));
-        return;
-    }
+    if (event->matches(QKeySequence::Copy)) return copySelectedRows();
     if (plain && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)) {
         if (currentIndex().isValid()) emit rowActivated(currentIndex());
         else if (model() != nullptr && model()->rowCount() > 0) setCurrentIndex(model()->index(0, 0));

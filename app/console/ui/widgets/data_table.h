@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A QTableView for millions of rows: fixed rows of 24, no vertical head, nothing sized by contents, whole-row selection, j/k,
-// Ctrl+C copies the row (tab separated, DisplayRole), Ctrl+Home/End, no wrapping, no editing. What columns a
+// Ctrl+C copies the selected rows (tab separated, DisplayRole and CopyRole), Ctrl+Home/End, no wrapping, no editing. What columns a
 // person wants is remembered under the objectName.
 // Lists stand still under the hand, and only there: `holds()` is true while the pointer moves over the rows or a key moves through them,
 // and for a moment after. The owner then lets new rows wait and tells how many by `setWaiting`: "12 new" stands over the list. One click on
@@ -87,6 +87,7 @@ class DataTable : public QTableView {
     void rowChosen(const QModelIndex& index);                // the current row changed; never by focus or by rows that leave
     void cellMenuRequested(const QModelIndex& index, QPoint globalPos);
     void holdChanged(bool holds);                            // the hand came or went
+    void rowsCopied(int rows);                               // by Ctrl+C
     void waitingWanted();                                    // "12 new" was pressed, and the hand let go
     void columnsChanged();                                   // others are shown or hidden
 
@@ -105,6 +106,7 @@ class DataTable : public QTableView {
     void currentChanged(const QModelIndex& current, const QModelIndex& previous) override;
 
   private:
+    void copySelectedRows();
     void watchHand();
     void touched(bool byKey);
     void showWaiting();

@@ -22,7 +22,8 @@ enum CellRole : int {
     GroupRole,                      // QString in column 0: this row is a group head over all columns; TailRole is its muted tail,
                                     // GlyphRole its sign, GroupOpenRole its chevron
     GroupOpenRole,                  // bool
-    RowTintRole                     // int(RowTint) in column 0
+    RowTintRole,                    // int(RowTint) in column 0
+    CopyRole                        // QStringList in column 0: cells appended when the row is copied, such as its full XID
 };
 
 enum class Tone { Text, Muted, Reference, Strong, Mono, MonoMuted, Small, SmallMuted };
