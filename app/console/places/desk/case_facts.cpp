@@ -277,7 +277,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         if (invalidated && event.hlc > request->changed_hlc) addExpiry();
         CellRow row;
         row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
-                     text(refused ? tr("rejected: %1").arg(feed::localized(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+                     text(refused ? tr("rejected") : feed::orderText(order->action)), text((refused ? sentenceOf(note->text) + u' ' : QString()) + feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
                           (order->look_again_ns > 0 ? u' ' + tr("Reminder: %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }

@@ -323,8 +323,9 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_heuristic->setVisible(forced && !t.damage);
     m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
     const std::int64_t due = t.look_again_ns ? t.look_again_ns : t.next_due_ns();  // the payment's own due time stands in the advice, too
-    m_due->setVisible(due != 0 && (t.open() || t.look_again_ns != 0));
-    m_due->setText((t.look_again_ns ? tr("reminder %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
+    const bool undated = t.to_tell() && t.look_again_ns == 0;
+    m_due->setVisible(undated || (due != 0 && (t.open() || t.look_again_ns != 0)));
+    m_due->setText(undated ? tr("reminder: inform the customer") : (t.look_again_ns ? tr("reminder %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
     m_held->setVisible(t.held_minor() > 0);
     m_held->setText(tr("%1 on hold").arg(feed::amountText(t.held_minor(), currency)));
     const auto waiting = m_context.feed->view().waiting_behind(t.xid).size();
@@ -476,7 +477,7 @@ QWidget* CasePane::makeEvidence() {
                                 {{"node", {}, 36},
                                  {"title", tr("node"), 112},
                                  {"state", tr("state"), 152},
-                                 {"record", tr("record on disk"), 172},
+                                 {"record", tr("record on disk"), 172, Qt::AlignLeft, widgets::Tone::Text, false, true},
                                  {"meaning", tr("meaning"), -1},
                                  {"as of", tr("as of"), 72, right}},
                                 {}, 0));

@@ -19,6 +19,12 @@ namespace indoubt::console::desk {
 
 static constexpr qint64 second_click_ms = 1000, pressed_for_ms = 10'000;  // later a hand aims anew
 
+std::vector<view::Cause> stuckCauses(const feed::Feed& feed) {
+    std::vector<view::Cause> causes = feed.causes();
+    std::erase_if(causes, [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::rule; });
+    return causes;
+}
+
 CausesBox::CausesBox(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("deskCauses"));
     auto* lines = theme::tight<QVBoxLayout>(this);
@@ -54,7 +60,7 @@ void CausesBox::setChosen(const QString& cause) {
 void CausesBox::refresh() {
     m_aim->beforeChange();
     const std::int64_t now = m_context.feed->nowHlc();
-    m_causes = m_context.feed->causes();
+    m_causes = stuckCauses(*m_context.feed);
     m_nothing->setVisible(m_causes.empty());
     if (m_causes.empty()) showNothing(now);
     // Whoever aims at a button of the card means this cause, also when a weightier one comes, or when it is over.
@@ -177,13 +183,12 @@ void CausesBox::list() {
     menu->setAccessibleName(tr("Causes: choose one to select its payments"));
     for (const auto& cause : m_causes) {
         const auto words = feed::headOf(m_context.feed->view(), cause, m_context.feed->nowHlc(), *m_context.session);
-        const bool counts = cause.kind != view::Cause::Kind::rule;  // a rule counts payments by its filter
         const QString size =
-            counts && !cause.payments.empty() ? feed::counted(cause.payments.size(), tr("1 payment"), tr("%1 payments")) : words.size;
+            !cause.payments.empty() ? feed::counted(cause.payments.size(), tr("1 payment"), tr("%1 payments")) : words.size;
         const QString text = tr("%1: %2", "a cause, and how much waits for it").arg(words.title, size);
         auto* entry = menu->addAction(theme::glyphIcon(words.glyph), widgets::buttonText(text));
         entry->setObjectName(QStringLiteral("causesMenu.") + words.key);
-        entry->setEnabled(!counts || !cause.payments.empty());
+        entry->setEnabled(!cause.payments.empty());
         connect(entry, &QAction::triggered, this, [this, key = words.key] { emit chosen(key); });
     }
     const auto entries = menu->actions();

@@ -13,6 +13,8 @@
 
 namespace indoubt::console::desk {
 
+std::vector<view::Cause> stuckCauses(const feed::Feed& feed);  // without firing alert rules, which block no payment
+
 class CausesBox : public widgets::Surface {
     Q_OBJECT
   public:

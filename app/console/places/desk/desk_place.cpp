@@ -197,6 +197,7 @@ void DeskPlace::activate() {
 void DeskPlace::selectSomething() {
     const auto chosen = feed().view().find(selection().xid());
     if (chosen && (chosen->open() || chosen->forced_open())) return;
+    if (m_queues->searches()) return;  // the first result may be another customer's
     m_queues->openUrgent();
     // A selected payment that the view lacks is being fetched.
     if (chosen || (!selection().xid().empty() && feed().connected() && feed().isLive())) return;

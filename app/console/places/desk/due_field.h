@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "Look at it again": a time that a note, a release or a take-over may leave for whoever has the payment then. Below it stands what was
-// understood; what is no time keeps the dialog from acting. GUI thread.
+// The optional time of a reminder, set with a note, a release or a take-over. The parsed time is shown below the field, and invalid input
+// blocks the dialog. GUI thread.
 #pragma once
 #include <QObject>
 #include <cstdint>

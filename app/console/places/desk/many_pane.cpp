@@ -27,6 +27,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
+#include "ui/widgets/row_text.h"
 
 namespace indoubt::console::desk {
 
@@ -123,7 +124,14 @@ QWidget* ManyPane::makeCase() {
         if (const int place = m_results->given(index.row()); place >= 0 && static_cast<std::size_t>(place) < m_order.size())
             m_context.navigator->openPayment(QStringLiteral("desk"), m_order[static_cast<std::size_t>(place)]);
     });
-    m_resultPane = new widgets::Pane(tr("Payments"), m_resultTable, surface);
+    m_resultTable->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    auto* results = new QWidget(surface);
+    auto* resultLines = theme::tight<QVBoxLayout>(results);
+    resultLines->addWidget(m_resultTable, 1);
+    auto* reason = new widgets::RowText(m_resultTable, {3}, results);  // the column elides a long reason
+    reason->setObjectName(QStringLiteral("manyResultReason"));
+    resultLines->addWidget(reason);
+    m_resultPane = new widgets::Pane(tr("Payments"), results, surface);
     m_resultPane->head()->setRemark(tr("press Enter or double-click to open"));
     lines->addWidget(m_resultPane, 1000);
     lines->addStretch(1);  // all the room while they are looked at
@@ -282,7 +290,7 @@ void ManyPane::offerMore(std::size_t payments) {
 
 ManyPane::Came ManyPane::came() const {
     const bool reported = m_orderedFor == m_payments && !busy() && m_orders.all() > 0;
-    if (reported) return {m_came, std::make_shared<const feed::ManyOrders::Results>(m_orders.results()), m_orders.leftOut()};
+    if (reported) return {m_came, std::make_shared<const feed::ManyOrders::Results>(m_orders.results()), skipped()};
     return m_result->isVisibleTo(this) ? Came{m_came, m_before.ordered, m_before.leftOut} : Came{m_came, nullptr, {}};
 }
 
@@ -508,8 +516,14 @@ void ManyPane::awaitNotification() {
     refresh();
 }
 
+feed::ManyOrders::LeftOut ManyPane::skipped() const {
+    feed::ManyOrders::LeftOut all = m_orders.leftOut();
+    for (const auto& [reason, count] : m_unaffected.reasons) all.add(reason, count);
+    return all;
+}
+
 void ManyPane::showResults() {
-    const QString text = named(resultText(m_orders.results(), m_orders.leftOut()));
+    const QString text = named(resultText(m_orders.results(), skipped()));
     const bool here = m_orderedFor == m_payments;
     m_result->setText(text);
     m_result->setVisible(here);
@@ -654,6 +668,16 @@ void ManyPane::start(const Payments& payments, const QString& what, const batch:
     m_orderedFor = payments;
     m_ordered = what;
     m_remarked = wanted.order && events::is_remark(*wanted.order);
+    m_unaffected = {};
+    if (m_remarked) {
+        std::size_t evicted = payments->size();
+        for (const batch::Group& group : groups) {
+            evicted -= group.payments.size();
+            if (group.left != batch::Left::over) continue;
+            for (const auto& [why, count] : group.reasons) m_unaffected.add(why, count);
+        }
+        if (evicted > 0) m_unaffected.add(msg("finished earlier"), evicted);
+    }
     m_secondInPlace = false;
     m_firstOfTwo = !groups.empty() && groups.front().order && groups.front().order->order == client::Action::refuse;
     m_stop->setEnabled(true);

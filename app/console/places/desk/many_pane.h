@@ -86,6 +86,7 @@ class ManyPane : public QWidget {
     void showRun();
     void awaitNotification();
     void showResults();
+    feed::ManyOrders::LeftOut skipped() const;
     QString named(const QString& text) const;
     void act(const QString& words);
     void askForAbort(const Payments& payments, const QString& words);
@@ -109,12 +110,13 @@ class ManyPane : public QWidget {
     std::shared_ptr<const SelectionFacts> m_facts;                                             // of m_payments; null: not read yet
     QString m_search;
     std::stop_source m_reading;
-    QString m_ordered;              // what is done for m_orderedFor: "Commit 12"
-    bool m_remarked = false;        // and it was a note, a claim or a release
-    bool m_firstOfTwo = false;      // or what has to come before they can be ended
-    bool m_secondInPlace = false;   // the main button has become the second step already, and changes no more
-    QList<ManyAction> m_offered;    // empty: nothing, or not known yet
-    QList<QPushButton*> m_buttons;  // one for each that was offered since these payments were chosen
+    feed::ManyOrders::LeftOut m_unaffected;  // of m_orderedFor: those that the claim or release does not apply to
+    QString m_ordered;                       // what is done for m_orderedFor: "Commit 12"
+    bool m_remarked = false;                 // and it was a note, a claim or a release
+    bool m_firstOfTwo = false;               // or what has to come before they can be ended
+    bool m_secondInPlace = false;            // the main button has become the second step already, and changes no more
+    QList<ManyAction> m_offered;             // empty: nothing, or not known yet
+    QList<QPushButton*> m_buttons;           // one for each that was offered since these payments were chosen
     bool m_looking = false;
     std::shared_ptr<const Ordered> m_not_delivered;  // the orders are over, and nothing is shown of that yet; null: none are
     std::int64_t m_deliveredBy = 0;                  // by then the view has heard of them

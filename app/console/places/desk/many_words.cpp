@@ -3,9 +3,11 @@
 
 #include <QTextLayout>
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <unordered_map>
 #include <unordered_set>
+#include <utility>
 
 #include "base/text.h"
 #include "feed/queries/vote_time.h"
@@ -70,6 +72,25 @@ bool alike(const batch::Group& one, const batch::Group& other) {
 bool byItself(const batch::Outcome& outcome) { return outcome.by_itself != events::Outcome::none; }
 bool isFine(const batch::Outcome& outcome) { return outcome.end == batch::End::done || byItself(outcome); }
 
+QString resultWord(const batch::Outcome& outcome) {
+    if (outcome.ended || byItself(outcome)) return tr("already finished");
+    switch (outcome.end) {
+        case batch::End::done:
+            return tr("done");
+        case batch::End::in_part:
+            return tr("partly done");
+        case batch::End::refused:
+            return tr("rejected");
+        case batch::End::changed:
+            return tr("state changed");
+        case batch::End::not_known:
+            return tr("result unknown");
+        case batch::End::not_tried:
+            break;
+    }
+    return tr("not attempted");
+}
+
 }  // namespace
 
 bool ManyAction::asks() const { return groups.front().order->order == client::Action::abort; }
@@ -109,23 +130,27 @@ QString byItselfText(const QList<ManyAction>& actions, const feed::Session& sess
 
 QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older, const SelectionFacts& facts) {
     QList<widgets::CellRow> rows;
+    const auto money = facts.moneyWithout(summary.money());  // of the older payments
     for (const bool ordered : {true, false})
         for (const auto& group : summary.groups()) {
             if (group.order.has_value() != ordered) continue;
-            const auto sums = feed::amountsOf(group.money);
+            const std::size_t merged = group.left == batch::Left::over && money ? std::exchange(older, 0) : 0;
+            events::Sums total = group.money;
+            if (merged > 0 && money)
+                for (const auto& [currency, minor] : *money) events::add(total, currency, minor);
+            const auto sums = feed::amountsOf(total);
             rows.append({{{titleOf(group), ordered ? widgets::Tone::Strong : widgets::Tone::Text},
-                          {countText(group.payments.size())},
+                          {countText(group.payments.size() + merged)},
                           sums.isEmpty() ? widgets::Cell{QStringLiteral("–")} : amountCell(sums.first()),
-                          {reasonsOf(group), widgets::Tone::Muted}},
+                          {merged > 0 ? tr("No action is needed.") : reasonsOf(group), widgets::Tone::Muted}},
                          widgets::RowTint::None,
                          feed::qs(group.payments.front().xid.text())});
             for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});  // a line for each currency: none is cut
         }
     if (older == 0) return rows;
-    const auto money = facts.moneyWithout(summary.money());
     const auto sums = feed::amountsOf(money.value_or(events::Sums()));
     rows.append(
-        {{{tr("Finished")},
+        {{{money ? tr("Finished") : tr("Finished earlier")},
           {countText(older)},
           sums.isEmpty() ? widgets::Cell{money ? QStringLiteral("–") : QStringLiteral("?")} : amountCell(sums.first()),
           {money ? tr("Finished earlier; no action is needed.") : tr("Older payments; details are not loaded."), widgets::Tone::Muted}}});
@@ -164,17 +189,23 @@ QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width
 QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrders::LeftOut& leftOut) {
     const std::size_t left = leftOut.payments;
     if (results.empty() && left == 0) return tr("There was nothing to do.");
-    const auto count = [&results](const auto& which) {
-        return static_cast<std::size_t>(std::ranges::count_if(results, [&](const auto& one) { return which(one.outcome); }));
-    };
-    const auto done = count([](const auto& one) { return one.end == batch::End::done; });
-    const auto aborted = count([](const auto& one) { return one.by_itself == events::Outcome::abort; });
-    const auto committed = count([](const auto& one) { return one.by_itself == events::Outcome::commit; });
-    const auto ended = count([](const auto& one) { return one.ended && !byItself(one); });
-    QString text = tr("%1 of %2 done.").arg(countText(done), countText(results.size() + left));
+    std::size_t aborted = 0, committed = 0, ended = 0;
+    std::map<batch::End, std::size_t> others;  // each payment is counted exactly once
+    for (const auto& [payment, outcome] : results)
+        ++(outcome.by_itself == events::Outcome::abort    ? aborted
+           : outcome.by_itself == events::Outcome::commit ? committed
+           : outcome.ended                                ? ended
+                                                          : others[outcome.end]);
+    QString text = tr("%1 of %2 done.").arg(countText(others[batch::End::done]), countText(results.size() + left));
     if (aborted > 0) text += u' ' + feed::counted(aborted, tr("1 had already aborted."), tr("%1 had already aborted."));
     if (committed > 0) text += u' ' + feed::counted(committed, tr("1 had already committed."), tr("%1 had already committed."));
     if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had already finished."), tr("%1 had already finished."));
+    for (const auto& [end, sentence] : {std::pair{batch::End::in_part, tr("%1 partly done.")},
+                                        {batch::End::refused, tr("%1 rejected.")},
+                                        {batch::End::changed, tr("%1 skipped because the state changed.")},
+                                        {batch::End::not_known, tr("%1 with an unknown result.")},
+                                        {batch::End::not_tried, tr("%1 not attempted.")}})
+        if (others[end] > 0) text += u' ' + sentence.arg(countText(others[end]));
     return left == 0 ? text : text + u' ' + feed::ended(tr("%1 skipped: %2").arg(countText(left), leftOut.why()));
 }
 
@@ -249,8 +280,7 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             why{known ? tr("Finished earlier; no action is needed.") : tr("Older payments; details are not loaded."), widgets::Tone::Muted};
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
-            stands = {byItself(outcome) ? tr("already finished") : feed::localized(base::term(batch::word(outcome.end))),
-                      isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
+            stands = {resultWord(outcome), isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
             why.text = once(outcome.text);
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
@@ -259,7 +289,8 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
         }
         rows.append({{{reference, widgets::Tone::Reference}, amount ? amountCell(*amount) : widgets::Cell{}, stands, why},
                      widgets::RowTint::None,
-                     feed::qs(xid.text())});
+                     feed::qs(xid.text()),
+                     {feed::qs(xid.text())}});
     }
     return rows;
 }

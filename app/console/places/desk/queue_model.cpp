@@ -33,14 +33,14 @@ bool isCounted(const feed::PaymentPages& query) { return query.answered() && !qu
 
 // What is found may be over long since, and nothing of it on hold: it is known by its amount.
 widgets::Amount QueueModel::amountOf(const view::Transaction& t) const {
-    if (!m_text.isEmpty() && t.payment) return feed::amountOf(t.payment->amount);
+    if (listed() && t.payment) return feed::amountOf(t.payment->amount);
     return feed::amountOf({t.held_minor(), t.payment ? t.payment->amount.currency : base::Currency{}});
 }
 
 QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int role) const {
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
     if (!head.isValid() || role != Qt::DisplayRole) return head;
-    return (!m_text.isEmpty() && section == OnHold ? tr("amount") : head.toString()) + widgets::sortArrow(m_sort, section);
+    return (listed() && section == OnHold ? tr("amount") : head.toString()) + widgets::sortArrow(m_sort, section);
 }
 
 QueueModel::QueueModel(const feed::Context& context, QObject* parent)
@@ -64,15 +64,15 @@ QueueModel::QueueModel(const feed::Context& context, QObject* parent)
 
 QString QueueModel::filterOf(const feed::PaymentPages* query) const {
     if (query == m_found) return m_text;
-    // A finished payment without a reminder is listed below the queue until its customer is informed.
-    if (query == m_mine) return QStringLiteral("claimed:me is:open,uncompared,uncorrected,reminder");
-    return query == m_reminders ? QStringLiteral("is:look-again") : QStringLiteral("is:look-again claimed:none");
+    if (query == m_mine) return QStringLiteral("claimed:me is:open,uncompared,uncorrected,to-tell,reminder");
+    const QString due = QStringLiteral("is:to-tell,look-again");
+    return query == m_reminders ? due : due + QStringLiteral(" claimed:none");
 }
 
 view::PaymentOrder QueueModel::orderOf(const feed::PaymentPages* query) const {
     using view::SortField;
     if (!m_sort) return query == m_found ? view::PaymentOrder{} : view::PaymentOrder{SortField::due, false};
-    const std::array fields{SortField::due, SortField::state, SortField::best_reference, query == m_found ? SortField::amount : SortField::held};
+    const std::array fields{SortField::due, SortField::state, SortField::best_reference, query ? SortField::amount : SortField::held};
     return {fields.at(static_cast<std::size_t>(m_sort->column)), m_sort->down};
 }
 
@@ -115,7 +115,6 @@ void QueueModel::setSort(const widgets::ChosenSort& sort) {
 
 void QueueModel::setFilter(const QString& text) {
     m_text = text;
-    emit headerDataChanged(Qt::Horizontal, OnHold, OnHold);
     ask(m_found);
     begin();
 }
@@ -134,6 +133,11 @@ bool QueueModel::settled() const { return !listed() || isCounted(*listed()); }
 
 bool QueueModel::exact(Queue queue) const {
     return queue == Queue::Reminders ? m_reminders->exact() && isCounted(*m_reminders) : !m_context.feed->partly();
+}
+
+bool QueueModel::incomplete(Whose whose) const {
+    if (whose == Whose::Mine) return !m_mine->notice().isEmpty();
+    return !ofCause() && m_queue == Queue::Reminders && !(whose == Whose::All ? m_reminders : m_freeReminders)->notice().isEmpty();
 }
 
 void QueueModel::selectAll(const Selected& then) {
@@ -168,6 +172,7 @@ void QueueModel::keep(const base::Xid& xid) {
 }
 
 void QueueModel::begin() {
+    emit headerDataChanged(Qt::Horizontal, OnHold, OnHold);
     stopSelecting();
     const bool held = std::exchange(m_held, false);
     const base::Xid kept = std::exchange(m_kept, {});
@@ -316,6 +321,7 @@ int QueueModel::count(Queue queue) const { return m_counts[static_cast<int>(queu
 
 QueueModel::Columns QueueModel::describe() const {
     const auto due = [this](const view::Transaction& t) {
+        if (t.to_tell()) return tr("now");
         const std::int64_t at = t.next_due_ns();
         return at ? feed::dueShort(at, m_context.feed->nowHlc(), m_context.session->zone()) : QStringLiteral("–");
     };
@@ -328,6 +334,11 @@ QueueModel::Columns QueueModel::describe() const {
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {
     const auto t = index.isValid() ? find(xidAt(index.row())) : nullptr;
+    if (role == widgets::CopyRole) {  // a row that has not been read has only its XID
+        QStringList cells;
+        if (t && !m_text.isEmpty()) cells << feed::stateWord(*t) << index.data(DateRole).toString() << feed::partiesText(*t);
+        return cells << feed::qs(xidAt(index.row()).text());
+    }
     if (!t) return {};
     const std::int64_t now = m_context.feed->nowHlc(), due = t->next_due_ns();
     const int column = index.column();
@@ -345,8 +356,14 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case widgets::ToneRole: return int(column == Due && due && due - now < 3'600'000'000'000 ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(*t))) : QVariant();
         case widgets::AmountRole: return column == OnHold && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
+        case DateRole: return feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
+        case PartiesRole: return feed::partiesText(*t);
+        case widgets::TailRole: return column == Reference && listed() == m_reminders && !t->claimed_by.empty() ? QVariant(feed::qs(t->claimed_by)) : QVariant();
+        case Qt::AccessibleDescriptionRole:
+            return m_text.isEmpty() ? QVariant() : QVariant(QStringList{feed::stateWord(*t), index.data(DateRole).toString(), feed::partiesText(*t)}.join(QStringLiteral(", ")));
         case Qt::ToolTipRole:
             if (column == Reference) return feed::partiesText(*t);
+            if (column == Due && t->to_tell()) return tr("reminder: inform the customer");
             if (column != Due || !due) return {};
             return due == t->look_again_ns ? tr("reminder: %1").arg(feed::hourText(due, now, m_context.session->zone()))
                                            : feed::dueText(due, now, m_context.session->zone());

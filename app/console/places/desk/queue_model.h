@@ -24,6 +24,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Q_OBJECT
   public:
     enum Column { Due, State, Reference, OnHold };
+    enum Role { DateRole = Qt::UserRole, PartiesRole };  // QString, in any column
 
     QueueModel(const feed::Context& context, QObject* parent);
     ~QueueModel() override { stopSelecting(); }
@@ -41,6 +42,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     const feed::PaymentPages* query() const { return listed(); }  // behind the rows; null: they come from the view
     bool settled() const;                  // the rows and matching() answer the current query
     bool exact(Queue queue) const;         // count(queue) is not a lower bound
+    bool incomplete(Whose whose) const;    // count(whose) comes from an incomplete history
     void showTo(int row);                  // the last visible row
     void setShown(bool shown);             // a hidden list sends no queries
     std::size_t matching() const;          // including the rows that have not been read

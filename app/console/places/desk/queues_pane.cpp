@@ -19,7 +19,7 @@
 #include "feed/actions/may_order.h"
 #include "feed/filter/cause_filter.h"
 #include "places/desk/causes_box.h"
-#include "places/desk/reminders_pane.h"
+#include "places/desk/result_delegates.h"
 #include "feed/text/cause_words.h"
 #include "feed/filter/filter_hint.h"
 #include "feed/filter/filter_language.h"
@@ -114,22 +114,20 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_table = new widgets::DataTable("queueTable", tr("Payments in the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"
-    giveWay();
     m_table->setItemDelegateForColumn(QueueModel::State, new widgets::StateDelegate(m_table));
     auto* amounts = new widgets::AmountDelegate(m_table);
     amounts->setAligned(true);
     m_table->setItemDelegateForColumn(QueueModel::OnHold, amounts);
+    m_amounts = amounts;
+    m_resultReferences = new ResultReferenceDelegate(m_table);
+    m_resultAmounts = new ResultAmountDelegate(m_table);
+    giveWay();
     m_empty = widgets::wrappedLabel("deskQueueEmpty", theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
     auto* inside = new QVBoxLayout(m_table->viewport());
     inside->setContentsMargins(8, 8, 8, 8);
     inside->addWidget(m_empty);
     inside->addStretch();
     outer->addWidget(m_table, 1);
-    m_toTell = new ToTellPane(context, this);
-    outer->addWidget(m_toTell);
-    connect(m_toTell, &ToTellPane::allChosen, this, &QueuesPane::showTogether);
-    connect(m_toTell, &ToTellPane::changed, this, &QueuesPane::showWhose);
-    connect(m_toTell, &ToTellPane::changed, this, &QueuesPane::showEmpty);
     m_foundWords = widgets::wrappedLabel("deskFound", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_foundWords->setContentsMargins(8, 4, 8, 4);
     outer->addWidget(m_foundWords);
@@ -142,6 +140,10 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueuesPane::followRows);
     connect(m_table, &QTableView::clicked, this, &QueuesPane::followRows);  // the last one of many that is still listed is marked already
+    connect(m_table, &widgets::DataTable::rowsCopied, this, [this](int rows) {
+        const auto copied = static_cast<std::size_t>(rows);
+        if (copied < m_many.size()) m_context.navigator->say(tr("Copied %1 of %2 selected payments: the others are not in the list.").arg(feed::countText(copied), feed::countText(m_many.size())), true);
+    });
     connect(m_table, &widgets::DataTable::holdChanged, m_model, &QueueModel::setHeld);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_table->letGo();
@@ -185,7 +187,6 @@ void QueuesPane::addWhose() {
     m_whose = new widgets::SegmentedControl(whoseWords(), line);
     m_whose->setObjectName(QStringLiteral("deskWhose"));
     m_whose->setAccessibleName(tr("Filter the queue by owner"));
-    m_whose->setToolTip(tr("Each number counts the queue and the finished payments listed below it"));
     m_whose->setCurrentIndex(std::clamp(QSettings().value(whoseKey(), 0).toInt(), 0, 2));
     m_model->setWhose(Whose(m_whose->currentIndex()));
     markQueue();
@@ -212,14 +213,11 @@ void QueuesPane::markQueue() {
     m_group->setExclusive(true);
 }
 
-// A payment of mine is mine until its customer knows how it ended, whatever queue it was in. Of those that nobody has, anybody can call.
 void QueuesPane::showWhose() {
-    m_toTell->refresh(m_model->whose(), !looksFor());
     const QStringList words = whoseWords();
     for (int i = 0; i < words.size(); ++i) {
-        const feed::PaymentPages& toTell = m_toTell->query(Whose(i));
-        const std::uint64_t count = static_cast<std::uint64_t>(m_model->count(Whose(i))) + toTell.total().value_or(static_cast<std::uint64_t>(toTell.size()));
-        const QString number = feed::countText(count) + (toTell.notice().isEmpty() ? QString() : QStringLiteral("+"));
+        const auto count = static_cast<std::uint64_t>(m_model->count(Whose(i)));
+        const QString number = feed::countText(count) + (m_model->incomplete(Whose(i)) ? QStringLiteral("+") : QString());
         m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], number) : words[i]);
     }
 }
@@ -264,14 +262,12 @@ void QueuesPane::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (event->spontaneous()) return;
     m_model->setShown(true);
-    m_toTell->setActive(true);
 }
 
 void QueuesPane::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
     if (event->spontaneous()) return;
     m_model->setShown(false);
-    m_toTell->setActive(false);
 }
 
 void QueuesPane::open(Queue queue) {
@@ -306,8 +302,7 @@ void QueuesPane::chooseFirst() {
 
 void QueuesPane::openUrgent() {
     // Yesterday's choice of Mine would show an empty list, and no payment, to whoever has claimed none yet.
-    const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->settled() && m_model->rowCount() == 0 &&
-                          m_toTell->query(Whose::Mine).answered() && m_toTell->isHidden();
+    const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->settled() && m_model->rowCount() == 0;
     const bool noneChosen = !m_context.feed->view().find(m_context.selection->xid());
     if (noneMine && noneChosen && !looksFor() && m_model->count(Whose::All) > 0) {
         const QSignalBlocker notByHand(m_whose);  // it is not remembered as a choice, and selects nothing
@@ -347,9 +342,14 @@ void QueuesPane::chooseFound() {
 
 // Else the payment of another customer would stand open beside it, with what to tell them.
 void QueuesPane::openOnly() {
-    if (!m_opensOnly || !isVisible() || !m_model->settled()) return;
+    if (!m_opensOnly || !isVisible() || !m_model->query() || !m_model->query()->answered()) return;
+    if (m_many.empty() && !m_context.selection->xid().empty() && m_model->query()->rowOf(m_context.selection->xid()) < 0) {
+        m_context.selection->clear();
+        m_opensOnly = true;  // clearing is not a choice by the user
+    }
+    if (!m_model->settled()) return;
     m_opensOnly = false;
-    const bool only = m_model->matching() == 1 && m_model->query() && m_model->query()->exact();
+    const bool only = m_model->matching() == 1 && m_model->query()->exact();
     if (only && m_many.empty()) m_context.selection->selectPayment(m_model->query()->xidAt(0));
 }
 
@@ -479,7 +479,17 @@ void QueuesPane::giveWay() {
         m_lists->setHidden(looksFor);
         showCauses();
     }
-    m_table->setGivingWay(m_context.session->databases() ? QList<int>() : looksFor ? QList<int>{QueueModel::Due, QueueModel::State} : QList<int>{QueueModel::State, QueueModel::Due});
+    m_table->setGivingWay(m_context.session->databases() ? QList<int>() : QList<int>{QueueModel::State, QueueModel::Due});
+    setTwoLineRows(looksFor && !m_context.session->databases());
+}
+
+void QueuesPane::setTwoLineRows(bool on) {
+    if (std::exchange(m_twoLines, on) == on) return;
+    for (const int column : {QueueModel::Due, QueueModel::State}) m_table->setColumnHidden(column, on);
+    m_table->setItemDelegateForColumn(QueueModel::Reference, on ? m_resultReferences : nullptr);
+    m_table->setItemDelegateForColumn(QueueModel::OnHold, on ? m_resultAmounts : m_amounts);
+    m_table->verticalHeader()->setDefaultSectionSize(on ? result_row_height : theme::grid::row);
+    m_table->fitAnew();
 }
 
 // Of another search than the last one. What was chosen together in that is listed no more, and must get no orders.
@@ -543,7 +553,7 @@ void QueuesPane::listCauses() {
 }
 
 QString QueuesPane::whyNoCause() const {
-    if (!m_context.feed->causes().empty()) return {};
+    if (!stuckCauses(*m_context.feed).empty()) return {};
     const QString notKnown = m_context.feed->notKnownThen();
     return notKnown.isEmpty() ? tr("nothing is stuck") : feed::insideSentence(notKnown);
 }
@@ -557,7 +567,6 @@ QString QueuesPane::whyEmpty() const {
     if (m_context.feed->partly()) return m_context.feed->notKnown();
     if (!m_context.feed->actable()) return tr("This queue was empty.");
     if (m_model->ofCause() && m_model->count(Whose::All) == 0) return tr("No payments are waiting on this cause any more.");
-    if (m_model->whose() == Whose::Mine && m_toTell->isVisibleTo(this)) return tr("None of yours is open. Those that have ended stand below.");
     if (m_model->whose() == Whose::Mine) return tr("None of your claimed payments needs attention.");
     if (m_model->count(Whose::All) > 0) return tr("All payments in this queue are claimed.");
     switch (m_model->queue()) {

@@ -9,6 +9,7 @@
 #include "places/desk/queue_model.h"
 #include "ui/widgets/fwd.h"
 
+class QAbstractItemDelegate;
 class QButtonGroup;
 class QPushButton;
 
@@ -19,7 +20,6 @@ class FilterHint;
 namespace indoubt::console::desk {
 
 class CausesBox;
-class ToTellPane;
 
 class QueuesPane : public QWidget {
     Q_OBJECT
@@ -41,6 +41,7 @@ class QueuesPane : public QWidget {
     void goOnWith(std::vector<base::Xid> payments, const QString& togetherOf);  // as another pane showed them
     QString whyNoCause() const;          // empty: there are some
     void showTogether(std::vector<base::Xid> payments) { chooseMany(std::move(payments)); }  // one of them stays the selected one
+    bool searches() const { return !m_lookedFor.isEmpty(); }
     void showOne();                      // the selected payment alone, also when it is one of many that were chosen
     widgets::DataTable* table() const { return m_table; }
     QueueModel* model() const { return m_model; }
@@ -57,6 +58,7 @@ class QueuesPane : public QWidget {
   private:
     bool looksFor() const;
     void giveWay();
+    void setTwoLineRows(bool on);
     void open(Queue queue);
     void list(const QString& cause);
     void chooseFirst();
@@ -101,11 +103,11 @@ class QueuesPane : public QWidget {
     widgets::FilterField* m_filter;
     widgets::SegmentedControl* m_whose;
     widgets::DataTable* m_table;
-    ToTellPane* m_toTell;
+    QAbstractItemDelegate *m_amounts, *m_resultReferences, *m_resultAmounts;
     QPushButton* m_all;
     std::vector<base::Xid> m_many;
     QString m_togetherOf;
-    bool m_following = false;
+    bool m_following = false, m_twoLines = false;
     bool m_byHand = false;               // this queue, since the Desk was opened: it may be empty
     bool m_whoseByHand = false;          // since the start: Mine may be empty
     QString m_together;                  // what this filter finds is meant together, once all of it is found

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What somebody looks for at the Desk: the list reaches all of it as they scroll, says how many match, and "All" means all.
 #include <QAbstractItemModelTester>
+#include <QClipboard>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
 
 #include "console/support/delivered_history.h"
+#include "console/support/painted_text.h"
+#include "feed/text/wording.h"
 #include "places/desk/queues_pane.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
@@ -151,12 +155,48 @@ class DeskFoundTest : public QObject {
         QCOMPARE(pane.table()->currentIndex().row(), 0);
         pane.setFilter(QStringLiteral("ref:OLD-7"));  // OLD-70 to OLD-79, too
         QTRY_VERIFY(pane.model()->settled() && pane.model()->belonging() > 1);
-        QCOMPARE(open(), m_script.xid(777));
+        QVERIFY(open().empty());  // its advice must not stay beside other customers' payments
+        m_parts->selection.selectPayment(m_script.xid(780));
+        pane.setFilter(QStringLiteral("ref:NEW-78"));
+        QTRY_VERIFY(pane.model()->settled() && pane.model()->belonging() > 1);
+        QCOMPARE(open(), m_script.xid(780));  // it is one of the results
         // A payment that was selected before the answer arrived stays selected.
         pane.setFilter(QStringLiteral("ref:NEW-778"));
         m_parts->selection.selectPayment(m_script.xid(reported + 2));
         QTRY_VERIFY(pane.model()->settled());
         QCOMPARE(open(), m_script.xid(reported + 2));
+    }
+
+    void a_result_shows_state_date_parties_and_amount() {
+        Desk pane(m_parts->context);
+        pane.setFilter(QStringLiteral("ref:NEW-777"));
+        QTRY_COMPARE(pane.model()->rowCount(), 1);
+        const auto payment = m_parts->feed.view().find(m_script.xid(777));
+        const QString date = console::feed::datedText(payment->begun_hlc, m_parts->feed.nowHlc(), m_parts->session.zone(),
+                                                      console::feed::Precision::Minutes);
+        const QModelIndex row = pane.model()->index(0, QueueModel::OnHold);
+        QCOMPARE(row.data(QueueModel::DateRole).toString(), date);
+        QCOMPARE(row.data().toString(), QStringLiteral("17.77 EUR"));
+        const auto paints = [&](QString words) {
+            QString painted;
+            for (const auto& one : tests::paintedTexts(pane)) painted += one.text;
+            return painted.remove(u' ').contains(words.remove(u' '));
+        };
+        QTRY_VERIFY(paints(QStringLiteral("committed")) && paints(QString::fromStdString(payment->payment->creditor.name)));
+        QTRY_COMPARE(tests::spoiltTexts(pane), QStringList());
+        QVERIFY(!pane.table()->horizontalScrollBar()->isVisible());
+    }
+
+    void selected_rows_are_copied_with_their_full_ids() {
+        Desk pane(m_parts->context);
+        pane.setFilter(QStringLiteral("ref:NEW-78"));
+        QTRY_COMPARE(pane.model()->rowCount(), 10);
+        pane.table()->selectAll();
+        QTest::keyClick(pane.table(), Qt::Key_C, Qt::ControlModifier);
+        const QStringList lines = QGuiApplication::clipboard()->text().split(u'\n');
+        QCOMPARE(lines.size(), 10);
+        QVERIFY2(lines.first().startsWith(QStringLiteral("NEW-789\t17.89 EUR\tcommitted\t")), qPrintable(lines.first()));
+        QCOMPARE(lines.last().section(u'\t', -1), QString::fromStdString(m_script.xid(780).text()));
     }
 
     // The results of an action belong to the selection, so payments neither leave nor join it.

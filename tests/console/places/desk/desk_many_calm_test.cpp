@@ -166,6 +166,32 @@ class DeskManyCalmTest : public QObject {
         QCOMPARE(desk::nothingLeftText(summary, nullptr, 2), QStringLiteral("3 are over. 2 are left out, with the reason beside it."));
     }
 
+    void a_result_accounts_for_every_payment() {
+        feed::ManyOrders::Results results;
+        using batch::End;
+        for (const End end : {End::done, End::in_part, End::refused, End::refused, End::changed, End::not_known, End::not_tried})
+            results.push_back({{}, {end, {}}});
+        results.push_back({{}, {End::changed, {}, true, events::Outcome::commit}});
+        QCOMPARE(desk::resultText(results, {}),
+                 QStringLiteral("1 of 8 done. 1 had already committed. 1 partly done. 2 rejected. 1 skipped because the state changed. "
+                                "1 with an unknown result. 1 not attempted."));
+    }
+
+    void finished_payments_share_one_row_with_older_ones() {
+        view::Transaction finished;
+        finished.xid = m_xids.front();
+        finished.payment = m_made.front();
+        finished.state = view::PaymentState::committed;
+        batch::Summary summary({});
+        summary.add({}, finished);
+        desk::SelectionFacts facts;
+        facts.money = events::Sums{{base::Currency::of("EUR"), 50'000}};
+        const auto rows = desk::verdictRows(summary, 2, facts);
+        QCOMPARE(rows.size(), qsizetype{1});
+        QCOMPARE(rows.front().cells[1].text, QStringLiteral("3"));
+        QCOMPARE(rows.front().cells[2].text, QStringLiteral("500.00 EUR"));
+    }
+
     void several_reasons_are_sentences() {
         batch::Summary summary({});
         for (const auto state : {view::PaymentState::committed, view::PaymentState::aborted, view::PaymentState::committed}) {

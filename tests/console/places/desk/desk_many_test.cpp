@@ -222,6 +222,12 @@ class DeskManyTest : public QObject {
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("manyClaim")), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"))->text(),
                                   QStringLiteral("Claim: 5 of 5 done."), 20'000);
+        const auto* claimed = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
+        for (int row = 0; row < 5; ++row)
+            QTRY_VERIFY(!fed.feed().view().find(place.findChild<desk::QueueModel*>()->xidAt(row))->claimed_by.empty());
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("manyClaim")), Qt::LeftButton);
+        QTRY_VERIFY2_WITH_TIMEOUT(claimed->text().startsWith(QStringLiteral("Claim: 0 of 5 done. 5 skipped: ")),
+                                  qPrintable(claimed->text()), 20'000);
 
         // As others see it.
         theme::Theme::installed()->setChoice(theme::ThemeChoice::Dark);
@@ -266,16 +272,17 @@ class DeskManyTest : public QObject {
         QTest::mouseClick(stop, Qt::LeftButton);
         QVERIFY(!stop->isEnabled());
         auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
-        static const QRegularExpression ended(QStringLiteral("^Commit 400: (\\d+) of 400 done\\.$"));
+        static const QRegularExpression ended(QStringLiteral("^Commit 400: (\\d+) of 400 done\\. (\\d+) not attempted\\.$"));
         QTRY_VERIFY2_WITH_TIMEOUT(ended.match(result->text()).hasMatch(), qPrintable(result->text()), 60'000);
         const int done = ended.match(result->text()).captured(1).toInt(), left = count - done;
         QVERIFY2(left > 0, qPrintable(result->text()));
+        QCOMPARE(ended.match(result->text()).captured(2).toInt(), left);
         QTRY_VERIFY(!stop->isVisible());
         const auto* results = place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->model();
         const auto untried = [&] {
             int rows = 0;
             for (int row = 0; row < results->rowCount(); ++row)
-                rows += results->index(row, 2).data().toString() == QStringLiteral("not tried");
+                rows += results->index(row, 2).data().toString() == QStringLiteral("not attempted");
             return rows;
         };
         QTRY_COMPARE_WITH_TIMEOUT(untried(), left, 20'000);
@@ -329,6 +336,9 @@ class DeskManyTest : public QObject {
             return rows;
         };
         QTRY_COMPARE_WITH_TIMEOUT(ended(), 2, 20'000);
+        place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->selectRow(0);
+        QTRY_COMPARE(place.findChild<QLabel*>(QStringLiteral("manyResultReason"))->accessibleName(),
+                     results->index(0, 3).data().toString());
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-many-ended"));
         QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
     }

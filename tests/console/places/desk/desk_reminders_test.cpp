@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A payment that is mine stays mine after its end, until its customer knows: the Desk's switch "Mine".
+// Reminders with and without a time share one queue, and a claimed payment stays under "Mine" until its customer is informed.
 #include <QAbstractButton>
 #include <QLabel>
 #include <QLineEdit>
@@ -13,10 +13,11 @@
 #include "events/order.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/queue_model.h"
+#include "places/desk/queues_pane.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/cells_model.h"
+#include "ui/widgets/chip.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/segmented_control.h"
 
@@ -25,6 +26,13 @@ using namespace indoubt::console;
 
 class DeskRemindersTest : public QObject {
     Q_OBJECT
+    static QAbstractButton* remindersDue(const desk::DeskPlace& place) {
+        return place.findChild<QAbstractButton*>(QStringLiteral("queue.%1").arg(int(desk::Queue::Reminders)));
+    }
+    static QModelIndex reference(const desk::DeskPlace& place, int row) {
+        return place.findChild<desk::QueueModel*>()->index(row, desk::QueueModel::Reference);
+    }
+
   private slots:
     void initTestCase() {
         theme::Theme::install(*qApp, theme::ThemeChoice::Light);
@@ -51,30 +59,26 @@ class DeskRemindersTest : public QObject {
         place.show();
         place.activate();
         auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
-        auto* ended = place.findChild<QWidget*>(QStringLiteral("toTellPane"));
-        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
-        QVERIFY(whose && ended && table);
+        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"));
+        QVERIFY(whose && table);
         QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
-        QVERIFY(!ended->isVisible());
+        QVERIFY(!remindersDue(place)->isVisible());
         QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
         QTRY_VERIFY_WITH_TIMEOUT(!fed.feed().newest().find(paid->xid)->open(), 15'000);
         place.activate();
         QTRY_COMPARE(whose->label(1), QStringLiteral("Mine 1"));  // also while all are listed
-        whose->setCurrentIndex(2);
-        QTRY_VERIFY(!ended->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(remindersDue(place)->isVisible(), 15'000);
         whose->setCurrentIndex(1);
-        QTRY_VERIFY(ended->isVisible());
         QCOMPARE(table->model()->rowCount(), 1);
-        QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("CALL-1"));
+        QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("CALL-1"));
+        QTRY_COMPARE(table->model()->index(0, desk::QueueModel::Due).data().toString(), QStringLiteral("now"));
 
-        fed.selection().clear();
-        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(reference(place, 0)).center());
         QCOMPARE(fed.selection().xid(), paid->xid);
         auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
         QTest::mouseClick(informed, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
-        QTRY_COMPARE(whose->label(1), QStringLiteral("Mine"));
+        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine"), 15'000);
     }
 
     // Ben had gone home, and his customer stood in no list and in no number of anybody else.
@@ -96,14 +100,16 @@ class DeskRemindersTest : public QObject {
         place.show();
         place.activate();
         auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
-        const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QTRY_VERIFY_WITH_TIMEOUT(remindersDue(place)->isVisible(), 15'000);
+        QTest::mouseClick(remindersDue(place), Qt::LeftButton);
         QTRY_COMPARE(whose->label(0), QStringLiteral("All 1"));
         QCOMPARE(whose->label(1), QStringLiteral("Mine"));
         QCOMPARE(whose->label(2), QStringLiteral("Unclaimed"));
-        QTRY_VERIFY(table->isVisible());
-        QCOMPARE(qobject_cast<widgets::CellsModel*>(table->model())->row(0).cells.at(1).tail, QStringLiteral("Ben"));
+        QCOMPARE(reference(place, 0).data(widgets::TailRole).toString(), QStringLiteral("Ben"));
+        QCOMPARE(reference(place, 0).siblingAtColumn(desk::QueueModel::OnHold).data().toString(), QStringLiteral("120.00 EUR"));
+        QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("caseDue"))->text(), QStringLiteral("reminder: inform the customer"));
         whose->setCurrentIndex(2);
-        QTRY_VERIFY(!table->isVisible());
+        QCOMPARE(place.findChild<desk::QueueModel*>()->belonging(), 0);
     }
 
     // Ana told them to wait for word, and had not claimed the payment: everybody's Desk has it, until somebody has called.
@@ -130,18 +136,16 @@ class DeskRemindersTest : public QObject {
         place.show();
         place.activate();
         const auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
-        const auto* ended = place.findChild<QWidget*>(QStringLiteral("toTellPane"));
-        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
-        QTRY_VERIFY(ended->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(remindersDue(place)->isVisible(), 15'000);
+        QTest::mouseClick(remindersDue(place), Qt::LeftButton);
         QCOMPARE(whose->label(0), QStringLiteral("All 1"));
         QCOMPARE(whose->label(1), QStringLiteral("Mine"));
         QTRY_COMPARE(whose->label(2), QStringLiteral("Unclaimed 1"));
-        QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("CALL-6"));
-        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
+        QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("CALL-6"));
         auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
         QTest::mouseClick(informed, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(whose->label(0), QStringLiteral("All"), 15'000);
     }
 
     // Ana's shift has ended, and the payments after it.
@@ -182,7 +186,7 @@ class DeskRemindersTest : public QObject {
         // One of them after the other, or both together.
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
         const auto* words = place.findChild<QLabel*>(QStringLiteral("manyAdvice"));
-        QTRY_VERIFY2(words->text().contains(QStringLiteral("look at them again")), qPrintable(words->text()));
+        QTRY_VERIFY2(words->text().contains(QStringLiteral("some have a reminder")), qPrintable(words->text()));
         auto* claim = place.findChild<QPushButton*>(QStringLiteral("manyClaim"));
         QTRY_VERIFY(claim->isVisible() && claim->isEnabled());
         QTest::mouseClick(claim, Qt::LeftButton);
@@ -235,9 +239,9 @@ class DeskRemindersTest : public QObject {
         auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
         QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 4"), 15'000);
         whose->setCurrentIndex(1);
-        QCOMPARE(place.findChild<desk::QueueModel*>()->xidAt(0), payments.back());
-        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
-        QTRY_COMPARE(table->model()->rowCount(), 3);
+        const auto* model = place.findChild<desk::QueueModel*>();
+        QCOMPARE(model->rowCount(), 4);
+        QTRY_COMPARE(model->count(desk::Queue::Reminders), 4);
 
         parts.selection.selectPayment(payments.front());
         auto* informed = place.findChild<QPushButton*>(QStringLiteral("markCustomerInformed"));
@@ -245,9 +249,9 @@ class DeskRemindersTest : public QObject {
             parts.feed.view().find(payments.front()) && (place.activate(), informed->isVisible() && informed->isEnabled()), 15'000);
         QCOMPARE(parts.selection.xid(), payments.front());
         QTest::mouseClick(informed, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(!parts.feed.view().find(payments.front())->to_tell() && table->model()->rowCount() == 2, 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!parts.feed.view().find(payments.front())->to_tell() && model->belonging() == 3, 15'000);
 
-        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("toTellAll")), Qt::LeftButton);
+        place.findChild<desk::QueuesPane*>()->showTogether({payments[1], payments[2]});
         auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
         QTRY_VERIFY(release->isVisible() && release->isEnabled());
         QTest::mouseClick(release, Qt::LeftButton);
@@ -300,9 +304,9 @@ class DeskRemindersTest : public QObject {
         place.show();
         place.activate();
         place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"))->setCurrentIndex(1);
-        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
-        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), table->isVisible() && table->model()->rowCount() == 2), 15'000);
-        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("toTellAll")), Qt::LeftButton);
+        const auto* model = place.findChild<desk::QueueModel*>();
+        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), model->count(desk::Queue::Reminders) == 2 && model->rowCount() == 2), 15'000);
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
         auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
         QTRY_VERIFY(release->isVisible() && release->isEnabled());
         QTest::mouseClick(release, Qt::LeftButton);
@@ -313,7 +317,7 @@ class DeskRemindersTest : public QObject {
         time->setText(again);
         QTest::mouseClick(confirm, Qt::LeftButton);
         for (const auto& xid : payments) QTRY_VERIFY_WITH_TIMEOUT(fed.feed().newest().find(xid)->claimed_by.empty(), 10'000);
-        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), !table->isVisible()), 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), model->count(desk::Queue::Reminders) == 0), 15'000);
         QCOMPARE(client.list("is:reminder", 10)->transactions.size(), again.isEmpty() ? std::size_t{0} : payments.size());
     }
 };

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/result_delegates.h"
+
+#include <QPainter>
+#include <cmath>
+
+#include "places/desk/queue_model.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/stamp.h"
+#include "ui/theme/theme.h"
+
+namespace indoubt::console::desk {
+
+namespace {
+
+QRect upperLine(const QRect& cell) { return {cell.left(), cell.top() + 2, cell.width(), 20}; }
+QRect lowerLine(const QRect& cell) { return {cell.left(), cell.top() + 21, cell.width(), 18}; }
+
+int smallTextWidth(const QString& text) {
+    return static_cast<int>(std::ceil(theme::tabularWidth(theme::font(theme::TextRole::Small), text)));
+}
+
+}  // namespace
+
+void ResultReferenceDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem&, const QModelIndex& index,
+                                        const theme::Tokens& tokens) const {
+    constexpr int gap = 6;
+    const QString date = index.data(QueueModel::DateRole).toString();
+    const auto draw = [&](const QRect& box, const QString& text, Qt::TextElideMode elide) {
+        theme::drawTabular(painter, box, Qt::AlignLeft | Qt::AlignVCenter,
+                           QFontMetricsF(painter.font()).elidedText(text, elide, box.width()));
+    };
+    painter.setFont(theme::font(theme::TextRole::Reference));
+    painter.setPen(tokens.text);
+    draw(upperLine(cell).adjusted(0, 0, -smallTextWidth(date) - gap, 0), index.data().toString(), Qt::ElideMiddle);
+    painter.setFont(theme::font(theme::TextRole::Small));
+    painter.setPen(tokens.muted);
+    theme::drawTabular(painter, upperLine(cell), Qt::AlignRight | Qt::AlignVCenter, date);
+    draw(lowerLine(cell), index.data(QueueModel::PartiesRole).toString(), Qt::ElideRight);
+}
+
+void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index,
+                                     const theme::Tokens& tokens) const {
+    constexpr int glyph_size = 14, gap = 4;
+    AmountDelegate::paintCell(painter, upperLine(cell), option, index, tokens);
+    const QModelIndex state = index.siblingAtColumn(QueueModel::State);
+    const QVariant value = state.data(widgets::StateRole);
+    if (!value.isValid()) return;
+    const QString word = state.data().toString();
+    const QRect line = lowerLine(cell);
+    const int width = glyph_size + gap + smallTextWidth(word);
+    if (width > line.width()) needRoom(index, width - line.width());
+    theme::stampGlyph(painter, theme::stateGlyph(static_cast<theme::PaymentState>(value.toInt())),
+                      QRect(line.right() + 1 - width, line.top() + 2, glyph_size, glyph_size), tokens);
+    painter.setFont(theme::font(theme::TextRole::Small));
+    painter.setPen(tokens.text);
+    theme::drawTabular(painter, line, Qt::AlignRight | Qt::AlignVCenter, word);
+}
+
+}  // namespace indoubt::console::desk
