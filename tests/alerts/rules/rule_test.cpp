@@ -49,7 +49,7 @@ class RuleTest : public QObject {
                                                  {"count>1", "stat:open", "did you mean state"},
                                                  {"count>1", "is:stuck", "\"is:stuck\" depends on the current time"},
                                                  {"count>1", "party:mara or age>2s", "\"age\" depends on the current time"},
-                                                 {"count>1", "claimed:me", "by whom"},
+                                                 {"count>1", "claimed:me", "current time or user"},
                                                  {"count>1", "kind:vote", "event terms are not allowed"}})
             QTest::addRow("%s %s", when, filter) << when << filter << says;
     }

@@ -223,10 +223,10 @@ class FeedCauseWordsTest : public QObject {
                                     {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
                                     {cut, "Link B → C cut", "the link from B to C is cut"},
                                     {bidirectional, "Link B - C cut", "the link between B and C is cut"},
-                                    {causeOf(Kind::lock_wait), "behind a lock", "behind a lock"},
+                                    {causeOf(Kind::lock_wait), "for a lock", "for a lock"},
                                     {causeOf(Kind::not_delivered), "Not delivered to B", "a decision does not reach %1"},
                                     {delivered_late, "B slow", "answers late"},
-                                    {lost_vote, "Votes of B lost", "a vote of %1 was lost"},
+                                    {lost_vote, "Votes from B lost", "a vote of %1 was lost"},
                                     {missed_vote, "Votes not received by T", "a vote has not reached %1"},
                                     {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
                                     {causeOf(Kind::damage), "Heuristic damage", "contradicts the decision"},
@@ -237,7 +237,7 @@ class FeedCauseWordsTest : public QObject {
         // What was mended and is still waited for; and what is over.
         for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is back"},
                                              {Kind::node_suspended, "B up again", "%1 goes on"},
-                                             {Kind::cut_link, "Link B - C whole", "the link between B and C is whole again"}}) {
+                                             {Kind::cut_link, "Link B - C restored", "the link between B and C is whole again"}}) {
             Cause repaired = kind == Kind::cut_link ? cut : causeOf(kind);
             repaired.repaired_hlc = repaired.since_hlc + 1;
             Cause over = repaired;

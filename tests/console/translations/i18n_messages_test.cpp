@@ -68,18 +68,18 @@ class I18nMessagesTest : public QObject {
         QCOMPARE(reasonText(expired.facts, expired.reason), QStringLiteral("T 恢复了运行"));
 
         const auto request = events::with_facts({}, {.kind = events::NoteKind::request, .request = {.branch = base::NodeId::of("A")}});
-        QCOMPARE(orderText(request.action), QStringLiteral("请求在 A 强制 ROLLBACK"));
+        QCOMPARE(localized(request.action), QStringLiteral("请求在 A 强制 ROLLBACK"));
     }
 
     void the_console_rewords_a_suspension_and_a_node_that_is_down() {
         using namespace console::feed;
         const Text pause = msg("pause node %1", "B"), down = msg("%1 down after start %2", "T", 3);
         const auto rejected = events::with_facts({}, {.kind = events::NoteKind::rejection, .rejection = {.action = pause}});
-        QCOMPARE(orderText(pause), QStringLiteral("挂起节点 B"));
-        QCOMPARE(factsText(down), QStringLiteral("T 宕机"));
+        QCOMPARE(localized(pause), QStringLiteral("挂起节点 B"));
+        QCOMPARE(localized(down), QStringLiteral("T 宕机"));
         console::shell::speak(Language::English);
-        QCOMPARE(orderText(rejected.action), QStringLiteral("refused: suspend node B"));
-        QCOMPARE(factsText(base::join({msg("%1 prepared", "A"), down})), QStringLiteral("A prepared, T down"));
+        QCOMPARE(localized(rejected.action), QStringLiteral("refused: suspend node B"));
+        QCOMPARE(localized(base::join({msg("%1 prepared", "A"), down})), QStringLiteral("A prepared, T down"));
     }
 
     void names_and_reasons_that_equal_a_pattern_stay_as_typed() {

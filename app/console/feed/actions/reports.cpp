@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 
+#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
@@ -20,7 +21,7 @@ report::Reader readerOf(const Context& context) {
 void sayReport(report::Report& report) {
     const auto plain = [](const QString& text) { return widgets::withoutIsolates(text).toStdString(); };
     report::translate(
-        report, [&](const Text& text) { return plain(orderText(text)); }, [&](const std::string& text) { return plain(reasonText(text)); });
+        report, [&](const Text& text) { return plain(localized(text)); }, [&](const std::string& text) { return plain(reasonText(text)); });
     report.language = QCoreApplication::translate("Reports", "en", "the language of a page, as HTML names it").toStdString();
 }
 

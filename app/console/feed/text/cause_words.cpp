@@ -21,8 +21,10 @@ namespace indoubt::console::feed {
 
 namespace {
 
-// Users name their own rules. Only the name of the built-in alert is translated.
-QString ruleTitle(const std::string& rule) { return rule == events::schedule_alert_rule ? localized(base::term(rule)) : qs(rule); }
+// Users name their own rules. Only the names of the built-in alerts are translated.
+QString ruleTitle(const std::string& rule) {
+    return rule == events::schedule_alert_rule || rule == events::test_alert_rule ? localized(base::term(rule)) : qs(rule);
+}
 
 struct Causes {
     Q_DECLARE_TR_FUNCTIONS(Causes)

@@ -10,7 +10,7 @@
 namespace indoubt::console::feed {
 
 QString reasonText(const events::NoteFacts& facts, const Text& reason) {
-    if (facts.kind == events::NoteKind::expiry) return factsText(facts.expiry.changed);
+    if (facts.kind == events::NoteKind::expiry) return localized(facts.expiry.changed);
     return localized(reason).replace(QChar::Nbsp, u' ');  // Notes separate their parts with no-break spaces.
 }
 
@@ -20,12 +20,5 @@ QString actorText(const events::NoteFacts& facts, std::string_view actor) {
     if (facts.kind == events::NoteKind::expiry) return localized(base::term(events::phrase::the_cluster));
     return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "alert rule %1").arg(qs(facts.alert.rule)) : qs(actor);
 }
-
-QString orderText(const Text& action) {
-    return localized(action, {{"pause node %1", translatable("suspend node %1")}, {"refused: %1", translatable("rejected: %1")}});
-}
-
-// The number of the start identifies the fact, but means nothing to a reader.
-QString factsText(const Text& facts) { return localized(facts, {{"%1 down after start %2", translatable("%1 down")}}); }
 
 }  // namespace indoubt::console::feed

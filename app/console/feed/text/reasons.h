@@ -18,10 +18,4 @@ QString reasonText(std::string_view reason);
 // Who ordered it: "Ana Ruiz", "rule Too slow".
 QString actorText(const events::NoteFacts& facts, std::string_view actor);
 
-// What was ordered, as a screen says it. Logs call it "pause" when a node is suspended; here a pause is one of the view.
-QString orderText(const Text& action);
-
-// What has changed since somebody asked for a forced outcome, or what it rests on: "T came back, A prepared".
-QString factsText(const Text& facts);
-
 }  // namespace indoubt::console::feed

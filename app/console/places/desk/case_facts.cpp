@@ -261,7 +261,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
     bool invalidated = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
     const auto addExpiry = [&] {
         rows << CellRow{{text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
-                     text(tr("request expired")), text(feed::factsText(request->changed), Tone::Muted)}};
+                     text(tr("request expired")), text(feed::localized(request->changed), Tone::Muted)}};
         invalidated = false;
     };
     for (const auto& event : events) {
@@ -277,7 +277,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         if (invalidated && event.hlc > request->changed_hlc) addExpiry();
         CellRow row;
         row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
-                     text(refused ? tr("rejected") : feed::orderText(order->action)), text((refused ? sentenceOf(note->text) + u' ' : QString()) + feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+                     text(refused ? tr("rejected") : feed::localized(order->action)), text((refused ? sentenceOf(note->text) + u' ' : QString()) + feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
                           (order->look_again_ns > 0 ? u' ' + tr("Reminder: %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }

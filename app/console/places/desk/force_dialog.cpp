@@ -13,7 +13,6 @@
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
-#include "feed/text/reasons.h"
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/wording.h"
@@ -226,7 +225,7 @@ void ForceDialog::sayAsked() {
     const auto& view = m_context.feed->newest();
     const auto transaction = view.find(m_xid);
     const view::Users& people = m_context.session->people();
-    const QString facts = transaction ? feed::factsText(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
+    const QString facts = transaction ? feed::localized(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
     m_context.navigator->say(tr("Approval requested for %1; nothing has been forced yet. Approvers: %2. The request expires if this "
                                 "evidence changes: %3.")
                                  .arg(referenceOf(transaction, m_xid), approversText(people, m_context.session->actor(), people.owner), facts));

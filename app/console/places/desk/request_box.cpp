@@ -9,7 +9,6 @@
 
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
-#include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
@@ -129,7 +128,7 @@ QString RequestBox::words(const view::Transaction& payment) const {
         tr("Reason: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
         above ? tr("Amounts above %1 require four-eyes approval.").arg(feed::amountText(above->minor, above->currency)) : QString(),
         (request.stands() ? tr("Expires if this evidence changes: %1") : tr("Evidence at the time: %1"))
-            .arg(feed::factsText(request.evidence))};
+            .arg(feed::localized(request.evidence))};
     if (request.stands()) lines << riskText(payment, request);
     lines.removeAll(QString());
     return lines.join(u'\n');
@@ -153,7 +152,7 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
         : request->end == RequestEnd::declined
             ? tr("%1 declined the request to %2: %3").arg(qs(request->ended_by), wanted, feed::localized(request->ended_reason))
             : tr("%1's request to %2 expired and was not carried out. Changed at %3: %4")
-                  .arg(who, wanted, time(request->changed_hlc), feed::factsText(request->changed)));
+                  .arg(who, wanted, time(request->changed_hlc), feed::localized(request->changed)));
     m_words->setText(words(payment));
     const QString may = m_context.session->whyNot(&view::Person::approve);
     m_approve->setVisible(open && !m_own);
@@ -232,7 +231,7 @@ void AnswerDialog::review() {
     else if (now.end == RequestEnd::declined)
         why = tr("%1 has already declined this request.").arg(by);
     else if (m_approves && !now.changed.empty())
-        why = tr("The request expired because the evidence changed: %1.").arg(feed::factsText(now.changed));
+        why = tr("The request expired because the evidence changed: %1.").arg(feed::localized(now.changed));
     setBlockedWhy(why);
 }
 

@@ -185,7 +185,7 @@ AuditColumns auditColumns() {
             {{"person", Audit::tr("person"), 136},
              [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
             {{"action", Audit::tr("action"), 210, left, Tone::Text, false, true},
-             [](const Order& order, const AuditLook&) { return feed::orderText(order.action); }},
+             [](const Order& order, const AuditLook&) { return feed::localized(order.action); }},
             {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
             {{"reason", Audit::tr("reason"), -1},
              [](const Order& order, const AuditLook& look) {

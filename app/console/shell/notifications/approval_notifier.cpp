@@ -7,7 +7,6 @@
 
 #include "events/note_facts.h"
 #include "feed/text/localized.h"
-#include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
 #include "shell/notifications/notifications.h"
@@ -177,7 +176,7 @@ void ApprovalNotifier::tellAnswer(const view::Transaction& payment, std::int64_t
     const auto& request = payment.request;
     if (!request || request->asked_hlc != asked || request->changed.empty()) return;
     m_context.navigator->tell(tr("Your request to %1, for %2, has expired. What changed: %3")
-                                  .arg(desk::wantedText(m_context.feed->newest(), *request), reference, feed::factsText(request->changed)),
+                                  .arg(desk::wantedText(m_context.feed->newest(), *request), reference, feed::localized(request->changed)),
                               payment.xid, request->changed_hlc);
 }
 

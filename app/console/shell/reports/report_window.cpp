@@ -18,7 +18,7 @@
 
 #include "client/report/payment.h"
 #include "feed/actions/reports.h"
-#include "feed/text/reasons.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/dialogs/time_jump.h"
 #include "shell/reports/report_page.h"
@@ -182,7 +182,7 @@ void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& foun
         if (m_of == ReportOf::Incident && incident.from_hlc >= m_span.from_hlc && incident.from_hlc <= m_span.until_hlc)
             current = m_incidentList->count();
         const QString until = incident.until_hlc == 0 ? tr("ongoing") : shown(incident.until_hlc);
-        const QString text = tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::orderText(report::causes_text(incident)));
+        const QString text = tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::localized(report::causes_text(incident)));
         m_incidentList->addItem(m_incidentList->fontMetrics().elidedText(text, Qt::ElideRight, width() - beside_text));
     }
     m_incidentList->setPlaceholderText(!found                ? tr("Cannot load past incidents")

@@ -5,7 +5,7 @@
 #include <QTableView>
 
 #include "events/notes.h"
-#include "feed/text/reasons.h"
+#include "feed/text/localized.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/desk_place.h"
 #include "shell/startup/language.h"
@@ -133,9 +133,9 @@ class DeskHistoryTest : public QObject {
         const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("集群"));
         QCOMPARE(rows.front().cells[4].text, QStringLiteral("T 恢复了运行"));
-        QCOMPARE(console::feed::factsText(msg("%1 went down", "C")), QStringLiteral("C 宕机了"));
-        QCOMPARE(console::feed::factsText(msg("%1 was suspended", "C")), QStringLiteral("C 曾被挂起"));
-        QCOMPARE(console::feed::factsText(msg("%1 came back", "T")), QStringLiteral("T 恢复了运行"));
+        QCOMPARE(console::feed::localized(msg("%1 went down", "C")), QStringLiteral("C 宕机了"));
+        QCOMPARE(console::feed::localized(msg("%1 was suspended", "C")), QStringLiteral("C 曾被挂起"));
+        QCOMPARE(console::feed::localized(msg("%1 came back", "T")), QStringLiteral("T 恢复了运行"));
     }
 };
 

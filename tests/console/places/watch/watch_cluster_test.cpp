@@ -80,7 +80,7 @@ class WatchClusterTest : public QObject {
         showAt(s, script);
         const auto nodes = map(s);
         QCOMPARE(nodes.size(), 4);
-        QCOMPARE(nodes[0], QStringLiteral("T Coordinator: 1 begin/s, fsync 900 µs"));  // three within five seconds
+        QCOMPARE(nodes[0], QStringLiteral("T Coordinator: 1 started/s, fsync 900 µs"));  // three within five seconds
         QCOMPARE(nodes[1], QStringLiteral("A Hafenbank: 1 lock held, fsync 900 µs"));
         const auto rows = list(s);
         QCOMPARE(rows.size(), 4);
@@ -110,7 +110,7 @@ class WatchClusterTest : public QObject {
         script.resume(script.B);
         tests::Surroundings later;
         showAt(later, script);
-        QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: 0 begin/s")), qPrintable(map(later)[0]));
+        QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: 0 started/s")), qPrintable(map(later)[0]));
         QVERIFY2(list(later)[0].startsWith(QStringLiteral("T | Coordinator | up | 2 |")), qPrintable(list(later)[0]));
         QVERIFY2(list(later)[2].startsWith(QStringLiteral("B | Banque du Lac | up | 1 |")), qPrintable(list(later)[2]));
     }
@@ -134,13 +134,13 @@ class WatchClusterTest : public QObject {
             const auto nodes = map(s);
             QCOMPARE(nodes.size(), 6);
             QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: leader, term 1")), qPrintable(nodes[0]));
-            QVERIFY2(nodes[1].startsWith(QStringLiteral("T2 Manager 2: follows")), qPrintable(nodes[1]));
+            QVERIFY2(nodes[1].startsWith(QStringLiteral("T2 Manager 2: follower")), qPrintable(nodes[1]));
             QVERIFY2(nodes[3].startsWith(QStringLiteral("A Hafenbank: 0 locks held")), qPrintable(nodes[3]));
         }
         elected(T3, 2);  // T, cut off, has not heard of it
         tests::Surroundings later;
         showAt(later, script);
-        QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: follows")), qPrintable(map(later)[0]));
+        QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: follower")), qPrintable(map(later)[0]));
         QVERIFY2(map(later)[2].startsWith(QStringLiteral("T3 Manager 3: leader, term 2")), qPrintable(map(later)[2]));
         script.crash(T3);
         tests::Surroundings last;

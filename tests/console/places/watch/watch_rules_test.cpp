@@ -118,7 +118,7 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("ruleEditor")));
         const auto note = [&] { return console.text(QStringLiteral("rule.note")); };
         const auto keeps = [&] { return button(console, "rule.keep")->isEnabled(); };
-        QVERIFY2(!keeps() && note().contains(QStringLiteral("a name")), qPrintable(note()));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("A name is required")), qPrintable(note()));
         QVERIFY(console.type(QStringLiteral("rule.name"), QStringLiteral("Old")));
         QVERIFY(keeps());
         QVERIFY(console.choose(QStringLiteral("rule.measure"), QStringLiteral("open")));
@@ -225,7 +225,7 @@ class WatchRulesTest : public QObject {
 
         QVERIFY(console.press(QStringLiteral("ways.test.window")));
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
-        QTRY_VERIFY2_WITH_TIMEOUT(alert->text().startsWith(QStringLiteral("Test of the window")), qPrintable(alert->text()), 10000);
+        QTRY_VERIFY2_WITH_TIMEOUT(alert->text().startsWith(QStringLiteral("Test alert")), qPrintable(alert->text()), 10000);
         console.shoot(QStringLiteral("rules-ways"));
 
         console.feed().pause();

@@ -201,7 +201,7 @@ class WatchWaitedTest : public QObject {
         s.commit(s.xid(3), s.payment("INV-3"));
         look();
         QTRY_COMPARE(pane->causes(), 0);
-        QTRY_VERIFY2(said(pane).contains(QStringLiteral("Last causes: B suspended, C down, since ")), qPrintable(said(pane)));
+        QTRY_VERIFY2(said(pane).contains(QStringLiteral("Last causes: B suspended, C down, from ")), qPrintable(said(pane)));
         QTRY_VERIFY2(said(pane).contains(QStringLiteral("2 payments affected. 1 of them was aborted.")), qPrintable(said(pane)));
 
         s.suspend(s.B);
@@ -217,7 +217,7 @@ class WatchWaitedTest : public QObject {
         look();
         QTRY_COMPARE(pane->causes(), 0);
         QTRY_VERIFY2(said(pane).contains(QStringLiteral("Last cause: B suspended from ")), qPrintable(said(pane)));
-        QTRY_VERIFY2(said(pane).contains(QStringLiteral("1 payment waited. None was aborted.")), qPrintable(said(pane)));
+        QTRY_VERIFY2(said(pane).contains(QStringLiteral("1 payment affected. None was aborted.")), qPrintable(said(pane)));
     }
 };
 
