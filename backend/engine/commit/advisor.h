@@ -44,7 +44,7 @@ struct Reading {
     Outcome leans = Outcome::none; // three-phase commit, on disk and undecided: pre-committed or pre-aborted
 };
 
-std::string_view word(const Reading& reading);  // what the node says, in few words: "collects votes", "no answer", ...
+std::string_view word(const Reading& reading);  // what the node says, in few words: "collecting votes", "not responding", ...
 
 enum class Verdict : std::uint8_t { safe_to_commit, safe_to_roll_back, safe_once_fenced, undetermined, settled };
 inline constexpr int verdict_kinds = 5;

@@ -42,7 +42,7 @@ base::Result<const Protocol*> find_protocol(std::string_view name) {
         if (protocol.name == name) return &protocol;
         known += (known.empty() ? "" : ", ") + std::string(protocol.name);
     }
-    return base::invalid_argument(msg("no protocol is named \"%1\"; known: %2", name.substr(0, 40), known));
+    return base::invalid_argument(msg("unknown protocol \"%1\"; available protocols: %2", name.substr(0, 40), known));
 }
 
 }  // namespace indoubt::commit

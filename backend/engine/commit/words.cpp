@@ -14,7 +14,7 @@ std::string_view word(TimerKind kind) {
         case TimerKind::election: return translatable("election");
         case TimerKind::heartbeat: return translatable("heartbeat");
         case TimerKind::collect: return translatable("collect");
-        case TimerKind::scheduled: return translatable("parked payments");
+        case TimerKind::scheduled: return translatable("scheduled payments");
     }
     return translatable("unknown");
 }
@@ -32,13 +32,13 @@ std::string_view word(Verdict verdict) {
 
 std::string_view word(const Reading& reading) {
     switch (reading.fact) {
-        case Fact::unknown: return reading.lost ? translatable("records lost") : !reading.reached ? translatable("no answer") : reading.leans == events::Outcome::commit ? translatable("pre-committed") : translatable("cannot tell");
+        case Fact::unknown: return reading.lost ? translatable("records lost") : !reading.reached ? translatable("not responding") : reading.leans == events::Outcome::commit ? translatable("pre-committed") : translatable("unknown");
         case Fact::nothing: return reading.coordinator ? translatable("no decision") : translatable("has not voted");
-        case Fact::preparing: return translatable("collects votes");
+        case Fact::preparing: return translatable("collecting votes");
         case Fact::prepared: return reading.leans == events::Outcome::none ? translatable("prepared") : reading.leans == events::Outcome::commit ? translatable("pre-committed") : translatable("pre-aborted");
         case Fact::read_only: return translatable("read-only");
-        case Fact::refusing: return translatable("refused, not on disk yet");
-        case Fact::refused: return translatable("refused");
+        case Fact::refusing: return translatable("voted NO, not yet on disk");
+        case Fact::refused: return translatable("voted NO");
         case Fact::committed: return "COMMIT";
         case Fact::aborted: return "ABORT";
         case Fact::forced_commit: return translatable("forced COMMIT");

@@ -48,20 +48,21 @@ void add_capped(std::int64_t& sum, std::int64_t minor) {
 // What an operator can do when the money that a compensation must debit has been spent. Only current accounts can have an overdraft.
 Text funds_for_compensation(const std::string& name, const Account& account, std::int64_t debit_minor) {
     const std::string lacking = base::text({debit_minor - account.available_minor(), account.currency});
-    if (account.kind != events::AccountKind::current) return msg("account %1 lacks %2; pay money in, then compensate again", wording::tail(name), lacking);
+    if (account.kind != events::AccountKind::current) return msg("account %1 is short by %2; fund it, then compensate again", wording::tail(name), lacking);
     const std::int64_t overdraft = std::max<std::int64_t>(debit_minor - (account.posted_minor - account.held_minor), 0);
-    return msg("account %1 lacks %2; grant an overdraft, then compensate again: indoubtctl account set %3 --overdraft %4 --reason TEXT", wording::tail(name), lacking, name, base::decimal_text(overdraft, account.currency.minor_digits()));
+    return msg("account %1 is short by %2; grant an overdraft, then compensate again: indoubtctl account set %3 --overdraft %4 --reason "
+               "TEXT", wording::tail(name), lacking, name, base::decimal_text(overdraft, account.currency.minor_digits()));
 }
 
 }  // namespace
 
 base::Result<std::size_t> Ledger::open(const std::vector<AccountLine>& lines) {
     for (const AccountLine& line : lines) {
-        if (line.name().empty()) return base::invalid_argument(msg("an account needs a name"));
+        if (line.name().empty()) return base::invalid_argument(msg("an account name is required"));
         if (line.name().size() > base::limits::text_bytes_max) return base::invalid_argument(msg("the account name \"%1\" is too long", line.name().substr(0, 40)));
         if (line.currency.empty()) return base::invalid_argument(msg("account %1 has no currency", line.name()));
         if (line.posted_minor < 0 || line.posted_minor > balance_most) {
-            return base::invalid_argument(msg("account %1 cannot open with %2", line.name(), base::text({line.posted_minor, line.currency})));
+            return base::invalid_argument(msg("invalid opening balance for account %1: %2", line.name(), base::text({line.posted_minor, line.currency})));
         }
     }
     std::size_t opened = 0;
@@ -79,12 +80,12 @@ base::Result<std::vector<AccountLine>> Ledger::unopened(const std::vector<Accoun
     std::unordered_map<std::string, const AccountLine*> named;
     for (const AccountLine& line : lines) {
         const auto [seen, first] = named.try_emplace(line.name(), &line);
-        if (!first && !(*seen->second == line)) return base::invalid_argument(msg("account %1 is named twice, and not alike; name it once", line.name()));
+        if (!first && !(*seen->second == line)) return base::invalid_argument(msg("account %1 is listed twice with different values", line.name()));
         if (!first) continue;
         const Account* account = find(line.name());
         if (const Account* alone = line.bank.empty() ? nullptr : find(line.account); !account && alone && may_be_at(*alone, line.bank)) account = alone;
         if (account && account->currency != line.currency) {
-            return base::failed_precondition(msg("account %1 is kept in %2 and cannot be opened in %3; choose another name for it", line.name(), account->currency.code(), line.currency.code()));
+            return base::failed_precondition(msg("account %1 already exists in %2 and cannot be opened in %3; choose another name", line.name(), account->currency.code(), line.currency.code()));
         }
         if (!account) fresh.push_back(line);
     }
@@ -99,17 +100,18 @@ base::Result<> Ledger::may_set(const std::string& name, const AccountLine& line)
     const Account* account = find(name);
     if (!account || account->state == line.state) return base::Ok{};
     const std::string who = wording::tail(name);
-    if (account->state == AccountState::closed) return base::failed_precondition(msg("account %1 is closed for good; open another one", who));
+    if (account->state == AccountState::closed) return base::failed_precondition(msg("account %1 is permanently closed; open a new "
+                                                                                     "account", who));
     if (line.state != AccountState::closed && line.state != AccountState::closing) return base::Ok{};
     // Closing pays out the balance, which is exactly what a freeze forbids.
     if (account->state == AccountState::frozen || account->state == AccountState::no_payments_out)
         return base::failed_precondition(msg("account %1 is frozen and cannot be closed; unfreeze it first", who));
     if (account->posted_minor < 0)
-        return base::failed_precondition(msg("account %1 is %2 below zero; that has to be paid back before it is closed", who, base::text({-account->posted_minor, account->currency})));
+        return base::failed_precondition(msg("account %1 is overdrawn by %2; repay the overdraft before closing it", who, base::text({-account->posted_minor, account->currency})));
     if (line.state == AccountState::closing) return base::Ok{};
     if (account->held_minor != 0 || account->expected_minor != 0 || !locks_of(name).idle())
-        return base::failed_precondition(msg("account %1 has payments under way; it can be closed once they are over", who));
-    if (account->posted_minor != 0) return base::failed_precondition(msg("account %1 still has %2; pay that out first", who, base::text({account->posted_minor, account->currency})));
+        return base::failed_precondition(msg("account %1 has payments in progress; close it after they have finished", who));
+    if (account->posted_minor != 0) return base::failed_precondition(msg("account %1 still has a balance of %2; pay it out first", who, base::text({account->posted_minor, account->currency})));
     return base::Ok{};
 }
 

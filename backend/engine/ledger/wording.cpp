@@ -40,9 +40,9 @@ std::string tail(const std::string& account) {
 
 Verdict unknown_account(const std::string& account) {
     const auto [number, bank] = base::parts_of(account);
-    if (!bank.empty()) return no(Refusal::unknown_account, msg("there is no account %1 of %2 here", tail(number), bank));
+    if (!bank.empty()) return no(Refusal::unknown_account, msg("account %1 of %2 does not exist", tail(number), bank));
     const Text fault = base::number_fault(number);
-    return no(Refusal::unknown_account, fault.empty() ? msg("there is no account %1 here", tail(number)) : msg("there is no account %1 here: %2", tail(number), fault));
+    return no(Refusal::unknown_account, fault.empty() ? msg("account %1 does not exist", tail(number)) : msg("account %1 does not exist: %2", tail(number), fault));
 }
 
 Verdict bank_unclear(const std::string& number, const std::string& banks) {
@@ -50,20 +50,20 @@ Verdict bank_unclear(const std::string& number, const std::string& banks) {
     Text all = base::verbatim(first);
     for (std::size_t at = banks.find(' '); at != std::string::npos; at = banks.find(' ', at + 1))
         all = msg("%1 and %2", all, banks.substr(at + 1, banks.find(' ', at + 1) - at - 1));
-    return no(Refusal::bank_unclear, msg("payments have named %1 as the bank of account %2; say whose it is: %3", all, number, "indoubtctl account set " + number + " --bank " + first));
+    return no(Refusal::bank_unclear, msg("payments have named %1 as the bank of account %2; set its bank: %3", all, number, "indoubtctl account set " + number + " --bank " + first));
 }
 
 Verdict wrong_currency(const std::string& account, Currency kept, Currency asked) {
-    return no(Refusal::wrong_currency, msg("account %1 is kept in %2, not in %3", tail(account), kept.code(), asked.code()));
+    return no(Refusal::wrong_currency, msg("account %1 is in %2, not %3", tail(account), kept.code(), asked.code()));
 }
 
 Verdict over_limit(const std::string& account, std::int64_t limit_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_limit, msg("account %1 may pay at most %2 at once, %3 is asked", tail(account), base::text({limit_minor, currency}), base::text({asked_minor, currency})));
+    return no(Refusal::over_limit, msg("account %1 has a limit of %2 per payment, %3 requested", tail(account), base::text({limit_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict insufficient_funds(const std::string& account, std::int64_t available_minor, std::int64_t asked_minor, Currency currency) {
     return no(Refusal::insufficient_funds,
-              msg("account %1 has %2 available, %3 is asked", tail(account), base::text({available_minor, currency}), base::text({asked_minor, currency})));
+              msg("account %1 has %2 available, %3 requested", tail(account), base::text({available_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict account_closed(const std::string& account, bool closing) {
@@ -71,35 +71,36 @@ Verdict account_closed(const std::string& account, bool closing) {
 }
 
 Verdict account_frozen(const std::string& account, bool only_out) {
-    return no(Refusal::account_frozen, only_out ? msg("account %1 may not pay at present", tail(account)) : msg("account %1 is frozen", tail(account)));
+    return no(Refusal::account_frozen, only_out ? msg("account %1 is frozen for outgoing payments", tail(account)) : msg("account %1 is frozen", tail(account)));
 }
 
 Verdict over_ceiling(const std::string& account, std::int64_t ceiling_minor, std::int64_t there_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_ceiling, msg("account %1 may hold at most %2; %3 is there or on its way, %4 would come", tail(account), base::text({ceiling_minor, currency}), base::text({there_minor, currency}), base::text({asked_minor, currency})));
+    return no(Refusal::over_ceiling, msg("account %1 has a maximum balance of %2; %3 is posted or pending, %4 requested", tail(account), base::text({ceiling_minor, currency}), base::text({there_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict over_cap(const std::string&, std::int64_t cap_minor, std::int64_t owed_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_cap, msg("the payer's bank may owe other banks at most %1; %2 is owed or promised, %3 would come", base::text({cap_minor, currency}), base::text({owed_minor, currency}), base::text({asked_minor, currency})));
+    return no(Refusal::over_cap, msg("the debtor's bank has a net debit cap of %1; %2 is owed or pending, %3 requested", base::text({cap_minor, currency}), base::text({owed_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict over_day_limit(const std::string& account, std::int64_t limit_minor, std::int64_t spent_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_day_limit, msg("account %1 may pay at most %2 a day; %3 is paid or on hold, %4 is asked", tail(account), base::text({limit_minor, currency}), base::text({spent_minor, currency}), base::text({asked_minor, currency})));
+    return no(Refusal::over_day_limit, msg("account %1 has a daily limit of %2; %3 is spent or on hold, %4 requested", tail(account), base::text({limit_minor, currency}), base::text({spent_minor, currency}), base::text({asked_minor, currency})));
 }
 
-Verdict balance_overflow(const std::string& account) { return no(Refusal::balance_overflow, msg("account %1 cannot hold that much", tail(account))); }
+Verdict balance_overflow(const std::string& account) { return no(Refusal::balance_overflow, msg("the balance of account %1 would overflow", tail(account))); }
 
-Verdict no_lock(std::int64_t ms) { return no(Refusal::lock_timeout, msg("no lock within %1", milliseconds(ms))); }
+Verdict no_lock(std::int64_t ms) { return no(Refusal::lock_timeout, msg("lock not acquired within %1", milliseconds(ms))); }
 
 Verdict not_its_turn(const std::string& account, std::int64_t ms) {
-    return no(Refusal::lock_timeout, msg("an earlier payment waits for money on hold at %1 and had no answer within %2", tail(account), milliseconds(ms)));
+    return no(Refusal::lock_timeout, msg("an earlier payment is waiting for funds on hold in account %1 and did not get them within %2", tail(account), milliseconds(ms)));
 }
 
 Verdict money_on_hold(const std::string& account, std::int64_t available_minor, std::int64_t asked_minor, std::int64_t held_minor, Currency currency, std::int64_t ms) {
-    return no(Refusal::lock_timeout, msg("account %1 has %2 available, %3 is asked; %4 is on hold for payments that were not decided within %5", tail(account), base::text({available_minor, currency}), base::text({asked_minor, currency}), base::text({held_minor, currency}), milliseconds(ms)));
+    return no(Refusal::lock_timeout, msg("account %1 has %2 available, %3 requested; %4 is on hold for payments that were not decided "
+                                         "within %5", tail(account), base::text({available_minor, currency}), base::text({asked_minor, currency}), base::text({held_minor, currency}), milliseconds(ms)));
 }
 
 Verdict too_many_waiters(const std::string& account, std::size_t waiters) {
-    return no(Refusal::too_many_waiters, msg("%1 payments already wait for %2", waiters, tail(account)));
+    return no(Refusal::too_many_waiters, msg("%1 payments are already waiting for account %2", waiters, tail(account)));
 }
 
 }  // namespace indoubt::ledger::wording

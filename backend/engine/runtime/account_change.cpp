@@ -24,7 +24,7 @@ base::Result<> can_set(const Core& core, const std::string& account, const event
     for (const Xid& xid : core.open())
         if (const auto* records = core.records(xid, false); records && is_forced_on(*records, account))
             return base::failed_precondition(
-                msg("payment %1 was forced here, and may have to be made good on this account; forget it first, then close the account",
+                msg("payment %1 has a forced outcome here and may need compensation on this account; forget it before closing the account",
                     xid.short_text()));
     return base::Ok{};
 }

@@ -55,18 +55,18 @@ base::Result<> Books::hold_compensation(const Xid& xid, const std::vector<events
         if (record->kind == RecordKind::damage) decision = record->outcome;
     }
     if (!own || decision == events::Outcome::none || m_ledger.holds(xid))
-        return base::unavailable(msg("the damage at %1 is just being written down; order it again in a moment", self.name()));
+        return base::unavailable(msg("the heuristic damage at %1 is still being logged; try again shortly", self.name()));
     const auto owed = std::make_shared<const events::Payment>(events::compensation_of(*own, self, decision));
     const ledger::Verdict verdict = m_ledger.hold_owed(xid, owed);
-    if (verdict.vote == events::Vote::no) return base::failed_precondition(msg("nothing was booked at %1: %2", self.name(), verdict.text));
+    if (verdict.vote == events::Vote::no) return base::failed_precondition(msg("nothing was posted at %1: %2", self.name(), verdict.text));
     if (verdict.account.empty()) return base::Ok{};
     const std::string account = ledger::wording::tail(verdict.account), holder = verdict.blockers.front().short_text();
     if (verdict.blocking == 1)
         return base::unavailable(
-            msg("account %1 at %2 is locked by payment %3; nothing was booked. Order it again once that one is settled", account,
+            msg("account %1 at %2 is locked by payment %3; nothing was posted. Try again once that payment is resolved", account,
                 self.name(), holder));
     return base::unavailable(
-        msg("account %1 at %2 is locked by payment %3 and %4 more; nothing was booked. Order it again once they are settled", account,
+        msg("account %1 at %2 is locked by payment %3 and %4 more; nothing was posted. Try again once they are resolved", account,
             self.name(), holder, verdict.blocking - 1));
 }
 

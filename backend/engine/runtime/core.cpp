@@ -67,29 +67,33 @@ void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outpu
 }
 
 base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& protocol) const {
-    if (!m_config.manages()) return base::failed_precondition(msg("node %1 is no coordinator; submit the payment to the coordinator", m_config.self.name()));
+    if (!m_config.manages()) return base::failed_precondition(msg("node %1 is not a coordinator; submit the payment to the coordinator", m_config.self.name()));
     if (auto valid = events::validate(*submit.payment); !valid) return valid.error();
     for (const auto& leg : submit.payment->legs) {
-        if (!m_config.shape->participates(leg.node)) return base::invalid_argument(msg("legs: no participant is named \"%1\" in this cluster", leg.node.name()));
+        if (!m_config.shape->participates(leg.node)) return base::invalid_argument(msg("legs: this cluster has no participant named "
+                                                                                       "\"%1\"", leg.node.name()));
     }
     auto found = commit::find_protocol(submit.protocol ? submit.protocol->name : m_config.shape->protocol.name);
     if (!found) return found.error();
     protocol = *found;
-    if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counter-example for lessons and never carries a payment", protocol->name));
+    if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counter-example for teaching and cannot be used for payments", protocol->name));
     const bool replicated = protocol->make_group != nullptr;
     if (replicated && !m_instances.contains({Xid{}, true}))
-        return base::failed_precondition(msg("protocol: \"%1\" needs a cluster that was started with it: its decision log is a Raft group", protocol->name));
+        return base::failed_precondition(msg("protocol: \"%1\" keeps its decision log in a Raft group, so the cluster must be started "
+                                             "with this protocol", protocol->name));
     if (replicated && !leadership().established) {
         const commit::Leadership known = leadership();
         return base::Error{base::ErrorCode::unavailable, known.leader.empty() || known.leader == m_config.self
-                                                             ? msg("not leader: node %1 knows of no established leader yet; ask again, or another manager", m_config.self.name())
-                                                             : msg("not leader: submit the payment to %1, which leads in term %2", known.leader.name(), known.term)};
+                                                             ? msg("not leader: node %1 does not know the leader yet; retry, or try "
+                                                                   "another replica", m_config.self.name())
+                                                             : msg("not leader: submit the payment to %1, the leader in term %2", known.leader.name(), known.term)};
     }
     for (const auto& leg : submit.payment->legs)
         if (m_losses.unread().contains(leg.node))
-            return base::unavailable(msg("node %1 has lost records, and has yet to read in the log of %2 which payments were made; ask again with the same key", m_config.self.name(), leg.node.name()));
+            return base::unavailable(msg("node %1 has lost records and has not yet recovered its committed payments from the log of %2; "
+                                         "retry with the same idempotency key", m_config.self.name(), leg.node.name()));
     if (!replicated && !m_config.is_coordinator())
-        return base::failed_precondition(msg("node %1 is a spare manager; submit the payment to the coordinator %2", m_config.self.name(), m_config.shape->coordinator.name()));
+        return base::failed_precondition(msg("node %1 is a standby acceptor; submit the payment to the coordinator %2", m_config.self.name(), m_config.shape->coordinator.name()));
     return base::Ok{};
 }
 
@@ -120,7 +124,7 @@ Core::KeyState Core::look_up(const Submit& submit, const base::Digest128& digest
     answer.xid = known->xid;  // paid before: the first outcome
     answer.outcome = events::Outcome::commit;
     answer.duplicate = answer.applied = true;
-    answer.text = msg("this payment was made before");
+    answer.text = msg("this payment has already been committed");
     return KeyState::answered;
 }
 
@@ -234,14 +238,16 @@ void Core::on_message(const events::Message& message, std::uint64_t token, Outpu
 void Core::start_participant(const events::Message& prepare, const ports::Paid* paid, std::uint64_t token, Outputs& outputs) {
     // A coordinator that has not heard of this incarnation cannot tell whether a former one has voted: 0 is refused like any other.
     if (prepare.to_incarnation != m_incarnation) {
-        const Text why = prepare.to_incarnation == 0 ? msg("PREPARE was meant for no incarnation: its sender had not heard from this node yet, this is %1", m_incarnation)
-                                                     : msg("PREPARE was meant for incarnation %1, this is %2", prepare.to_incarnation, m_incarnation);
+        const Text why = prepare.to_incarnation == 0 ? msg("PREPARE names no incarnation because its sender had not yet heard from this "
+                                                           "node; the current incarnation is %1", m_incarnation)
+                                                     : msg("PREPARE is addressed to incarnation %1, but the current incarnation is %2", prepare.to_incarnation, m_incarnation);
         return refuse_prepare(prepare, Refusal::wrong_incarnation, why, token, outputs);
     }
     // Before its mark is taken: what is over for the coordinator may be among what is lost here, and would never be booked again.
-    if (m_losses.open()) return refuse_prepare(prepare, Refusal::lock_timeout, msg("records of %1 were lost, and it still books again what the others' logs prove; try again in a moment", m_config.self.name()), token, outputs);
+    if (m_losses.open()) return refuse_prepare(prepare, Refusal::lock_timeout, msg("%1 has lost records and is still restoring postings "
+                                                                                   "from the other nodes' logs; try again shortly", m_config.self.name()), token, outputs);
     m_finished.low_water(prepare.xid.coordinator, prepare.xid.incarnation, prepare.low_water);
-    if (m_finished.contains(prepare.xid)) return refuse_prepare(prepare, Refusal::already_finished, msg("this transaction is over here"), token, outputs);
+    if (m_finished.contains(prepare.xid)) return refuse_prepare(prepare, Refusal::already_finished, msg("this transaction has already finished here"), token, outputs);
     const auto protocol = commit::find_protocol(prepare.protocol.name);
     if (!protocol) return refuse_prepare(prepare, Refusal::injected, protocol.error().message, token, outputs);
     if (const auto holder = holder_of_key(prepare, paid); !holder.xid.empty()) {
@@ -251,7 +257,7 @@ void Core::start_participant(const events::Message& prepare, const ports::Paid* 
     }
     const bool mine = prepare.payment && !prepare.payment->legs.empty() &&
                       std::all_of(prepare.payment->legs.begin(), prepare.payment->legs.end(), [&](const auto& leg) { return leg.node == m_config.self; });
-    if (!mine || prepare.xid.coordinator != prepare.from) return refuse_prepare(prepare, Refusal::unknown_account, msg("PREPARE names no leg of this participant"), token, outputs);
+    if (!mine || prepare.xid.coordinator != prepare.from) return refuse_prepare(prepare, Refusal::unknown_account, msg("PREPARE contains no leg for this participant"), token, outputs);
     const Key key{prepare.xid, false};
     Instance& branch = m_instances[key];
     branch.machine = (*protocol)->make_participant(context(prepare.from), prepare.xid, prepare.protocol);
@@ -329,13 +335,14 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     };
     const commit::Order asked{order.kind, order.note, order.proof_lsn, order.proof_node, order.enrolled};
     if (!m_instances.contains(key) && order.kind == OrderKind::refuse && !at_coordinator && !m_finished.contains(order.xid)) {
-        if (m_losses.cover(order.xid, m_config.self)) return turn_away(base::failed_precondition(msg("node %1 has lost its records of that time: it may have said YES, and can refuse nothing any more", m_config.self.name())));
+        if (m_losses.cover(order.xid, m_config.self)) return turn_away(base::failed_precondition(msg("node %1 has lost its records of that period: it may have voted YES, so it cannot vote NO", m_config.self.name())));
         const auto protocol = commit::find_protocol(m_config.shape->protocol.name);
         if (protocol) m_instances[key].machine = (*protocol)->make_participant(context(order.xid.coordinator), order.xid, m_config.shape->protocol);
     }
     const auto found = m_instances.find(key);
     if (found == m_instances.end() || order.xid.empty()) {
-        return turn_away(base::failed_precondition(at_coordinator ? msg("coordinator %1 has no open transaction %2: it has ended, or never began", m_config.self.name(), order.xid.short_text())
+        return turn_away(base::failed_precondition(at_coordinator ? msg("coordinator %1 has no open transaction %2: it has finished or "
+                                                                        "never started", m_config.self.name(), order.xid.short_text())
                                         : msg("node %1 has no open branch of %2", m_config.self.name(), order.xid.short_text())));
     }
     if (auto allowed = found->second.machine->permits(asked); !allowed) {
@@ -402,7 +409,7 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     const auto line = m_books.line(set.account);
     const events::AccountLine after = line ? events::with_settings(*line, set.settings) : events::AccountLine{};
     if (!line) {
-        answer.reject(base::not_found(msg("there is no account %1 at %2", set.account, m_config.self.name())));
+        answer.reject(base::not_found(msg("account %1 does not exist at %2", set.account, m_config.self.name())));
     } else if (auto can = can_set(*this, set.account, after); !can) {
         answer.reject(can.error());
     }

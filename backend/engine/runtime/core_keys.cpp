@@ -91,12 +91,13 @@ bool Core::answer_paid(Instance& instance, OutAnswer& out) const {
         out.outcome = Outcome::commit;
         out.refusal = events::Refusal::none;
         out.duplicate = out.applied = true;
-        out.text = msg("this payment was made before");
+        out.text = msg("this payment has already been committed");
     } else {
         out.outcome = Outcome::none;
         out.code = base::ErrorCode::unavailable;
         out.refusal = events::Refusal::paid_before;
-        out.text = msg("this key belongs to %1, which began before the coordinator restarted and is not decided yet; ask again with the same key", instance.paid->xid.short_text());
+        out.text = msg("this idempotency key belongs to %1, which started before the coordinator restarted and is not decided yet; "
+                       "retry with the same key", instance.paid->xid.short_text());
     }
     return true;
 }

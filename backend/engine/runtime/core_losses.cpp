@@ -163,7 +163,7 @@ void Core::open_unknown(const events::Payment& payment, std::uint64_t token, Out
     auto openings = std::make_shared<events::Record>();
     openings->kind = RecordKind::lost;
     openings->accounts = std::move(lines);
-    openings->text = msg("their openings are gone");
+    openings->text = msg("their opening records are lost");
     append(openings, {}, token, 0, outputs);
     (void)replay(openings, 0);
 }

@@ -40,7 +40,7 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     }
     for (const auto& event : log.tail) {
         const auto* record = std::get_if<events::RecordPtr>(&event->payload);
-        if (!record || !*record) return base::data_loss(msg("record %1 has no content; the database is damaged", event->lsn));
+        if (!record || !*record) return base::data_loss(msg("record %1 is empty; the database is corrupt", event->lsn));
         if (auto replayed = core.replay(*record, event->lsn); !replayed) {
             return base::Error{replayed.error().code, msg("record %1: %2", event->lsn, replayed.error().message)};
         }
@@ -99,9 +99,9 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             break;
         }
         case RecordKind::prepared: {
-            if (!record->payment) return base::data_loss(msg("a PREPARED record carries no payment; the database is damaged"));
+            if (!record->payment) return base::data_loss(msg("a PREPARED record contains no payment; the database is corrupt"));
             if (const std::string unknown = m_books.unknown_account(*record->payment); !unknown.empty() && !m_losses.cover(record->xid, m_config.self))
-                return base::data_loss(msg("a PREPARED record names the account %1, which no record opened; the database is damaged", unknown));
+                return base::data_loss(msg("a PREPARED record refers to account %1, which was never opened; the database is corrupt", unknown));
             m_instances[key].records.push_back(record);
             guard_again(key, m_instances[key], *record);
             m_finished.low_water(record->xid.coordinator, record->xid.incarnation, record->low_water);
@@ -139,7 +139,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
                                                                              [](const auto& r) { return r->kind == RecordKind::heuristic; });
             if (heuristic && events::compensates(*record)) {  // what was done against the decision is made good, and the branch over
                 if (const std::string unknown = m_books.unknown_account(*record->payment); !unknown.empty())
-                    return base::data_loss(msg("a compensation names the account %1, which no record opened; the database is damaged", unknown));
+                    return base::data_loss(msg("a compensation refers to account %1, which was never opened; the database is corrupt", unknown));
                 m_books.post(record->xid, record->payment, nobody);
                 found->second.records.push_back(record);
                 unguard(key, found->second);
@@ -198,7 +198,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
                     if (!m_scheduled.take(entry)) learn_key(entry, record->at_ns);
                 break;
             }
-            if (!m_keys.restore(*record)) return base::data_loss(msg("the idempotency keys of a snapshot are damaged"));
+            if (!m_keys.restore(*record)) return base::data_loss(msg("the idempotency keys in a snapshot are corrupt"));
             break;
         case RecordKind::accepted:
             if (record->low_water != 0) ended_elsewhere(record->xid, record->low_water, nullptr);
@@ -210,10 +210,10 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::promised:
         case RecordKind::raft_term:
         case RecordKind::raft_entries:
-            if (!record->agreement) return base::data_loss(msg("a %1 record says nothing; the database is damaged", events::word(*record)));
+            if (!record->agreement) return base::data_loss(msg("a %1 record is empty; the database is corrupt", events::word(*record)));
             m_instances[key].records.push_back(record); break;
         case RecordKind::raft_snapshot: {
-            if (!record->agreement) return base::data_loss(msg("a RAFT-SNAPSHOT record says nothing; the database is damaged"));
+            if (!record->agreement) return base::data_loss(msg("a RAFT-SNAPSHOT record is empty; the database is corrupt"));
             m_instances[key].records.assign(1, record);
             const auto& entries = record->agreement->entries;
             for (std::size_t i = 0; i < std::min<std::size_t>(record->agreement->committed, entries.size()); ++i)
@@ -227,7 +227,8 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::scheduled:
         case RecordKind::scheduled_over:
             if (lsn != 0) m_scheduled.applied(record->proof_lsn);
-            if (!m_scheduled.put(record, lsn)) return base::data_loss(msg("a %1 record does not say what waits, or until when; the database is damaged", events::word(*record)));
+            if (!m_scheduled.put(record, lsn)) return base::data_loss(msg("a %1 record has no payment or no execution date; the "
+                                                                          "database is corrupt", events::word(*record)));
             if (record->order && lsn != 0) m_order_hash = events::hash_value(*record);  // a snapshot tells the last of all orders itself
             break;
     }

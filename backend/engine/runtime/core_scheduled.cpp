@@ -28,7 +28,7 @@ OutAnswer kept_until(const events::Record& scheduled, std::uint64_t request) {
     answer.request = request;
     answer.applied = true;  // there is nothing more to wait for
     answer.parked_until = scheduled.parking->due;
-    answer.text = msg("kept until %1, and paid on that day", answer.parked_until);
+    answer.text = msg("scheduled for %1", answer.parked_until);
     return answer;
 }
 
@@ -120,7 +120,7 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
         const auto key = key_digest(scheduled->idempotency_key);
         if (next->due + events::scheduled_late_days < m_today) {
             events::Record over;
-            over.text = msg("it could not begin on its day, nor in the %1 days after it; submit it again if it is still to be paid",
+            over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
                             events::scheduled_late_days);
             end_scheduled(scheduled, ParkedEnd::expired, std::move(over), std::nullopt, token, outputs);
             continue;
@@ -163,7 +163,7 @@ bool Core::answer_retried(const base::Digest128& key, OutAnswer& out) const {
     const auto* entry = m_scheduled.find(key);
     if (!entry || !entry->waits() || entry->step != Step::begins || !retries_for_funds(*entry, out, m_today)) return false;
     out = kept_until(*entry->scheduled, 0);
-    out.text = msg("the funds are insufficient; the payment stays scheduled and is retried until %1 ends", out.parked_until);
+    out.text = msg("insufficient funds; the payment stays scheduled and is retried until the end of %1", out.parked_until);
     return true;
 }
 
@@ -225,18 +225,18 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
         answer.refusal = events::Refusal::not_leader;
         want_leader(token, outputs);
         return turn_away(
-            base::unavailable(msg("node %1 does not keep payments that wait now: it does not lead; ask again", m_config.self.name())));
+            base::unavailable(msg("node %1 is not the leader and does not manage scheduled payments; try again", m_config.self.name())));
     }
     const auto key = key_digest(withdraw.idempotency_key);
     const auto* entry = m_scheduled.find(key);
-    if (!entry) return turn_away(base::not_found(msg("no payment waits under the key \"%1\"", withdraw.idempotency_key)));
+    if (!entry) return turn_away(base::not_found(msg("no scheduled payment has the key \"%1\"", withdraw.idempotency_key)));
     if (!entry->waits()) {
         const ParkedEnd end = entry->over->parking->end;
         if (end != ParkedEnd::withdrawn)
             return turn_away(base::failed_precondition(
-                msg("this payment waits no more: it is %1, and nothing was paid", base::term(events::word(end)))));
+                msg("this payment is no longer scheduled (%1); no money was moved", base::term(events::word(end)))));
         answer.duplicate = true;
-        answer.text = msg("withdrawn before");
+        answer.text = msg("already cancelled");
         return answer_when_durable(entry->lsn, std::move(answer), token, outputs);
     }
     const auto asked = std::find_if(m_scheduled_asks.begin(), m_scheduled_asks.end(), [&](const ScheduledAsk& ask) {
@@ -245,22 +245,21 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     if (asked != m_scheduled_asks.end()) {  // somebody else has withdrawn it, and the group has yet to agree
         const RecordPtr over = asked->record;
         answer.duplicate = true;
-        answer.text = msg("withdrawn before");
+        answer.text = msg("already cancelled");
         m_scheduled_asks.push_back({over, std::move(answer), token});
         return;
     }
     const auto open = m_open_keys.find(key);  // perhaps since a life or a leader of before
     const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
     if (begun || entry->step == Step::begins || entry->step == Step::ends)
-        return turn_away(
-            base::failed_precondition(msg("its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it")));
+        return turn_away(base::failed_precondition(msg("the payment is already being executed; `indoubtctl tx abort` may still stop it")));
     auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
     if (note->action.empty()) note->action = msg("withdraw parked");
     observe_order({}, note, token, outputs);
     events::Record over;
     over.text = note->reason;
     over.order = std::move(note);
-    answer.text = msg("withdrawn");
+    answer.text = msg("cancelled");
     end_scheduled(entry->scheduled, ParkedEnd::withdrawn, std::move(over), std::move(answer), token, outputs);
     begin_scheduled(token, outputs);  // those that waited behind it
 }
@@ -338,8 +337,9 @@ void Core::not_agreed(const RecordPtr& record, std::uint64_t token, Outputs& out
         answer.request = ask->answer.request;
         answer.code = base::ErrorCode::unavailable;
         answer.refusal = events::Refusal::deposed;
-        answer.text = msg("%1 no longer leads: whether this was written down is the next leader's to tell; ask again with the same key",
-                          m_config.self.name());
+        answer.text =
+            msg("%1 is no longer the leader, so it is unknown whether the request was logged; retry with the same idempotency key",
+                m_config.self.name());
         outputs.push_back({std::move(answer), 0, token});
         ask = m_scheduled_asks.erase(ask);
     }

@@ -118,11 +118,13 @@ bool is_payment(const base::Digest128& paid, const events::Payment& payment, std
 }
 
 base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other) {
-    return base::invalid_argument(msg("idempotency_key: \"%1\" was used for another payment, %2; nothing was paid now. Use a new key, or send the payment as it was", idempotency_key, other.short_text()));
+    return base::invalid_argument(msg("idempotency_key: \"%1\" was already used for a different payment, %2; no money was moved. Use a "
+                                      "new key, or resend the original payment unchanged", idempotency_key, other.short_text()));
 }
 
 base::Error key_scheduled_for(const std::string& idempotency_key, const std::string& due) {
-    return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to another payment, which waits until %2; nothing was taken now. Use a new key, or send the payment as it was", idempotency_key, due));
+    return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to a different payment, scheduled for %2; this payment was not "
+                                      "accepted. Use a new key, or resend the original payment unchanged", idempotency_key, due));
 }
 
 std::string digest_text(const base::Digest128& digest) {

@@ -11,9 +11,9 @@ namespace indoubt::runtime {
 using events::RecordKind;
 
 Text lacking(const base::Xid& xid, Stands stands, bool ended) {
-    if (stands == Stands::unheard) return msg("it has no record of payment %1, which was committed on its vote", xid.short_text());
+    if (stands == Stands::unheard) return msg("it has no record of payment %1, which was committed with its vote", xid.short_text());
     if (stands == Stands::in_doubt && ended)
-        return msg("it is in doubt about payment %1, which is committed and over for the others: it would be told that it was aborted",
+        return msg("it is in doubt about payment %1, which the other nodes have committed and forgotten, so an inquiry would return ABORT",
                    xid.short_text());
     return {};
 }
@@ -44,9 +44,9 @@ Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnat
     const auto found = m_named.find(node);
     if (found == m_named.end()) return {};
     const Named& named = found->second;
-    if (named.life > life) return msg("it ends in life %1 of its node, and the others have known life %2", life, named.life);
+    if (named.life > life) return msg("it ends in incarnation %1, but other nodes have seen incarnation %2", life, named.life);
     if (named.lsn <= last_lsn) return {};
-    return msg("it ends at record %1, and %2 has booked on the word of record %3", last_lsn, named.by.name(), named.lsn);
+    return msg("it ends at record %1, but %2 has posted a payment based on record %3", last_lsn, named.by.name(), named.lsn);
 }
 
 }  // namespace indoubt::runtime

@@ -178,7 +178,7 @@ base::Result<FaultRule> parse_fault(std::string_view text) {
         } else if (words.take("always")) {
             rule.times = 0;
         } else if (words.take("times")) {
-            if (!number(words.peek(), rule.times) || rule.times == 0) return words.expected(msg("a count, 1 or more"));
+            if (!number(words.peek(), rule.times) || rule.times == 0) return words.expected(msg("a count of 1 or more"));
             words.next();
         } else {
             return words.expected(msg("\"for XID\", \"once\", \"times N\" or \"always\""));

@@ -21,7 +21,7 @@ base::Result<> can_book(const Core& core, const commit::Order& order, const Xid&
     const auto lost = core.losses().any() ? lost_branch(core, xid) : nullptr;
     const events::Leg* leg = lost ? core.books().in_other_currency(*lost) : nullptr;
     if (!leg) return base::Ok{};
-    return base::failed_precondition(msg("account %1 is not kept in %2, so %3 had not agreed to this payment: force ROLLBACK there",
+    return base::failed_precondition(msg("account %1 is not in %2, so %3 cannot have voted YES on this payment: force ROLLBACK there",
                                          leg->name(), leg->amount.currency.code(), core.config().self.name()));
 }
 
@@ -34,7 +34,7 @@ base::Result<> can_open(const Core& core, const std::vector<events::AccountLine>
             for (const auto& line : lines)
                 if (line.name() == leg.name() && line.currency != leg.amount.currency)
                     return base::failed_precondition(
-                        msg("payment %1, which is in doubt at %2, names the account %3 in %4, not in %5; if it is wrong, force ROLLBACK "
+                        msg("payment %1, which is in doubt at %2, uses account %3 in %4, not %5; if the payment is wrong, force ROLLBACK "
                             "there first",
                             xid.short_text(), core.config().self.name(), line.name(), leg.amount.currency.code(), line.currency.code()));
     }

@@ -77,7 +77,8 @@ std::vector<events::RecordPtr> was_read(base::NodeId witness, bool whole, const 
         return record;
     };
     std::vector<events::RecordPtr> records;
-    if (!ask_too.empty()) records.push_back(says(Outcome::none, ask_too, msg("%1 has lost records too: others are asked", witness.name())));
+    if (!ask_too.empty())
+        records.push_back(says(Outcome::none, ask_too, msg("%1 has also lost records; querying other nodes", witness.name())));
     records.push_back(says(whole ? Outcome::commit : Outcome::abort, {witness}, msg("the log of %1 was read", witness.name())));
     return records;
 }
@@ -130,7 +131,7 @@ events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& 
     decision->order = std::move(note);
     decision->at_ns = proof->at_ns;
     decision->payment = std::make_shared<const events::Payment>(std::move(part));
-    decision->text = msg("only the others' legs tell what it had booked");
+    decision->text = msg("its postings were derived from the other branches' legs");
     return decision;
 }
 

@@ -145,8 +145,7 @@ Result<DecodedText> as_wide(std::string_view bytes, const char* encoding, const 
     DecodedText text{"", name, ""};
     std::size_t bad_at = 0;
     if (!converted(bytes, encoding, text.utf8, bad_at))
-        return error_at(line_of(text.utf8, text.utf8.size()),
-                        msg("the file is %1 text that is broken here or cut short; save it as UTF-8", name));
+        return error_at(line_of(text.utf8, text.utf8.size()), msg("the file is invalid or truncated %1 text; save it as UTF-8", name));
     if (text.utf8.starts_with("\xef\xbb\xbf")) text.utf8.erase(0, 3);
     return text;
 }
@@ -154,7 +153,7 @@ Result<DecodedText> as_wide(std::string_view bytes, const char* encoding, const 
 // Decoded if the first bytes, or zero bytes, tell how; else nothing.
 std::optional<Result<DecodedText>> decode_marked(std::string_view bytes) {
     using namespace std::string_view_literals;
-    if (bytes.starts_with("\xef\xbb\xbf")) return as_utf8(bytes.substr(3), msg("by its first bytes"));
+    if (bytes.starts_with("\xef\xbb\xbf")) return as_utf8(bytes.substr(3), msg("by its byte order mark"));
     if (bytes.starts_with("\xff\xfe\0\0"sv)) return as_wide(bytes, "UTF-32LE", "UTF-32");
     if (bytes.starts_with("\0\0\xfe\xff"sv)) return as_wide(bytes, "UTF-32BE", "UTF-32");
     if (bytes.starts_with("\xff\xfe")) return as_wide(bytes, "UTF-16LE", "UTF-16");
@@ -165,7 +164,7 @@ std::optional<Result<DecodedText>> decode_marked(std::string_view bytes) {
     for (std::size_t i = 0; i < bytes.size(); ++i) zeros[i % 2] += bytes[i] == '\0';
     if (zeros[1] > bytes.size() / 16 && zeros[1] / 4 > zeros[0]) return as_wide(bytes, "UTF-16LE", "UTF-16");
     if (zeros[0] > bytes.size() / 16 && zeros[0] / 4 > zeros[1]) return as_wide(bytes, "UTF-16BE", "UTF-16");
-    return error_at(line_of(bytes, bytes.find('\0')), msg("the file is not text: it holds zero bytes; save it as UTF-8 text"));
+    return error_at(line_of(bytes, bytes.find('\0')), msg("the file is not text: it contains NUL bytes; save it as UTF-8 text"));
 }
 
 }  // namespace
@@ -175,7 +174,7 @@ Result<DecodedText> decode_declared(std::string_view bytes, std::string_view dec
     if (declared.empty()) return as_utf8(bytes);
     const Text named = base::verbatim(declared.substr(0, 40));
     const Encoding* encoding = find_encoding(declared);
-    if (!encoding) return error_at(1, msg("the encoding \"%1\" is not known; save the file as UTF-8", named));
+    if (!encoding) return error_at(1, msg("unknown encoding \"%1\"; save the file as UTF-8", named));
     // Without a zero byte it is no UTF-16, whatever it says: some programs declare how they hold text in memory.
     if (std::string_view(encoding->iconv).starts_with("UTF-")) return as_utf8(bytes, named);
     const char* source = encoding->iconv;
@@ -194,7 +193,7 @@ Result<DecodedText> decode_guessed(std::string_view bytes) {
     const std::string sample = lines_beyond_ascii(bytes);
     const bool chinese = looks_chinese(sample);
     if (partly_utf8(sample, chinese))
-        return invalid_argument(msg("%1, though other lines are; save the whole file as UTF-8", as_utf8(bytes).error().message));
+        return invalid_argument(msg("%1, although other lines are; save the whole file as UTF-8", as_utf8(bytes).error().message));
     std::vector<std::pair<std::int64_t, const Encoding*>> likely;
     // Old Macs end lines in their own way. Elsewhere their letters are rare, and an apostrophe of Windows would be one: "Jan's".
     const bool old_mac = bytes.find('\n') == bytes.npos && bytes.find('\r') != bytes.npos;
@@ -217,7 +216,7 @@ Result<DecodedText> decode_guessed(std::string_view bytes) {
         return text;
     }
     const Text where = as_utf8(bytes).error().message;  // "line 3: not valid UTF-8"
-    return invalid_argument(msg("%1, and in no other encoding that is tried do its letters make words; save the file as UTF-8", where));
+    return invalid_argument(msg("%1, and no other encoding could be detected; save the file as UTF-8", where));
 }
 
 }  // namespace indoubt::workload

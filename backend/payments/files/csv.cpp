@@ -84,7 +84,7 @@ class CsvReader {
             if (!row) return row.error();
             if (auto taken = take(*row); !taken) return taken;
         }
-        if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file holds no payment below its header"));
+        if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file has no payments below its header"));
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
         tell_unused();
@@ -100,10 +100,10 @@ class CsvReader {
         const std::size_t width = m_header.written.size(), fields = row.fields.size();
         const auto behind = row.fields.begin() + static_cast<std::ptrdiff_t>(std::min(width, fields));
         if (const std::string split = split_amount(row); !split.empty())
-            return error_at(row.line, msg("the amount %1 has a comma in it, and needs quotes around it", split));
+            return error_at(row.line, msg("the amount %1 contains a comma and must be quoted", split));
         if (std::any_of(behind, row.fields.end(), is_filled))
             return error_at(
-                row.line, m_table.separator() == ',' ? msg("%1; a field with a comma in it needs quotes around it", counted(fields)) : counted(fields));
+                row.line, m_table.separator() == ',' ? msg("%1; a field that contains a comma must be quoted", counted(fields)) : counted(fields));
         row.fields.resize(width);
         if (is_header_again(row)) return base::Ok{};
         const bool account = names_account(row), empty = cell(row, amount).empty();
@@ -112,13 +112,13 @@ class CsvReader {
         if (!account && empty) {
             if (is_remark_below(row)) return base::Ok{};
             if (fields < width) return error_at(row.line, counted(fields));
-            return error_at(row.line, msg("has neither an account nor an amount; delete it if it is no payment"));
+            return error_at(row.line, msg("has neither an account nor an amount; delete the line if it is not a payment"));
         }
         if (const std::string text = cell(row, creditor_account); !account && !text.empty())
             return error_at(row.line, msg("%1: %2", m_header.name_of(creditor_account), msg("\"%1\" is not an account", fitted(text, 40))));
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
             return error_at(row.line,
-                                  msg("a file may hold at most %1 payments; split it", limits::import_payments_max));
+                                  msg("a file can contain at most %1 payments; split it", limits::import_payments_max));
         PaymentOrder order;
         OpenCells open;
         if (!read_order(row, order, open)) return *m_error;
@@ -184,7 +184,7 @@ class CsvReader {
     }
 
     void tell_left_out(std::size_t line, const std::string& written) {
-        m_file.remarks.push_back(msg("no payment: line %1, \"%2\"", line, fitted(written, 60)));
+        m_file.remarks.push_back(msg("skipped line %1, which is not a payment: \"%2\"", line, fitted(written, 60)));
     }
 
     std::string cell(const CsvRow& row, CsvColumn column) const {
@@ -228,15 +228,15 @@ class CsvReader {
         if (const std::string before = compact_account(text); before != out) written = before;
         if (out.empty()) return column == debtor_account || fail(row, column, msg("is empty"));
         if (out.front() == '#')
-            return fail(row, column, msg("\"%1\" is what a spreadsheet writes where a cell has an error or is too narrow", fitted(out, 40)),
+            return fail(row, column, msg("\"%1\" is a spreadsheet placeholder for an error or a column that is too narrow", fitted(out, 40)),
                         "AC01");
         if (base::shortened(out))
             return fail(row, column,
-                        msg("%1 is a number that a spreadsheet has shortened; make the column text there, and export the file again", out),
+                        msg("%1 was shortened by a spreadsheet; format the column as text and export the file again", out),
                         "AC01");
         if (is_shown_as_amount(out))
             return fail(row, column,
-                        msg("%1 is a number that a spreadsheet shows as an amount; make the column text there, and export the file again", out),
+                        msg("%1 was formatted as an amount by a spreadsheet; format the column as text and export the file again", out),
                         "AC01");
         if (out.size() > kExactDigits + 1 && out.find_first_not_of("0123456789") == out.npos &&
             out.find_first_not_of('0', kExactDigits) == out.npos)
@@ -251,7 +251,7 @@ class CsvReader {
         if (!get(row, column, party.bic, kNameCharacters)) return false;
         if (stands_for_nothing(party.bic)) party.bic.clear();
         if (!party.bic.empty() && !base::looks_like_bank(party.bic))
-            return fail(row, column, msg("\"%1\" does not have the form of a BIC (8 or 11 characters)", fitted(party.bic, 40)));
+            return fail(row, column, msg("\"%1\" is not a valid BIC (8 or 11 characters)", fitted(party.bic, 40)));
         std::string code = base::bank_code(cell(row, branch));
         if (party.bic.empty() && !code.empty() && !base::looks_like_iban(party.account))
             party.bic = (code.starts_with(system) ? "" : std::string(system)) + code;
@@ -300,7 +300,7 @@ class CsvReader {
             if (const AmountReadings other = read_amount(row.fields[at], m_header.chinese);
                 other.fault.empty() && !is_same(open.amount, other))
                 return fail(row, amount,
-                            msg("is %1, and \"%2\" is %3; delete the column that is not to be paid", open.amount_written, fitted(m_header.written[at], 60), fitted(collapse(row.fields[at]), 40)),
+                            msg("is %1, but \"%2\" is %3; delete the column that should not be paid", open.amount_written, fitted(m_header.written[at], 60), fitted(collapse(row.fields[at]), 40)),
                             "AM12");
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
@@ -313,10 +313,11 @@ class CsvReader {
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
         order.where = msg("line %1", row.line);
         if (const auto column = marked_in(m_header, row)) {
-            order.withheld = msg("the column \"%1\" says \"%2\"; delete that if it is to be paid", fitted(m_header.written[*column], 60), fitted(tidy(row.fields[*column]), 40));
+            order.withheld = msg("column \"%1\" contains \"%2\"; clear the cell to import this payment", fitted(m_header.written[*column], 60), fitted(tidy(row.fields[*column]), 40));
             m_marking.insert(*column);
         } else if (const auto type = other_type_in(m_header, row)) {
-            order.withheld = msg("the column \"%1\" says \"%2\", and an import only makes credit transfers; if this is one, write \"transfer\" there", fitted(m_header.written[*type], 60), fitted(tidy(row.fields[*type]), 40));
+            order.withheld = msg("column \"%1\" contains \"%2\", but only credit transfers can be imported; if this is one, change the "
+                                 "value to \"transfer\"", fitted(m_header.written[*type], 60), fitted(tidy(row.fields[*type]), 40));
             m_marking.insert(*type);
         }
         return true;
@@ -366,7 +367,7 @@ class CsvReader {
             names += (names.empty() ? "\"" : ", \"") + fitted(m_header.written[i], 60) + "\"";
             ++unused;
         }
-        if (!names.empty()) m_file.remarks.push_back(unused == 1 ? msg("a column was not used: %1", names) : msg("columns were not used: %1", names));
+        if (!names.empty()) m_file.remarks.push_back(unused == 1 ? msg("ignored column: %1", names) : msg("ignored columns: %1", names));
         if (!m_rounded.empty())
             m_file.remarks.push_back(at_line(m_rounded.front(), msg("an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it")));
     }
@@ -417,7 +418,7 @@ Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, Fi
     file.name = name;
     file.message_id = why.message_id = message_id_of(text->utf8);
     if (!text->guessed_by.empty())
-        file.remarks.push_back(msg("the file does not say how its letters are written; read as %1, as in \"%2\"", text->encoding, text->guessed_by));
+        file.remarks.push_back(msg("the file does not declare an encoding; read as %1, based on \"%2\"", text->encoding, text->guessed_by));
     FileRefusal before = why;
     auto read = read_text(content, file, why, readings);
     if (read || why.question) return read;

@@ -41,20 +41,21 @@ AmountReadings read_amount(std::string_view written, bool chinese) {
     const std::string_view text = base::unguarded(plain);
     const std::string cell = fitted(collapse(written), 40);
     if (text.starts_with('#'))
-        return refused(
-            msg("\"%1\" is what a spreadsheet writes where a cell has an error or is too narrow; mend it there, and export the file again",
-                cell));
+        return refused(msg(
+            "\"%1\" is a spreadsheet placeholder for an error or a column that is too narrow; correct the cell and export the file again",
+            cell));
     if (const std::string exact = without_exponent(text); !exact.empty()) return {exact, exact, {}, {}};
     if (base::shortened(text))
-        return refused(
-            msg("\"%1\" is a number that a spreadsheet has shortened; show all its digits there, and export the file again", cell));
+        return refused(msg("\"%1\" was shortened by a spreadsheet; format the cell to show all digits and export the file again", cell));
     auto first = std::find_if(text.begin(), text.end(), is_digit);
-    if (first == text.end()) return refused(msg("\"%1\" is not an amount such as 120.00", cell));
+    if (first == text.end()) return refused(msg("\"%1\" is not a valid amount (example: 120.00)", cell));
     if (first != text.begin() && (first[-1] == '.' || first[-1] == ',')) {
         const char before_mark = first - text.begin() > 1 ? first[-2] : ' ';
         if ((before_mark >= 'A' && before_mark <= 'Z') || (before_mark >= 'a' && before_mark <= 'z'))
             return refused(
-                msg("\"%1\" may have a decimal mark or an abbreviation in front; write a blank between the currency and the amount", cell));
+                msg("\"%1\" is ambiguous: the mark before the digits may be a decimal separator or part of an abbreviation; put a space "
+                    "between the currency and the amount",
+                    cell));
         --first;  // .50
     }
     const auto last = std::find_if(text.rbegin(), text.rend(), is_digit).base();
@@ -67,20 +68,21 @@ AmountReadings read_amount(std::string_view written, bool chinese) {
     if (behind == "." || behind == ",") behind.clear();
     if (before.find('-') != before.npos || behind.find('-') != behind.npos ||
         (before.find('(') != before.npos && behind.find(')') != behind.npos))
-        return refused(msg("\"%1\" is negative. A list of what was booked on an account is not a list of payments to make", cell));
+        return refused(msg("\"%1\" is negative. An account statement cannot be imported as a list of payments", cell));
     AmountReadings out;
     for (const std::string& beside : {trimmed_of(before, "+"), trimmed_of(behind, "")}) {
         if (beside.empty()) continue;
         const base::Currency one = currency_named(beside, chinese);
         if (one.empty() || (!out.currency.empty() && out.currency != one))
-            return refused(msg("\"%1\" is not an amount such as 120.00: \"%2\" beside it is not one currency", cell, fitted(beside, 20)));
+            return refused(msg("\"%1\" is not a valid amount (example: 120.00): \"%2\" does not identify a single currency", cell,
+                               fitted(beside, 20)));
         out.currency = one;
     }
     const auto [point, comma] = base::decimal_readings(number);
     out.point = point;
     out.comma = comma;
     if (whole_before_comma && !out.comma.empty()) out.point.clear();
-    if (out.point.empty() && out.comma.empty()) return refused(msg("\"%1\" is not an amount such as 120.00", cell));
+    if (out.point.empty() && out.comma.empty()) return refused(msg("\"%1\" is not a valid amount (example: 120.00)", cell));
     return out;
 }
 

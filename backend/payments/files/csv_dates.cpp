@@ -212,7 +212,8 @@ DateReadings read_date(std::string_view written) {
 Text not_a_date(std::string_view written) {
     const Text fault = read_date(written).fault;
     const std::string cell = fitted(written, 60);
-    return fault.empty() ? msg("\"%1\" is not a date such as 2026-11-25", cell) : msg("\"%1\" is no day: %2", cell, fault);
+    return fault.empty() ? msg("\"%1\" is not a valid date (example: 2026-11-25)", cell)
+                         : msg("\"%1\" is not a valid date: %2", cell, fault);
 }
 
 }  // namespace indoubt::workload

@@ -26,17 +26,17 @@ constexpr std::ptrdiff_t account_digits_least = 8;  // shorter ones are accounts
 Text meant_by(CsvColumn column) {
     switch (column) {
         case debtor_account:
-            return msg("the account that pays");
+            return msg("the debtor's account");
         case creditor_account:
-            return msg("the account that is paid");
+            return msg("the creditor's account");
         case amount:
             return msg("the amount");
         case currency:
             return msg("the currency");
         case execution_date:
-            return msg("the day of the payment");
+            return msg("the execution date");
         default:
-            return msg("the same");
+            return msg("the same field");
     }
 }
 
@@ -45,7 +45,7 @@ bool is_read_as_one(CsvColumn column) { return column == reference || column == 
 std::string quoted_name(const std::string& name) { return "\"" + fitted(name, 60) + "\""; }
 
 base::Error direct_debit_list(std::size_t line, const Text& evidence) {
-    return error_at(line, msg("%1 marks a list of direct debits, which collect money; an import only makes credit transfers", evidence));
+    return error_at(line, msg("%1 indicates a list of direct debits; only credit transfers can be imported", evidence));
 }
 
 bool is_chinese(std::string_view text) {
@@ -86,9 +86,10 @@ class HeaderRow {
             header.chinese = header.chinese || is_chinese(m_written[i]);
             if (is_direct_debit_column(m_written[i])) return direct_debit_list(m_line, msg("the column %1", quoted_name(m_written[i])));
             if (name.of_bookings && !m_own)
-                return error_at(m_line, msg("the column %1 shows a list of what was booked on an account, not of payments to make; delete "
-                                            "it if these are to be paid",
-                                            quoted_name(m_written[i])));
+                return error_at(
+                    m_line,
+                    msg("the column %1 indicates an account statement, not a list of payments; delete the column to import these rows",
+                        quoted_name(m_written[i])));
             const bool is_date = name.or_date && below && i < below->fields.size() && !collapse(below->fields[i]).empty() &&
                                  currency_named(below->fields[i], true).empty();
             if (is_date) name.column = execution_date;
@@ -100,8 +101,8 @@ class HeaderRow {
         if (below && !header.has(currency))
             if (auto found = find_currency(*below, header); !found) return found.error();
         if (names_only_payers(header))
-            return error_at(m_line, msg("the column %1 names who pays and no column names who is paid, as in a list of direct debits; if "
-                                        "%2 is to be paid, name it creditor_account",
+            return error_at(m_line, msg("the column %1 names the debtor but no column names the creditor, as in a list of direct debits; "
+                                        "if %2 is the creditor's account, rename it to creditor_account",
                                         quoted_name(header.name_of(debtor_name)), quoted_name(header.name_of(creditor_account))));
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             if (is_used(header, i) || m_written[i].empty()) continue;
@@ -151,7 +152,7 @@ class HeaderRow {
 
     base::Error both(const std::vector<std::size_t>& places, CsvColumn column) const {
         return error_at(m_line,
-                        msg("the columns %1 and %2 could both be %3; delete one of them, or name the right one %4",
+                        msg("the columns %1 and %2 could both be %3; delete one, or rename the correct one to %4",
                             quoted_name(m_written[places[0]]), quoted_name(m_written[places[1]]), meant_by(column), own_name(column)));
     }
 
@@ -170,8 +171,7 @@ class HeaderRow {
         if (places.empty()) return base::Ok{};
         const ColumnName& name = m_names[places[0]];
         if (places.size() > 1 && !(is_read_as_one(column) && !name.own)) {
-            if (m_written[places[0]] == m_written[places[1]])
-                return error_at(m_line, msg("the column %1 is there twice", m_written[places[0]]));
+            if (m_written[places[0]] == m_written[places[1]]) return error_at(m_line, msg("duplicate column %1", m_written[places[0]]));
             return both(places, column);
         }
         if (column == end_to_end_id) header.own_ids = name.own;
@@ -271,10 +271,10 @@ std::optional<char> said_separator(std::string_view& text) {
 base::Error nothing_found(const Search& best) {
     if (best.broken) return *best.broken;
     const Text least =
-        msg("a header line has to name at least creditor_account and amount (or IBAN, Betrag, Montant, 收款账号 and the like)");
+        msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)");
     const auto header = best.header ? HeaderRow(*best.header).read(std::nullopt) : Result<CsvHeader>(CsvHeader{});
     if (header && best.known < 2 && !header->has(creditor_account)) {
-        const Text none = msg("no line names the columns; %1", least);
+        const Text none = msg("no header line found; %1", least);
         if (!best.first) return error_at(1, none);
         return error_at(best.first->line, msg("unknown column %1; %2", quoted_name(tidy(best.first->fields[0])), none));
     }
@@ -283,7 +283,7 @@ base::Error nothing_found(const Search& best) {
     std::string unknown;
     for (const std::size_t i : header->unused) unknown += (unknown.empty() ? "" : ", ") + quoted_name(header->written[i]);
     Text what = msg("the column %1 is missing: %2", own_name(missing), meant_by(missing));
-    if (!unknown.empty()) what = msg("%1 (not understood: %2)", what, unknown);
+    if (!unknown.empty()) what = msg("%1 (not recognised: %2)", what, unknown);
     return error_at(best.header->line, msg("%1; %2", what, least));
 }
 

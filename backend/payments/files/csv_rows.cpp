@@ -31,7 +31,8 @@ base::Result<CsvRow> CsvRows::next() {
             m_at = m_text.size() - rest.size() + (rest.front() == '=' ? 1 : 0);
             if (auto read = read_quoted(field); !read) return read.error();
             m_at = skip_blanks();
-            if (!done() && !at_line_end() && m_text[m_at] != m_separator) return error_at(m_line, msg("text behind a closing quote"));
+            if (!done() && !at_line_end() && m_text[m_at] != m_separator)
+                return error_at(m_line, msg("unexpected text after a closing quote"));
         } else {
             const std::size_t end = std::min(m_text.find_first_of(std::string_view(stops, sizeof stops), m_at), m_text.size());
             field = m_text.substr(m_at, end - m_at);
@@ -40,7 +41,7 @@ base::Result<CsvRow> CsvRows::next() {
         row.fields.push_back(std::move(field));
         if (done() || m_text[m_at] != m_separator) break;
         if (row.fields.size() == fields_most)
-            return error_at(row.line, msg("has more than %1 fields, and is no row of payments", fields_most));
+            return error_at(row.line, msg("has more than %1 fields, too many for a payment", fields_most));
         ++m_at;
     }
     take_line_end();
@@ -69,7 +70,7 @@ base::Result<> CsvRows::read_quoted(std::string& field) {
             field += c;
         }
     }
-    return error_at(opened, msg("a quoted field that starts here is never closed"));
+    return error_at(opened, msg("unterminated quoted field"));
 }
 
 void CsvRows::read_again(CsvRow& row) const {

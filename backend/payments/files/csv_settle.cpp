@@ -93,20 +93,20 @@ class Settling {
             if (debtor.bic.empty()) debtor.bic = from.bank;
             used = true;
         }
-        if (used && !title.text.empty()) m_file.remarks.push_back(msg("paid from %1, as line %2 says", from.number, title.line));
+        if (used && !title.text.empty()) m_file.remarks.push_back(msg("debtor account %1 taken from line %2", from.number, title.line));
         const std::string given = base::parts_of(base::account_number(m_readings.from)).number;
         const std::string& first = m_file.orders.front().debtor.account;
         if (!given.empty() && given != first && (!used || !title.text.empty()))
             return error_at(used ? title.line : m_rows.cells.front().line,
-                            msg("the file itself says that %1 pays, and not %2; leave --from out, or correct the file", first, given));
+                            msg("the file specifies the debtor account %1, not %2; omit --from or correct the file", first, given));
         return Ok{};
     }
 
     base::Error ask_who_pays(std::size_t line) {
         m_refusal.question = Question{Question::About::payer, "", "", "", ""};
         if (m_header.has(debtor_account))
-            return fail(line, debtor_account, msg("is empty; give the account that pays with --from, or write it there"), "FF01");
-        return error_at(m_header.line, msg("no column says whose account pays (debtor_account); give that account with --from"));
+            return fail(line, debtor_account, msg("is empty; fill it in, or specify the debtor account with --from"), "FF01");
+        return error_at(m_header.line, msg("the file has no debtor_account column; specify the debtor account with --from"));
     }
 
     // Cells that can be read in one way only tell how the others are meant.
@@ -130,16 +130,15 @@ class Settling {
         const Currency beside = cells.amount.currency;
         if (!beside.empty() && !cells.currency.empty() && beside != cells.currency)
             return fail(cells.line, amount,
-                        msg("\"%1\" is in %2, and the column %3 says %4", cells.amount_written, beside.code(), m_header.name_of(currency),
-                            cells.currency.code()),
+                        msg("\"%1\" is in %2, but the column %3 specifies %4", cells.amount_written, beside.code(),
+                            m_header.name_of(currency), cells.currency.code()),
                         "AM11");
         if (m_header.has(currency) && cells.currency.empty() && beside.empty() && m_header.currency.empty())
             return fail(cells.line, currency, msg("is empty"), "AM11");
         const Currency iso = !cells.currency.empty() ? cells.currency : !beside.empty() ? beside : common_currency();
         if (iso.empty())
             return fail(cells.line, amount,
-                        msg("no currency is named; write it into the header, as in \"Amount (EUR)\", or add a column \"currency\""),
-                        "AM11");
+                        msg("no currency specified; add it to the header, as in \"Amount (EUR)\", or add a \"currency\" column"), "AM11");
         const std::string* decimal = &cells.amount.either();
         if (cells.amount.is_open()) {
             const Decimal mark = decimal_mark(cells, iso);
@@ -165,8 +164,7 @@ class Settling {
         const std::string first = amount_text(cells.amount.point, iso), second = amount_text(cells.amount.comma, iso);
         m_refusal.question = Question{Question::About::decimal, m_header.name_of(amount), cells.amount_written, first, second};
         return fail(cells.line, amount,
-                    msg("\"%1\" is %2 or %3, and the other rows do not tell which; say it with --decimal point or --decimal comma",
-                        cells.amount_written, first, second),
+                    msg("\"%1\" is ambiguous (%2 or %3); specify --decimal point or --decimal comma", cells.amount_written, first, second),
                     "AM12");
     }
 
@@ -192,8 +190,8 @@ class Settling {
         m_refusal.question = Question{
             Question::About::dates, m_header.name_of(execution_date), cells.date_written, date.either(), date.other(), first, second};
         return fail(cells.line, execution_date,
-                    msg("\"%1\" is %2 or %3, and the other rows do not tell which; say it with --dates %4 or --dates %5",
-                        cells.date_written, date.either(), date.other(), word(first), word(second)),
+                    msg("\"%1\" is ambiguous (%2 or %3); specify --dates %4 or --dates %5", cells.date_written, date.either(), date.other(),
+                        word(first), word(second)),
                     "DT01");
     }
 
@@ -208,12 +206,12 @@ class Settling {
             !home.empty() && std::all_of(m_file.orders.begin(), m_file.orders.end(),
                                          [home](const PaymentOrder& order) { return currency_of_iban(order.debtor.account) == home; })) {
             m_common = home;
-            why = msg("that of the country whose account pays");
+            why = msg("based on the country of the debtor account");
         } else if (m_header.chinese && !base::looks_like_iban(payer)) {
             m_common = Currency::of("CNY");
-            why = msg("as its columns are named in Chinese");
+            why = msg("because the column names are in Chinese");
         }
-        if (!m_common->empty()) m_file.remarks.push_back(msg("the file names no currency; %1 is taken, %2", m_common->code(), why));
+        if (!m_common->empty()) m_file.remarks.push_back(msg("the file specifies no currency; using %1, %2", m_common->code(), why));
         return *m_common;
     }
 
@@ -230,20 +228,20 @@ class Settling {
             }
             if (all.agrees(below.claim, iso) || since_last.agrees(below.claim, iso)) continue;
             if (!below.claim.surely) return fail(below.line, creditor_account, msg("is empty"), "FF01");
-            const Text correct = msg("correct the list, or delete this line");
+            const Text correct = msg("correct the list or delete this line");
             if (below.claim.about == FooterWords::total)
                 return fail(below.line, amount,
                             msg("%1; %2",
-                                msg("the total is %1, and the payments above it make %2", amount_text(below.claim.number.either(), iso),
-                                    base::text({all.listed.sum, iso})),
+                                msg("the total is %1, but the payments above it add up to %2",
+                                    amount_text(below.claim.number.either(), iso), base::text({all.listed.sum, iso})),
                                 correct),
                             "AM10");
             m_refusal.code = "AM18";
             const std::string written = fitted(below.written, 60);
             const std::size_t count = all.listed.payments;
             return error_at(below.line, msg("%1; %2",
-                                            count == 1 ? msg("\"%1\" does not agree with the %2 payment above it", written, count)
-                                                       : msg("\"%1\" does not agree with the %2 payments above it", written, count),
+                                            count == 1 ? msg("\"%1\" does not match the %2 payment above it", written, count)
+                                                       : msg("\"%1\" does not match the %2 payments above it", written, count),
                                             correct));
         }
         return Ok{};

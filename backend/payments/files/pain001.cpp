@@ -94,8 +94,8 @@ class Pain001Reader {
             level = std::move(below);
         }
         if (documents.size() == 1) return documents.front();
-        if (documents.empty()) fail(m_xml.root(), msg("is <%1> and no ISO 20022 Document", fitted(m_xml.root().name(), 40)));
-        else fail(documents[1], msg("the file holds %1 Documents; import each as a file of its own", documents.size()));
+        if (documents.empty()) fail(m_xml.root(), msg("is <%1>, not an ISO 20022 Document", fitted(m_xml.root().name(), 40)));
+        else fail(documents[1], msg("the file contains %1 Documents; import each as a separate file", documents.size()));
         return {};
     }
 
@@ -105,11 +105,11 @@ class Pain001Reader {
         const std::string uri(Xml::namespace_of(root).substr(0, 200));
         m_file.version = m_refusal.version = message_of(uri);
         if (uri.empty())
-            return fail(root, msg("the Document has no namespace, which names the message and its version, such as xmlns=\"%1\"", "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"));
-        if (m_file.version.empty()) return fail(root, msg("the Document is not of ISO 20022: its namespace is \"%1\"", fitted(uri, 80)));
+            return fail(root, msg("the Document has no namespace to identify the message and its version, such as xmlns=\"%1\"", "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"));
+        if (m_file.version.empty()) return fail(root, msg("not an ISO 20022 Document: its namespace is \"%1\"", fitted(uri, 80)));
         if (m_file.version.starts_with("pain.008"))
-            return fail(root, msg("is %1, a list of direct debits, which collect money; only credit transfers can be imported", m_file.version));
-        if (!can_be_imported(m_file.version)) return fail(root, msg("is %1; what can be imported is %2", m_file.version, base::term(importable)));
+            return fail(root, msg("is %1, a direct debit message; only credit transfers can be imported", m_file.version));
+        if (!can_be_imported(m_file.version)) return fail(root, msg("is %1; the supported messages are %2", m_file.version, base::term(importable)));
         const pugi::xml_node initiation = Xml::child(root, "CstmrCdtTrfInitn");
         if (!initiation) return fail(root, msg("%1 is missing", "CstmrCdtTrfInitn"));
         return read_initiation(initiation);
@@ -129,7 +129,7 @@ class Pain001Reader {
             return false;
 
         const auto batches = Xml::children(initiation, "PmtInf");
-        if (batches.empty()) return fail(initiation, msg("PmtInf is missing: the file holds no payment"));
+        if (batches.empty()) return fail(initiation, msg("PmtInf is missing: the file contains no payments"));
         for (const pugi::xml_node& batch : batches)
             if (!read_batch(batch)) return false;
         return agree(header, declared, m_file.orders.size(), m_file.control_sum, m_sum);
@@ -151,10 +151,10 @@ class Pain001Reader {
             const pugi::xml_node node = Xml::child(parent, "NbOfTxs");
             if (!digits) return fail(node, msg("\"%1\" is not a number", declared), "AM18");
             if (std::stoull(declared) != held)
-                return fail(node, msg("declares %1 payments, the file holds %2; refused whole", declared, held), "AM18");
+                return fail(node, msg("declares %1 payments, but the file contains %2; the whole file is rejected", declared, held), "AM18");
         }
         if (!control_sum.empty() && !sum.equals(control_sum))
-            return fail(Xml::child(parent, "CtrlSum"), msg("declares %1, the amounts sum to %2; refused whole", control_sum, sum.text()),
+            return fail(Xml::child(parent, "CtrlSum"), msg("declares %1, but the amounts add up to %2; the whole file is rejected", control_sum, sum.text()),
                         "AM10");
         return true;
     }
@@ -165,7 +165,7 @@ class Pain001Reader {
         std::string declared, method;
         if (!required(node, "PmtInfId", batch.id) || !identifier(node, "PmtInfId", batch.id, batch.id_written) || !required(node, "PmtMtd", method, 3)) return false;
         if (method != "TRF" && method != "TRA")
-            return fail(Xml::child(node, "PmtMtd"), msg("is \"%1\"; only credit transfers (TRF, TRA) can be paid", method));
+            return fail(Xml::child(node, "PmtMtd"), msg("is \"%1\"; only credit transfers (TRF, TRA) are supported", method));
         if (!optional(node, "NbOfTxs", declared, 15) || !decimal(node, "CtrlSum", batch.control_sum)) return false;
         common.refs.message_id = m_file.message_id;
         common.refs.payment_information_id = batch.id;
@@ -176,7 +176,7 @@ class Pain001Reader {
             return false;
 
         const auto transfers = Xml::children(node, "CdtTrfTxInf");
-        if (transfers.empty()) return fail(node, msg("CdtTrfTxInf is missing: the batch holds no payment"));
+        if (transfers.empty()) return fail(node, msg("CdtTrfTxInf is missing: the batch contains no payments"));
         DecimalSum sum;
         for (std::size_t i = 0; i < transfers.size(); ++i)
             if (!read_transfer(transfers[i], i + 1, common, sum)) return false;
@@ -207,7 +207,7 @@ class Pain001Reader {
     };
 
     static void remark_on_cut(const Text& what, const std::string& kept, Text& remark) {
-        const Text cut = msg("%1 is longer than can be kept, and ends after %2 characters", what, utf8_length(kept));
+        const Text cut = msg("%1 is too long and was truncated to %2 characters", what, utf8_length(kept));
         remark = remark.empty() ? cut : msg("%1; %2", remark, cut);
     }
 
@@ -218,10 +218,10 @@ class Pain001Reader {
         if (!optional(party, "Nm", out.name, limits::text_bytes_max)) return false;
         if (out.name.size() > limits::text_bytes_max) {  // legal are 140 characters, which may be more bytes
             out.name = fitted(out.name, limits::text_bytes_max);
-            remark_on_cut(role == "Dbtr" ? msg("the payer's name") : msg("the payee's name"), out.name, facts.remark);
+            remark_on_cut(role == "Dbtr" ? msg("the debtor's name") : msg("the creditor's name"), out.name, facts.remark);
         }
         const pugi::xml_node account = Xml::child(parent, role + "Acct");
-        if (!account) return fail(parent, msg("%1 is missing: without an account nothing can be booked", role + "Acct"));
+        if (!account) return fail(parent, msg("%1 is missing: an account is required", role + "Acct"));
         if (!read_account(account, out.account, facts)) return false;
         return read_agent(Xml::child(parent, role + "Agt"), out.bic);
     }
@@ -234,7 +234,7 @@ class Pain001Reader {
         }
         if (!id) return fail(account, msg("%1 is missing", "Id"));
         const pugi::xml_node iban = Xml::child(id, "IBAN"), other = Xml::child(id, "Othr");
-        if (!iban && !other) return fail(id, msg("holds neither IBAN nor Othr/Id"));
+        if (!iban && !other) return fail(id, msg("contains neither IBAN nor Othr/Id"));
         std::string text;
         if (!(iban ? required(id, "IBAN", text, 42) : required(other, "Id", text, 34))) return false;
         out = base::account_number(text);
@@ -249,8 +249,8 @@ class Pain001Reader {
         }
         const pugi::xml_node node = iban ? iban : Xml::child(other, "Id");
         if (out.empty()) return fail(node, msg("is empty"));
-        if (base::shortened(out)) return fail(node, msg("%1 is a number that a spreadsheet has shortened; make the file anew from the whole number", out), "AC01");
-        return !iban || base::begins_like_iban(out) || fail(node, msg("\"%1\" does not have the form of an IBAN", fitted(out, 42)));
+        if (base::shortened(out)) return fail(node, msg("%1 was shortened by a spreadsheet; generate the file again with the full number", out), "AC01");
+        return !iban || base::begins_like_iban(out) || fail(node, msg("\"%1\" is not in IBAN format", fitted(out, 42)));
     }
 
     // The agent of a creditor is optional, and "NOTPROVIDED" is the usual way to leave one out. Where there are no BICs it is a member of a
@@ -260,7 +260,7 @@ class Pain001Reader {
         for (const char* name : {"BICFI", "BIC"}) {
             if (!named(institution, name, out, 11)) return false;
             if (out.empty()) continue;
-            return looks_like_bic(out) || fail(Xml::child(institution, name), msg("\"%1\" does not have the form of a BIC (8 or 11 characters)", out));
+            return looks_like_bic(out) || fail(Xml::child(institution, name), msg("\"%1\" is not a valid BIC (8 or 11 characters)", out));
         }
         const pugi::xml_node member = Xml::child(institution, "ClrSysMmbId"), id = Xml::child(member, "ClrSysId");
         std::string system, number;
@@ -284,12 +284,12 @@ class Pain001Reader {
 
     bool read_transfer(const pugi::xml_node& node, std::size_t number, const PaymentOrder& common, DecimalSum& batch_sum) {
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
-            return fail(node, msg("a file may hold at most %1 payments; split it", limits::import_payments_max));
+            return fail(node, msg("a file can contain at most %1 payments; split it", limits::import_payments_max));
         PaymentOrder order = common;
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
         order.line = m_xml.line(node);
         order.where = msg("line %1", order.line) + ", PmtInf[" + std::to_string(common.batch + 1) + "]/CdtTrfTxInf[" + std::to_string(number) + "]";
-        if (const pugi::xml_node cheque = Xml::child(node, "ChqInstr")) return fail(cheque, msg("asks for a cheque; only credit transfers can be paid"));
+        if (const pugi::xml_node cheque = Xml::child(node, "ChqInstr")) return fail(cheque, msg("requests a cheque; only credit transfers are supported"));
         const pugi::xml_node ids = Xml::child(node, "PmtId");
         if (!ids) return fail(node, msg("%1 is missing", "PmtId"));
         if (!required(ids, "EndToEndId", order.refs.end_to_end_id) || !identifier(ids, "EndToEndId", order.refs.end_to_end_id, order.end_to_end_written) ||
@@ -312,7 +312,7 @@ class Pain001Reader {
         const pugi::xml_node instructed = Xml::child(amount, "InstdAmt");
         if (!instructed)
             return fail(amount,
-                        Xml::child(amount, "EqvtAmt") ? msg("EqvtAmt asks for a currency exchange, which is not done; give InstdAmt")
+                        Xml::child(amount, "EqvtAmt") ? msg("EqvtAmt requires currency conversion, which is not supported; use InstdAmt")
                                                       : msg("%1 is missing", "InstdAmt"),
                         "AM12");
         const auto currency = events::Currency::parse(in_capitals(collapse(instructed.attribute("Ccy").value())));

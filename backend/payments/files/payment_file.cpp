@@ -37,7 +37,7 @@ Result<PaymentFile> with_payer(Result<PaymentFile> file, const std::string& from
     if (!file || given.empty()) return file;
     for (const PaymentOrder& order : file->orders)
         if (order.debtor.account != given)
-            return base::invalid_argument(msg("%1: the file itself says that %2 pays, and not %3; leave --from out, or correct the file", order.where, order.debtor.account, given));
+            return base::invalid_argument(msg("%1: the file specifies the debtor account %2, not %3; omit --from or correct the file", order.where, order.debtor.account, given));
     return file;
 }
 
@@ -56,7 +56,7 @@ Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refu
     if (!base::valid_utf8(name)) name = "payments";
     if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return error_at(1, msg("the file is empty"));
     if (const Text what = kind_of_program_file(bytes); !what.empty())
-        return error_at(1, msg("the file is %1, not text; save it as CSV in the program that made it, and import that", what));
+        return error_at(1, msg("the file is %1, not text; export it as CSV and import the CSV file", what));
     if (is_xml(bytes)) return with_payer(read_pain001(bytes, name, refusal), readings.from);
     Readings here = readings;
     if (here.today.empty()) here.today = date_of_ns(std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());

@@ -31,7 +31,7 @@ Text at_line(std::size_t line, const Text& what) { return msg("%1: %2", msg("lin
 base::Error error_at(std::size_t line, const Text& what) { return base::invalid_argument(at_line(line, what)); }
 
 Text field_fault(std::string_view text, std::size_t characters_max) {
-    if (std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; })) return msg("holds a control character");
+    if (std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; })) return msg("contains a control character");
     const std::size_t characters = utf8_length(text);
     return characters <= characters_max ? Text() : msg("has %1 characters, at most %2 are allowed", characters, characters_max);
 }

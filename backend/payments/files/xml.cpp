@@ -51,7 +51,8 @@ Result<std::string> decoded(std::string_view bytes) {
     const auto likely = decode_guessed(bytes);
     if (!likely || likely->guessed_by.empty()) return text.error();
     const std::string word = first_word_beyond_ascii(likely->utf8, "<> \t\r\n\"'", 60);
-    return invalid_argument(msg("%1. It was probably saved as %2, and has the word \"%3\" then: save it as UTF-8, or name that encoding in its first line", text.error().message, likely->encoding, word));
+    return invalid_argument(msg("%1. The encoding is probably %2, in which the file contains the word \"%3\". Save it as UTF-8, or "
+                                "declare that encoding in the first line", text.error().message, likely->encoding, word));
 }
 
 // "#233", "#xe9": a character that XML allows. pugixml decodes any number, also halves of surrogate pairs and zero, and what it
@@ -80,13 +81,13 @@ Result<> Xml::load(std::string_view bytes) {
     // First of all, and even in a file that is broken later on: a document type is where entity bombs and outside references live.
     for (const pugi::xml_node& node : m_document.children())
         if (node.type() == pugi::node_doctype)
-            return error_at(line(node), msg("the file has a DOCTYPE; payment files have none, and entities of a file's own are refused"));
+            return error_at(line(node), msg("the file has a DOCTYPE; document types and custom entities are not allowed in payment files"));
     if (!parsed) {
-        return error_at(line_at(static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0))), msg("broken XML: %1", parsed.description()));
+        return error_at(line_at(static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0))), msg("malformed XML: %1", parsed.description()));
     }
     int roots = 0;
     for (const pugi::xml_node& node : m_document.children()) roots += node.type() == pugi::node_element;
-    if (roots != 1) return error_at(1, msg("broken XML: %1 root elements instead of one", roots));
+    if (roots != 1) return error_at(1, msg("malformed XML: %1 root elements instead of one", roots));
     return refuse_unknown_entities();
 }
 
@@ -106,10 +107,10 @@ Result<> Xml::refuse_unknown_entities() const {
         if (bytes[i] != '&') continue;
         const std::string_view name = bytes.substr(i + 1, std::min(bytes.find(';', i), i + 32) - i - 1);
         if (name.starts_with('#') && !character_reference(name))
-            return error_at(line_at(i), msg("broken XML: \"&%1;\" is no character", fitted(name, 20)));
+            return error_at(line_at(i), msg("malformed XML: \"&%1;\" is not a valid character", fitted(name, 20)));
         const bool known = name == "amp" || name == "lt" || name == "gt" || name == "quot" || name == "apos" || name.starts_with('#');
         if (!known)
-            return error_at(line_at(i), msg("broken XML: unknown entity \"&%1\"", fitted(name, 20)));
+            return error_at(line_at(i), msg("malformed XML: unknown entity \"&%1\"", fitted(name, 20)));
     }
     return Ok{};
 }

@@ -88,8 +88,8 @@ base::Result<LegKind> read_kind(const std::string& word) {
         known.emplace_back(events::word(kind));
     }
     const std::string near = base::nearest(base::spelled(word), known);
-    return bad_types(in_quotes(word) + " is no kind of leg" + (near.empty() ? "" : ", but " + near + " is") +
-                     "; there are debit, credit, fee, check, own-out and own-in");
+    return bad_types(in_quotes(word) + " is not a kind of leg" + (near.empty() ? "" : " (did you mean " + near + "?)") +
+                     "; use debit, credit, fee, check, own-out or own-in");
 }
 
 base::Result<Place> read_place(const std::string& word) {
@@ -99,16 +99,16 @@ base::Result<Place> read_place(const std::string& word) {
     const bool at_bank = person != people.end() && (person->second == Of::payer_bank || person->second == Of::payee_bank);
     if (slash == word.npos) {
         if (person != people.end() && !at_bank) return Place{person->second, {}, {}};
-        return bad_types(in_quotes(word) + " is no account: write payer, payee, or an account of a bank such as payer.bank/fees or C/fees");
+        return bad_types(in_quotes(word) + " is not an account; use payer, payee or a bank's account such as payer.bank/fees or C/fees");
     }
     const std::string own = word.substr(slash + 1);
     if (own.empty() || own.find('/') != own.npos || own.size() > name_bytes_max)
-        return bad_types(in_quotes(word) + " names no account of a bank; write one such as payer.bank/fees");
+        return bad_types(in_quotes(word) + " is not a bank's account (example: payer.bank/fees)");
     if (is_for_settlement(own))
-        return bad_types(in_quotes(word) + " is an account that only settlement books on; write one such as payer.bank/fees");
+        return bad_types(in_quotes(word) + " is reserved for settlement; use another account, such as payer.bank/fees");
     if (at_bank) return Place{person->second, {}, own};
     if (person != people.end())
-        return bad_types(in_quotes(word) + " has an account, and no accounts of its own: write " + whose + ".bank/" + own);
+        return bad_types(in_quotes(word) + " is invalid because only a bank has named accounts; use " + whose + ".bank/" + own);
     const auto node = base::NodeId::parse(whose);
     if (!node) return bad_types(in_quotes(word) + ": " + node.error().message.english());
     return Place{Of::named, *node, own};
@@ -124,12 +124,12 @@ base::Result<Share> read_part(const std::string& number, const std::string& writ
             continue;
         }
         if (c < '0' || c > '9' || value > whole_part || decimals == part_digits)
-            return bad_types(in_quotes(written) + " is no share; write one such as 0.2%, with at most 4 decimals");
+            return bad_types(in_quotes(written) + " is not a valid percentage (example: 0.2%, with at most 4 decimals)");
         value = value * 10 + (c - '0');
         if (decimals >= 0) ++decimals;
     }
     for (int i = std::max(decimals, 0); i < part_digits; ++i) value *= 10;
-    if (number.empty() || value <= 0 || value > whole_part) return bad_types(in_quotes(written) + " is no share between 0 and 100 %");
+    if (number.empty() || value <= 0 || value > whole_part) return bad_types(in_quotes(written) + " is not a percentage between 0 and 100");
     return Share{Is::part, value, {}};
 }
 
@@ -149,17 +149,18 @@ base::Result<Share> read_share(const std::string& written) {
         const auto amount =
             base::typed_amount(from == written.begin() ? std::string(to, written.end()) : std::string(written.begin(), from), *currency);
         if (!amount) return amount.error();
-        if (amount->minor <= 0) return bad_types(in_quotes(written) + " moves nothing");
+        if (amount->minor <= 0) return bad_types(in_quotes(written) + " must be greater than zero");
         return Share{Is::fixed, amount->minor, *currency};
     }
-    return bad_types(in_quotes(written) + " is no amount; write amount, left, rest, a share such as 0.2% or a sum such as 0.25EUR");
+    return bad_types(in_quotes(written) +
+                     " is not an amount; use amount, left, rest, a percentage such as 0.2% or a fixed amount such as 0.25EUR");
 }
 
 base::Result<LegRule> read_leg(const std::string& text) {
     const auto words = split(text, " ");
     if (words.size() < 3) {
         const std::string leg = words.empty() ? std::string("a leg") : in_quotes(text.substr(text.find_first_not_of(' ')));
-        return bad_types(leg + " is not whole: a leg is a kind, an account and an amount, such as \"debit payer amount\"");
+        return bad_types(leg + " is incomplete: a leg consists of a kind, an account and an amount, such as \"debit payer amount\"");
     }
     auto kind = read_kind(words[0]);
     if (!kind) return kind.error();
@@ -180,7 +181,7 @@ base::Result<> balances(const Type& type) {
     bool takes = false, gives = false, checks = false;
     for (const LegRule& leg : type.legs) {
         if (leg.share.is == Is::left && type.begins())
-            return bad_types("\"left\" is of the payment that is continued, and this type continues none; begin with \"after\"");
+            return bad_types("\"left\" is only valid in a follow-up type, which begins with \"after\"");
         takes = takes || leg.kind == LegKind::debit;
         gives = gives || events::gives(leg.kind);
         checks = checks || leg.kind == LegKind::check;
@@ -189,12 +190,11 @@ base::Result<> balances(const Type& type) {
         const std::int64_t weight = leg.share.is == Is::part || leg.share.is == Is::fixed ? leg.share.value : 1;
         sums[{leg.share.is, leg.share.currency.packed()}] += events::takes(leg.kind) ? -weight : weight;
     }
-    if (!takes)
-        return bad_types(checks && !gives ? "a type moves money: it needs a debit and a credit" : "nobody pays: a type needs a debit");
-    if (!gives) return bad_types("nobody is paid: a type needs a credit or a fee");
-    if (rests > 1) return bad_types("only one leg can take the rest");
+    if (!takes) return bad_types(checks && !gives ? "a type needs a debit and a credit" : "a type needs a debit");
+    if (!gives) return bad_types("a type needs a credit or a fee");
+    if (rests > 1) return bad_types("only one leg can use \"rest\"");
     const bool zero = std::ranges::all_of(sums, [](const auto& one) { return one.second == 0; });
-    if (rests == 0 && !zero) return bad_types("the legs do not sum to zero; let one of them take the \"rest\"");
+    if (rests == 0 && !zero) return bad_types("the legs do not sum to zero; use \"rest\" as the amount of one leg");
     return base::Ok{};
 }
 
@@ -205,16 +205,16 @@ base::Result<Type> read_type(const std::string& line) {
     const std::string name = line.substr(name_from, name_to - name_from);
     type.name = type_name(name);
     if (!is_name(type.name) || type.name == any_type || type.name == "after")
-        return bad_types(in_quotes(name) + " is no name for a type; use letters, digits and hyphens, at most 35 bytes");
-    if (is_settlement_type(type.name)) return bad_types(in_quotes(name) + " is a type of settlement between banks; choose another name");
+        return bad_types(in_quotes(name) + " is not a valid type name; use letters, digits and hyphens, at most 35 bytes");
+    if (is_settlement_type(type.name)) return bad_types(in_quotes(name) + " is reserved for interbank settlement; choose another name");
     std::string legs = line.substr(name_to);
     const auto first = split(legs, " :");
     if (!first.empty() && base::spelled(first.front()) == "after") {
         const std::size_t colon = legs.find(':');
-        if (colon == legs.npos) return bad_types("a colon is missing behind the types that \"after\" names");
+        if (colon == legs.npos) return bad_types("expected a colon at the end of the \"after\" list");
         const auto before = split(std::string_view(legs).substr(0, colon), " ,");
         for (std::size_t i = 1; i < before.size(); ++i) type.after.push_back(type_name(before[i]));
-        if (type.after.empty()) return bad_types("\"after\" names no type; write one such as \"after card-authorise:\"");
+        if (type.after.empty()) return bad_types("\"after\" needs a type, as in \"after card-authorise:\"");
         legs.erase(0, colon + 1);
     } else if (const std::size_t colon = legs.find_first_not_of(' '); colon != legs.npos && legs[colon] == ':') {
         legs.erase(0, colon + 1);
@@ -251,8 +251,8 @@ std::string text_of(const Share& share) {
 
 base::Result<Book> read_types(std::string_view text, const Book& known) {
     if (text.size() > file_bytes_max)
-        return bad_types("a file of types has at most 64 KiB, this one has " + std::to_string(text.size() / 1024));
-    if (!base::valid_utf8(text)) return bad_types("the file is no text in UTF-8; save it so");
+        return bad_types("a types file is limited to 64 KiB; this one has " + std::to_string(text.size() / 1024));
+    if (!base::valid_utf8(text)) return bad_types("the file is not valid UTF-8; save it as UTF-8");
     Book book;
     std::vector<std::size_t> lines;
     const auto at = [](std::size_t line, const std::string& why) { return bad_types("line " + std::to_string(line) + ": " + why); };
@@ -263,12 +263,12 @@ base::Result<Book> read_types(std::string_view text, const Book& known) {
         if (line.find_first_not_of(' ') == line.npos) continue;
         auto type = read_type(line);
         if (!type) return at(number, type.error().message.english());
-        if (book.find(type->name)) return at(number, "there is a type " + in_quotes(type->name) + " already, further up");
+        if (book.find(type->name)) return at(number, "the type " + in_quotes(type->name) + " is already defined");
         if (book.types.size() == types_max) return at(number, "there are more than " + std::to_string(types_max) + " types");
         book.types.push_back(std::move(type).value());
         lines.push_back(number);
     }
-    if (book.types.empty()) return bad_types("there is no type in the file; `indoubtctl type list` shows how they are written");
+    if (book.types.empty()) return bad_types("the file defines no types; see `indoubtctl type list` for the syntax");
     for (std::size_t i = 0; i < book.types.size(); ++i)
         for (const std::string& before : book.types[i].after) {
             if (before == any_type || book.find(before) || known.find(before)) continue;
@@ -277,7 +277,7 @@ base::Result<Book> read_types(std::string_view text, const Book& known) {
                 for (const Type& type : one->types) names.push_back(type.name);
             const std::string near = base::nearest(before, names);
             return at(lines[i],
-                      "there is no type " + in_quotes(before) + " to continue" + (near.empty() ? "" : "; did you mean " + near + "?"));
+                      "unknown type " + in_quotes(before) + " in \"after\"" + (near.empty() ? "" : "; did you mean " + near + "?"));
         }
     return book;
 }

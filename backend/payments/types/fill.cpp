@@ -67,30 +67,29 @@ std::optional<Account> account_in(const events::Payment& payment, const events::
 Text beyond_rest(const Remainder& left, events::Amount amount) {
     if (amount.minor <= left.left_minor && left.left_minor > 0) return {};
     const events::Amount rest{std::max<std::int64_t>(left.left_minor, 0), left.payment->amount.currency};
-    if (rest.minor == 0) return msg("nothing is left of the payment that it continues");
-    return msg("only %1 is left of the payment that it continues", base::text(rest, true));
+    if (rest.minor == 0) return msg("the original payment has no remaining amount");
+    return msg("only %1 of the original payment remains", base::text(rest, true));
 }
 
 base::Result<events::Payment> fill(const Type& type, Asked asked) {
     events::Payment& payment = asked.payment;
-    if (!type.begins() && !asked.left) return invalid_argument(msg("%1 continues a payment: say which", type.name));
-    if (type.begins() && type.asks_payer() && !asked.payer) return invalid_argument(msg("%1: say who pays", type.name));
-    if (type.begins() && type.asks_payee() && !asked.payee) return invalid_argument(msg("%1: say who is paid", type.name));
+    if (!type.begins() && !asked.left) return invalid_argument(msg("%1 is a follow-up: specify the original payment", type.name));
+    if (type.begins() && type.asks_payer() && !asked.payer) return invalid_argument(msg("%1: a debtor is required", type.name));
+    if (type.begins() && type.asks_payee() && !asked.payee) return invalid_argument(msg("%1: a creditor is required", type.name));
     std::int64_t left = 0;
     if (asked.left) {
         asked.left->left_minor = left_for(type, *asked.left);
         const events::Amount whole = asked.left->payment->amount;
         if (payment.amount.minor == 0) payment.amount = {asked.left->left_minor, whole.currency};
         if (payment.amount.currency != whole.currency)
-            return invalid_argument(
-                msg("the payment that it continues was made in %1, not in %2", whole.currency.code(), payment.amount.currency.code()));
+            return invalid_argument(msg("the original payment is in %1, not %2", whole.currency.code(), payment.amount.currency.code()));
         if (Text why = beyond_rest(*asked.left, payment.amount); !why.empty()) return base::failed_precondition(std::move(why));
         if (!type.asks_amount() && payment.amount.minor != asked.left->left_minor)
-            return invalid_argument(msg("%1 takes all that is left: leave out the amount", type.name));
+            return invalid_argument(msg("%1 uses the entire remaining amount: omit the amount", type.name));
         left = type.asks_amount() ? asked.left->left_minor - payment.amount.minor : asked.left->left_minor;
         payment.follows = asked.left->payment->idempotency_key;
     }
-    if (payment.amount.minor <= 0) return invalid_argument(msg("a payment moves more than nothing"));
+    if (payment.amount.minor <= 0) return invalid_argument(msg("the amount must be greater than zero"));
     payment.type = type.name;
     payment.legs.clear();
     std::int64_t sum = 0;  // but for the rest
@@ -101,8 +100,8 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
         leg.amount = {0, payment.amount.currency};
         leg.exempt = gives_back(type, type.legs[i]);
         if (share.is == Is::fixed && share.currency != payment.amount.currency)
-            return invalid_argument(
-                msg("%1 has a sum in %2, and this payment is in %3", type.name, share.currency.code(), payment.amount.currency.code()));
+            return invalid_argument(msg("%1 has a fixed amount in %2, but this payment is in %3", type.name, share.currency.code(),
+                                        payment.amount.currency.code()));
         if (share.is == Is::amount) leg.amount.minor = payment.amount.minor;
         if (share.is == Is::left) leg.amount.minor = left;
         if (share.is == Is::part) leg.amount.minor = part_of(payment.amount.minor, share.value);
@@ -114,8 +113,7 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
     if (rest < payment.legs.size()) {
         events::Leg& leg = payment.legs[rest];
         leg.amount.minor = events::takes(leg.kind) ? sum : -sum;
-        if (leg.amount.minor < 0)
-            return invalid_argument(msg("%1: the fees are more than %2", type.name, base::text(payment.amount, true)));
+        if (leg.amount.minor < 0) return invalid_argument(msg("%1: the fees exceed %2", type.name, base::text(payment.amount, true)));
     }
     std::erase_if(payment.legs, [](const events::Leg& leg) { return leg.amount.minor == 0; });
     payment.amount.minor = 0;  // lists show what the debits take

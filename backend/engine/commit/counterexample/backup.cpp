@@ -10,7 +10,7 @@ void Backup::step(const Input& input, Effects& effects) {
     if (!message || message->kind != events::MessageKind::inquiry) return;
     if (!m_aborted) {
         m_aborted = true;
-        const Text why = msg("the backup takes over and finds no decision");
+        const Text why = msg("the backup coordinator took over and found no decision");
         effects.push_back(Decide{Outcome::abort, Refusal::terminated, why});
         Record decision = m_id.record(events::RecordKind::decision, true);
         decision.outcome = Outcome::abort;

@@ -14,7 +14,7 @@ class Backup final : public Machine {
     Backup(Context context, Xid xid, ProtocolChoice protocol) : m_id{std::move(context), xid, std::move(protocol), true} {}
 
     void step(const Input& input, Effects& effects) override;
-    base::Result<> permits(const Order&) const override { return base::failed_precondition(msg("a backup coordinator takes no orders")); }
+    base::Result<> permits(const Order&) const override { return base::failed_precondition(msg("a backup coordinator does not accept operator actions")); }
     Phase phase() const override { return m_aborted ? Phase::aborted : Phase::none; }
     std::unique_ptr<Machine> clone() const override { return std::make_unique<Backup>(*this); }
     bool equals(const Machine& other) const override;

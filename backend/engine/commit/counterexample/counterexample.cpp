@@ -29,29 +29,33 @@ Protocol refused(std::string_view title, Explained explained, Refuted refuted) {
 
 Protocol majority_two_phase() {
     return refused<majority>(translatable("counter-example: commit by majority vote"),
-                             two_phase::refuted(two_phase::explained_presumed_abort(), msg("Changed: it commits once more than half said YES."), msg("A branch that said NO, or has not voted, is told to commit money that it never held.")),
+                             two_phase::refuted(two_phase::explained_presumed_abort(), msg("Difference: the coordinator commits as soon "
+                                                                                           "as a majority has voted YES."), msg("A branch that voted NO, or has not voted, receives COMMIT for funds that it never put on hold.")),
                              {3, 0, 0});
 }
 
 Protocol premature_end() {
     return refused<early>(translatable("counter-example: END before the ACKs"),
-                          two_phase::refuted(two_phase::explained_presumed_abort(), msg("Changed: END is written, and the payment forgotten, before the ACKs are in."), msg("A branch that missed COMMIT asks later, and nothing known means ABORT.")),
+                          two_phase::refuted(two_phase::explained_presumed_abort(), msg("Difference: the coordinator logs END and "
+                                                                                        "forgets the payment before all ACKs have "
+                                                                                        "arrived."), msg("A branch that missed COMMIT inquires later. The coordinator has no record and presumes ABORT.")),
                           {2, 0, 1});
 }
 
 Protocol unforced_collecting() {
     Protocol protocol = refused<lazy_collecting>(translatable("counter-example: presumed commit without its forced collecting record"),
-                                    two_phase::refuted(two_phase::explained_presumed_commit(), msg("Changed: the names of the branches are not forced before PREPARE leaves."),
-                                                       msg("The coordinator crashes before a decision, comes back with nothing, and nothing known means COMMIT.")),
+                                    two_phase::refuted(two_phase::explained_presumed_commit(), msg("Difference: the list of branches is not forced to the log before PREPARE is sent."),
+                                                       msg("The coordinator crashes before it decides. After the restart it has no "
+                                                           "record and presumes COMMIT.")),
                                     {2, 0, 1});
     protocol.declared = {.acks_commit = false, .acks_abort = true, .collects = true, .presumes_commit = true};  // as if it were what it says
     return protocol;
 }
 
 Protocol unfenced_backup() {
-    Protocol protocol = refused<unfenced>(translatable("counter-example: a backup coordinator without a fence"),
-                                          two_phase::refuted(two_phase::explained_presumed_abort(), msg("Changed: a backup answers for a coordinator that it takes for dead, and nothing stops that one from deciding."),
-                                                             msg("Both decide: the backup aborts what the coordinator commits.")),
+    Protocol protocol = refused<unfenced>(translatable("counter-example: a backup coordinator without fencing"),
+                                          two_phase::refuted(two_phase::explained_presumed_abort(), msg("Difference: a backup takes over from a coordinator that it suspects has failed, but the coordinator can still decide."),
+                                                             msg("Both decide: the backup aborts a payment that the coordinator commits.")),
                                           {2, 1, 0});
     protocol.make_coordinator = [](const Context& context, const Xid& xid, const ProtocolChoice& choice) {
         if (xid.coordinator != context.self) return MachineValue(std::make_unique<Backup>(context, xid, choice));

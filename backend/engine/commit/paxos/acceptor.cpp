@@ -16,7 +16,7 @@ void Manager::on_vote(const Message& message, Effects& effects) {
         const auto voted = [&](const InstanceVote& v) { return v.node == message.from && v.vote != Vote::none; };
         if (std::any_of(m_acceptor.votes.begin(), m_acceptor.votes.end(), voted)) return;  // the echo of a repeated PREPARE: it only read, and is done
         if (quorum() > 1) return take_over(effects);
-        if (!m_acceptor.told) decide(Outcome::abort, m_acceptor.votes, message.refusal, msg("%1 turned the PREPARE away: %2", message.from.name(), message.text), effects);
+        if (!m_acceptor.told) decide(Outcome::abort, m_acceptor.votes, message.refusal, msg("%1 rejected PREPARE: %2", message.from.name(), message.text), effects);
         return;
     }
     enroll(message.enrolled);

@@ -146,7 +146,7 @@ void Manager::decide(Outcome outcome, const Votes& votes, Refusal refusal, const
 void Manager::note_commit(NodeId from, Effects& effects) {
     for (const TimerKind kind : {TimerKind::prepare, TimerKind::collect, TimerKind::election}) effects.push_back(CancelTimer{kind});
     m_phase = Phase::committing;
-    effects.push_back(Decide{Outcome::commit, Refusal::none, msg("%1 knows that it is committed", from.name()), {from}});
+    effects.push_back(Decide{Outcome::commit, Refusal::none, msg("%1 reports that it is committed", from.name()), {from}});
     Record decision = m_id.record(RecordKind::decision, false);
     decision.outcome = Outcome::commit;
     for (const Enrolled& branch : m_enrolled)
@@ -164,9 +164,9 @@ void Manager::on_learned(const Message& message, Effects& effects) {
         if (message.knowledge == Knowledge::committed && (ended || (!origin() && m_leading == Leading::nothing))) {
             note_commit(message.from, effects);
         } else if (message.knowledge == Knowledge::committed) {
-            decide(Outcome::commit, {}, Refusal::none, msg("%1 knows that it is committed", message.from.name()), effects);
+            decide(Outcome::commit, {}, Refusal::none, msg("%1 reports that it is committed", message.from.name()), effects);
         } else if (message.knowledge == Knowledge::aborted) {
-            return decide(Outcome::abort, {}, Refusal::terminated, msg("%1 knows that it is aborted", message.from.name()), effects);
+            return decide(Outcome::abort, {}, Refusal::terminated, msg("%1 reports that it is aborted", message.from.name()), effects);
         }
     }
     if (!ended || m_phase == Phase::committed || m_phase == Phase::aborted) return;

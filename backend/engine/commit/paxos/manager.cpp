@@ -82,15 +82,17 @@ base::Result<> Manager::permits(const Order& order) const {
     if (order.kind == OrderKind::abort) {
         if (m_phase == Phase::preparing && m_leading == Leading::ballot_zero && !m_acceptor.told) return base::Ok{};
         if (m_phase == Phase::committing || m_phase == Phase::committed)
-            return base::failed_precondition(msg("the managers have decided COMMIT; that cannot be taken back, only compensated by a payment the other way"));
-        if (m_phase == Phase::aborted) return base::failed_precondition(msg("the managers have already decided ABORT"));
-        return base::failed_precondition(msg("every vote is in and the acceptors are deciding; what they chose can no longer be stopped. It ends by itself once %1 of %2 managers can be reached", quorum(), m_managers.size()));
+            return base::failed_precondition(msg("the acceptors have decided COMMIT; the decision is final and can only be offset by a "
+                                                 "reverse payment"));
+        if (m_phase == Phase::aborted) return base::failed_precondition(msg("the acceptors have already decided ABORT"));
+        return base::failed_precondition(msg("all votes are in and the acceptors are deciding, so it is too late to abort. The "
+                                             "transaction finishes once %1 of %2 acceptors are reachable", quorum(), m_managers.size()));
     }
     if (order.kind == OrderKind::retry) {
         if (m_phase == Phase::committing || m_phase == Phase::preparing) return base::Ok{};
-        return base::failed_precondition(msg("nothing is left to send: this manager is done with this transaction"));
+        return base::failed_precondition(msg("nothing to resend: this acceptor has finished the transaction"));
     }
-    return base::failed_precondition(msg("\"%1\" is an order for a branch, not for a manager; name the branch", base::term(word(order.kind))));
+    return base::failed_precondition(msg("\"%1\" applies to a branch, not to an acceptor; specify the branch", base::term(word(order.kind))));
 }
 
 // An abort that an operator orders while votes are still out: this manager's instances of ballot 0 are closed, and a ballot of its own
@@ -136,7 +138,7 @@ void Manager::on_restart(const Restart& restart, Effects& effects) {
         if (m_id.xid.coordinator == m_id.context.self) arm(m_id.context.retry_first_ms, effects);  // it owes an end to what it began
         return;
     }
-    if (all_ready(m_acceptor.votes)) return decide(Outcome::commit, m_acceptor.votes, Refusal::none, msg("the acceptor holds every vote"), effects);
+    if (all_ready(m_acceptor.votes)) return decide(Outcome::commit, m_acceptor.votes, Refusal::none, msg("the acceptor has all votes"), effects);
     decide(Outcome::abort, m_acceptor.votes, Refusal::coordinator_restart, msg("the coordinator restarted before it decided: presumed abort"), effects);
 }
 
@@ -217,7 +219,7 @@ std::uint64_t Manager::hash() const {
 }
 
 std::string Manager::describe() const {
-    std::string text = "manager " + std::string(word(m_phase));
+    std::string text = "acceptor " + std::string(word(m_phase));
     if (m_acceptor.promised > 0) text += ", promised " + std::to_string(m_acceptor.promised);
     for (const InstanceVote& v : m_acceptor.votes) text += " " + v.node.name() + ":" + std::string(events::word(v.vote)) + (v.ballot > 0 ? "@" + std::to_string(v.ballot) : "");
     if (m_leading == Leading::phase_one || m_leading == Leading::phase_two)

@@ -77,10 +77,13 @@ std::optional<CostFigures> faster_cost(const CostQuestion& q) {
 
 Explained explained(const Text& who_tells) {
     Explained words;
-    words.rules = {msg("Each branch's vote is a consensus of its own among 2F+1 acceptors: ballot 0 belongs to the branch. The payment commits when every branch's vote was chosen as prepared."), who_tells,
-                   msg("When the leader is silent another takes over with a higher ballot; where it hears of no vote at F+1 acceptors it proposes aborted. With F = 0 it is two-phase commit, message for message.")};
-    words.blocks = {msg("More than F of the 2F+1 acceptors out of reach. With F = 0, the one coordinator.")};
-    words.breaks = {msg("Crashes, losses, delays and partitions do not. An acceptor that forgets what it promised or accepted does.")};
+    words.rules = {msg("Each branch's vote is a separate consensus instance among 2F+1 acceptors, with ballot 0 reserved for the "
+                       "branch. The payment commits when every instance has chosen prepared."), who_tells,
+                   msg("If the leader stops responding, another takes over with a higher ballot. It proposes aborted for any branch "
+                       "whose vote it cannot find at F+1 acceptors. With F = 0, the messages are exactly those of two-phase commit.")};
+    words.blocks = {msg("When more than F of the 2F+1 acceptors are unreachable. With F = 0, when the coordinator is unreachable.")};
+    words.breaks = {msg("An acceptor that loses a promise or an accepted value. Crashes, message loss, delays and partitions are "
+                        "tolerated.")};
     return words;
 }
 
@@ -90,7 +93,7 @@ Protocol paxos_commit() {
     Protocol protocol = two_phase::row<normal>(translatable("Paxos Commit"));
     protocol.make_coordinator = make_manager<false>;
     protocol.declared = {.acceptors = true, .decides_elsewhere = true, .delays = 4, .keepers = Keepers::managers, .formula = "N(F+4)+F / 4 / 2N+F+1", .cost = normal_cost};
-    protocol.explained = explained(msg("The acceptors tell the leader, who tells the branches."));
+    protocol.explained = explained(msg("The acceptors report to the leader, which notifies the branches."));
     protocol.presume = presume;
     protocol.opens = opens;
     protocol.alone_presumes_abort = false;
@@ -101,7 +104,8 @@ Protocol faster_paxos_commit() {
     Protocol protocol = two_phase::row<faster>(translatable("Faster Paxos Commit"));
     protocol.make_coordinator = make_manager<true>;
     protocol.declared = {.acceptors = true, .decides_elsewhere = true, .keepers = Keepers::managers, .formula = "N(2F+4) / 3 / 2N+F+1", .cost = faster_cost};
-    protocol.explained = explained(msg("The acceptors tell every branch at once what they accepted: one delay less, more messages."));
+    protocol.explained = explained(msg("The acceptors report directly to every branch. This saves one message delay but takes more "
+                                       "messages."));
     protocol.make_participant = [](const Context& context, const Xid& xid, const ProtocolChoice& choice) {
         return MachineValue(std::make_unique<FasterParticipant>(faster, context, xid, choice));
     };

@@ -98,8 +98,9 @@ void Coordinator::finish(Effects& effects) {
 
 base::Result<> Coordinator::permits(const Order& order) const {
     if (m_phase == Phase::deciding && order.kind == OrderKind::abort)
-        return base::failed_precondition(msg("the COMMIT is in the replicated log and waits for a majority of the managers; a decision that may be committed cannot be taken back"));
-    if (m_phase == Phase::deciding && order.kind == OrderKind::retry) return base::failed_precondition(msg("nothing is left to send: the decision waits for a majority of the managers"));
+        return base::failed_precondition(msg("COMMIT is in the replicated log and is waiting for a majority of the replicas; it may "
+                                             "already be committed and cannot be revoked"));
+    if (m_phase == Phase::deciding && order.kind == OrderKind::retry) return base::failed_precondition(msg("nothing to resend: the decision is waiting for a majority of the replicas"));
     return Base::permits(order);
 }
 

@@ -208,7 +208,7 @@ void Group::lead(Effects& effects) {
     unwatch(effects);
     events::Note note;
     note.count = m_term;
-    note.text = msg("leads in term %1, elected by %2", m_term, voters);
+    note.text = msg("is the leader in term %1, elected by %2", m_term, voters);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     m_pending.push_back({});
     write_batch(effects);
@@ -230,7 +230,7 @@ void Group::yield(Effects& effects) {
     events::Note note;
     note.count = m_term;
     note.outcome = Outcome::abort;
-    note.text = msg("leads no more in term %1: no majority of the managers answers", m_term);
+    note.text = msg("steps down in term %1: a majority of the replicas is not responding", m_term);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     follow(effects);
     m_leader = {};
@@ -321,7 +321,8 @@ void Group::append_term(Effects& effects) const {
     effects.push_back(Append{std::move(term), {}});
 }
 
-base::Result<> Group::permits(const Order&) const { return base::failed_precondition(msg("the group that replicates decisions takes no orders; name a transaction")); }
+base::Result<> Group::permits(const Order&) const { return base::failed_precondition(msg("the Raft group does not accept operator "
+                                                                                         "actions; specify a transaction")); }
 
 Message Group::say(NodeId to, MessageKind kind, Agreement agreement) const {
     Message message = m_id.to(to, kind);

@@ -62,8 +62,11 @@ Protocol raft_two_phase() {
     protocol.leads = leads;
     protocol.alone_presumes_abort = false;
     protocol.declared = {.decides_elsewhere = true, .replicates = true, .delays = 5, .keepers = Keepers::managers, .formula = "4N+4F / 5 / 2N+2F+1", .cost = cost};
-    protocol.explained = two_phase::explained({msg("The decision log is a Raft group of 2F+1: a decision leaves only once a majority has it on disk. A new leader finds every decision that could have been told; one that was deposed never speaks again.")});
-    protocol.explained.blocks = {msg("More than F of the 2F+1 replicas out of reach: then nobody can be elected, and nothing be decided. With F = 0, the one coordinator.")};
+    protocol.explained = two_phase::explained({msg("The decision log is a Raft group of 2F+1 replicas. A decision is sent only after a "
+                                                   "majority has it on disk. A new leader therefore has every decision that may have "
+                                                   "been sent, and a deposed leader stops sending.")});
+    protocol.explained.blocks = {msg("When more than F of the 2F+1 replicas are unreachable, because no leader can be elected. With F = "
+                                     "0, when the coordinator is unreachable.")};
     return protocol;
 }
 

@@ -161,7 +161,7 @@ void Group::establish(Effects& effects) {
     events::Note note;
     note.count = m_term;
     note.outcome = Outcome::commit;
-    note.text = msg("is established in term %1: its first entry is committed, and with it all that was decided before", m_term);
+    note.text = msg("is established as leader in term %1: its first entry and all earlier entries are committed", m_term);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     for (const auto& [xid, decision] : m_open) effects.push_back(Tell{xid, {ToldKind::adopt, decision, m_term}});
     effects.push_back(Tell{Xid{}, {ToldKind::leads, {}, m_term}});

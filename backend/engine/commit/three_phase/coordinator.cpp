@@ -81,7 +81,7 @@ void Coordinator::on_message(const Message& message, Effects& effects) {
 
 // A branch has ended it: led by itself, or told by one that did.
 void Coordinator::learn(Outcome outcome, const Message& message, Effects& effects) {
-    const Text how = outcome == Outcome::commit ? msg("%1 has committed by termination", message.from.name()) : msg("%1 has aborted by termination", message.from.name());
+    const Text how = outcome == Outcome::commit ? msg("%1 committed in the termination protocol", message.from.name()) : msg("%1 aborted in the termination protocol", message.from.name());
     if (m_phase == Phase::pre_committed && outcome == Outcome::commit) return commit(how, {message.from}, effects);
     if ((m_phase == Phase::pre_committed || m_phase == Phase::preparing) && outcome == Outcome::abort) abort(Refusal::terminated, how, effects);
 }
@@ -114,7 +114,7 @@ void Coordinator::failed(NodeId node, Effects& effects) {
     if (place >= m_branches.size()) return;
     m_second.resize(m_branches.size());
     m_second[place].failed = true;
-    if (m_phase == Phase::preparing && m_branches[place].vote == Vote::none) return abort(Refusal::terminated, msg("%1 has failed before its vote came", node.name()), effects);
+    if (m_phase == Phase::preparing && m_branches[place].vote == Vote::none) return abort(Refusal::terminated, msg("%1 failed before its vote arrived", node.name()), effects);
     commit_when_ready(effects);
 }
 
@@ -122,7 +122,8 @@ base::Result<> Coordinator::permits(const Order& order) const {
     if (m_phase != Phase::pre_committed) return Base::permits(order);
     if (order.kind == OrderKind::retry) return base::Ok{};
     if (order.kind == OrderKind::abort)
-        return base::failed_precondition(msg("the coordinator has sent PRE-COMMIT: a termination may already be committing without it, so it can no longer abort alone"));
+        return base::failed_precondition(msg("the coordinator has sent PRE-COMMIT and can no longer abort unilaterally: the termination "
+                                             "protocol may already be committing"));
     return Base::permits(order);
 }
 

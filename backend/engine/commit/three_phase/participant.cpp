@@ -201,7 +201,7 @@ Message Participant::report_to(const Message& asked, bool granted) const {
 
 void Participant::ask(Effects& effects) {
     events::Note note;
-    note.text = msg("no word from %1", m_id.context.coordinator.name());
+    note.text = msg("no response from %1", m_id.context.coordinator.name());
     effects.push_back(Observe{events::EventKind::ask, std::move(note)});
     effects.push_back(Send{m_id.to_coordinator(MessageKind::inquiry)});
     if (!m_rules->detects()) return await_election(effects);

@@ -14,8 +14,8 @@ void Participant::elect(Effects& effects) {
     begin_round();
     m_round = Round::asking;
     events::Note note;
-    note.text = m_coordinator_failed ? msg("%1 leads the termination: %2 is reported to be down", m_id.context.self.name(), m_id.context.coordinator.name())
-                                     : msg("%1 leads the termination", m_id.context.self.name());
+    note.text = m_coordinator_failed ? msg("%1 leads the termination protocol: %2 is reported down", m_id.context.self.name(), m_id.context.coordinator.name())
+                                     : msg("%1 leads the termination protocol", m_id.context.self.name());
     note.count = m_number;
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     request_states(effects);
@@ -92,7 +92,7 @@ void Participant::on_state_report(const Message& message, Effects& effects) {
     switch (message.knowledge) {  // the end is the same for all, whoever knows it
         case Knowledge::committed: return end(Outcome::commit, msg("%1 has committed", from), effects);
         case Knowledge::aborted: return end(Outcome::abort, msg("%1 has aborted", from), effects);
-        case Knowledge::refused: return end(Outcome::abort, msg("%1 has refused for good", from), effects);
+        case Knowledge::refused: return end(Outcome::abort, msg("%1 has logged a NO vote", from), effects);
         default: break;
     }
     if (m_rules->numbers()) {
@@ -124,8 +124,8 @@ void Participant::go_on(bool over, Effects& effects) {
     const Next next = asks() ? after_reports(*m_rules, m_reports, over || m_round == Round::counting) : after_moves(*m_rules, m_reports, m_round == Round::to_commit, over);
     switch (next) {
         case Next::wait: return;
-        case Next::commit: return end(Outcome::commit, msg("the termination ends in COMMIT"), effects);
-        case Next::abort: return end(Outcome::abort, msg("the termination ends in ABORT"), effects);
+        case Next::commit: return end(Outcome::commit, msg("the termination protocol decided COMMIT"), effects);
+        case Next::abort: return end(Outcome::abort, msg("the termination protocol decided ABORT"), effects);
         case Next::move_to_commit:
         case Next::move_to_abort:
             m_round = next == Next::move_to_commit ? Round::to_commit : Round::to_abort;
@@ -230,7 +230,7 @@ void Participant::end_when_all_are_back(Effects& effects) {
         pre_committed = pre_committed || m_reports[i].knowledge == Knowledge::pre_committed;
     }
     m_round = Round::asking;
-    end(pre_committed ? Outcome::commit : Outcome::abort, msg("all sites are back, and none has decided"), effects);
+    end(pre_committed ? Outcome::commit : Outcome::abort, msg("all sites have recovered and none has a decision"), effects);
 }
 
 }  // namespace indoubt::commit::three_phase

@@ -45,13 +45,17 @@ std::optional<CostFigures> cost(const CostQuestion& q) {
 Declared declared(Declared::Termination termination, Keepers keepers) { return {.termination = termination, .delays = 5, .keepers = keepers, .formula = "6N / 5 / 3N+2", .cost = cost}; }
 
 Explained explained(std::vector<Text> own, std::vector<Text> blocks, std::vector<Text> breaks) {
-    own.insert(own.begin(), msg("Votes as in two-phase commit. After the last YES the coordinator first tells all to pre-commit, and commits once they have acknowledged: between \"may still abort\" and \"has committed\" lies a phase that all must pass."));
+    own.insert(own.begin(), msg("Voting works as in two-phase commit. After the last YES, the coordinator sends PRE-COMMIT, and it "
+                                "commits once the branches have acknowledged. This extra phase separates \"may still abort\" from \"has "
+                                "committed\"."));
     return {std::move(own), std::move(blocks), std::move(breaks)};
 }
 
-Text elects() { return msg("When the coordinator is silent the sites elect another, which asks all where they stand. It may move them towards commit or towards abort, and finishes only with a quorum on that side."); }
-Text waits() { return msg("A group without a quorum waits: so does every group where the sites split evenly. A quorum that can talk to itself decides."); }
-Text survives() { return msg("Crashes, losses and partitions do not, and a failure detector that is wrong does not. A disk that loses what it reported as written does."); }
+Text elects() { return msg("If the coordinator stops responding, the sites elect a new one, which collects their states. It moves them "
+                           "towards commit or abort, and decides only when a quorum has followed."); }
+Text waits() { return msg("When a group of sites has no quorum. An even split blocks both groups. A connected quorum can decide."); }
+Text survives() { return msg("A disk that loses acknowledged writes. Crashes, message loss, partitions and false failure reports are "
+                             "tolerated."); }
 
 template <const Rules& rules>
 Protocol row(std::string_view title) {
@@ -71,27 +75,33 @@ Protocol row(std::string_view title) {
 Protocol classic_protocol() {
     Protocol protocol = row<classic>(translatable("three-phase commit, site failures only"));
     protocol.assumptions = translatable(
-        "failures are detected accurately; no partition; not all sites fail; links lose nothing and keep their order; what a site sent arrives before its failure is "
-        "reported; a site that restarts only asks");
+        "accurate failure detection; no partitions; at least one site stays up; reliable FIFO links; a site's messages arrive before "
+        "its failure is reported; a restarted site only inquires");
     protocol.declared = declared(Declared::sites, Keepers::operational_branches);
-    protocol.explained = explained({msg("When the coordinator fails the others elect one of them, which decides by its own phase: pre-committed or committed means commit, anything before means abort.")},
-                                   {msg("While its assumptions hold and one site stays up, nobody. After all have failed, everybody until the last to fail is back.")},
-                                   {msg("A partition, or a report that a site is down which is not: both sides then decide by what they see, and they may see different things.")});
+    protocol.explained = explained({msg("If the coordinator fails, the remaining sites elect a new one, which decides from its own "
+                                        "state: commit if it is pre-committed or committed, otherwise abort.")},
+                                   {msg("Never, while the assumptions hold and one site stays up. After a total failure, all sites wait "
+                                        "until the last one to fail has recovered.")},
+                                   {msg("A partition or a false failure report. Each side decides from its own state, and the decisions "
+                                        "can differ.")});
     return protocol;
 }
 
 Protocol quorum_protocol() {
-    Protocol protocol = row<majority>(translatable("three-phase commit by quorum"));
+    Protocol protocol = row<majority>(translatable("quorum-based three-phase commit"));
     protocol.declared = declared(Declared::quorum, Keepers::branches);
-    protocol.explained = explained({elects(), msg("Who has pre-committed never turns to pre-aborted, nor back.")},
-                                   {waits(), msg("Unless earlier attempts have left some pre-committed and some pre-aborted: then even a quorum may have to wait.")}, {survives()});
+    protocol.explained = explained({elects(), msg("A pre-committed site never becomes pre-aborted, and vice versa.")},
+                                   {waits(), msg("Even a quorum can block if earlier attempts left some sites pre-committed and others "
+                                                 "pre-aborted.")}, {survives()});
     return protocol;
 }
 
 Protocol e3pc_protocol() {
     Protocol protocol = row<e3pc>(translatable("enhanced three-phase commit"));
     protocol.declared = declared(Declared::elected, Keepers::branches);
-    protocol.explained = explained({elects(), msg("Two counters per site, of the last election and of the last attempt, let a site change its side in a later attempt: a quorum that meets again always decides, whatever earlier attempts left behind.")},
+    protocol.explained = explained({elects(), msg("Each site keeps two counters, for the last election and the last attempt. They let a "
+                                                  "site change direction in a later attempt, so a connected quorum can always decide, "
+                                                  "regardless of earlier attempts.")},
                                    {waits()}, {survives()});
     return protocol;
 }
@@ -99,10 +109,14 @@ Protocol e3pc_protocol() {
 Protocol quorum_commit_counterexample() {
     Protocol protocol = row<quorum_commit>(translatable("counter-example: quorum-commit 3PC"));
     protocol.declared = {.termination = Declared::sites, .delays = 5};
-    protocol.explained = two_phase::refuted(explained({msg("When the coordinator is silent the branches that hear each other decide by where they stand: pre-committed means commit, else abort.")},
-                                                      {msg("Nobody for long: whoever hears nothing decides by itself, which is what is wrong with it.")}, {}),
-                                            msg("Changed: the coordinator commits at a majority of the acknowledgements, and those who end a payment without it need no quorum."),
-                                            msg("A partition: who never heard PRE-COMMIT aborts on one side, and the other side commits."));
+    protocol.explained = two_phase::refuted(explained({msg("If the coordinator stops responding, the connected branches decide from "
+                                                           "their states: commit if one is pre-committed, otherwise abort.")},
+                                                      {msg("Only briefly: a branch that gets no response decides unilaterally, which is "
+                                                           "the flaw.")}, {}),
+                                            msg("Difference: the coordinator commits once a majority has acknowledged, but the "
+                                                "termination protocol needs no quorum."),
+                                            msg("A partition. The side that never received PRE-COMMIT aborts, while the other side "
+                                                "commits."));
     protocol.refuted = {2, 0, 0};
     return protocol;
 }

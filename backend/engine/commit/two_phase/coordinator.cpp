@@ -86,7 +86,7 @@ void Coordinator::weigh_votes(Effects& effects) {
         // Of another life, or over there: it may have said YES before, and that was lost on its way.
         const bool voted = branch.refusal != Refusal::wrong_incarnation && branch.refusal != Refusal::already_finished;
         const std::string name = branch.enrolled.node.name();
-        return abort(branch.refusal, voted ? msg("%1 voted NO: %2", name, branch.text) : msg("%1 turned the PREPARE away: %2", name, branch.text), effects);
+        return abort(branch.refusal, voted ? msg("%1 voted NO: %2", name, branch.text) : msg("%1 rejected PREPARE: %2", name, branch.text), effects);
     }
     if (said(Vote::none) == 0) agreed(effects);
 }
@@ -185,14 +185,15 @@ base::Result<> Coordinator::permits(const Order& order) const {
     if (order.kind == OrderKind::abort) {
         if (m_phase == Phase::preparing) return base::Ok{};
         if (m_phase == Phase::committing || m_phase == Phase::committed)
-            return base::failed_precondition(msg("the coordinator has decided COMMIT; that cannot be taken back, only compensated by a payment the other way"));
+            return base::failed_precondition(msg("the coordinator has decided COMMIT; the decision is final and can only be offset by a "
+                                                 "reverse payment"));
         return base::failed_precondition(msg("the coordinator has already decided ABORT"));
     }
     if (order.kind == OrderKind::retry) {
         if (m_phase == Phase::committing || m_phase == Phase::aborting || m_phase == Phase::preparing) return base::Ok{};
-        return base::failed_precondition(msg("nothing is left to send: the coordinator is done with this transaction"));
+        return base::failed_precondition(msg("nothing to resend: the coordinator has finished this transaction"));
     }
-    return base::failed_precondition(msg("\"%1\" is an order for a branch, not for the coordinator; name the branch", base::term(word(order.kind))));
+    return base::failed_precondition(msg("\"%1\" applies to a branch, not to the coordinator; specify the branch", base::term(word(order.kind))));
 }
 
 void Coordinator::on_order(const Order& order, Effects& effects) {

@@ -201,10 +201,10 @@ void Participant::refuse(Effects& effects, const events::OperatorNote* asked_by)
     m_phase = Phase::aborted;
     Record refused = m_id.record(RecordKind::refused, true);
     refused.refusal = Refusal::asked_to_refuse;
-    refused.text = ordered.empty() ? msg("asked for the outcome before it had voted") : ordered;
+    refused.text = ordered.empty() ? msg("received an inquiry before it had voted") : ordered;
     effects.push_back(Append{std::move(refused), {}});
     if (voted_on) effects.push_back(Undo{});
-    send_no(Refusal::asked_to_refuse, ordered.empty() ? msg("refused before voting, so that nobody waits") : ordered, effects);
+    send_no(Refusal::asked_to_refuse, ordered.empty() ? msg("voted NO early so that other branches do not block") : ordered, effects);
 }
 
 // To the coordinator; where acceptors decide, to those that take part while nothing fails. A vote at an acceptor may be the first it
@@ -252,7 +252,7 @@ void Participant::on_timeout(TimerKind kind, Effects& effects) {
 void Participant::ask(Effects& effects) {
     if (is_foreign()) return;
     events::Note note;
-    note.text = msg("no word from %1", m_id.context.coordinator.name());
+    note.text = msg("no response from %1", m_id.context.coordinator.name());
     effects.push_back(Observe{events::EventKind::ask, std::move(note)});
     if (m_policy->ask_managers) {
         for (const NodeId manager : managers_of(m_id.context)) {
@@ -286,31 +286,37 @@ base::Result<> Participant::permits(const Order& order) const {
         case OrderKind::force_commit:
         case OrderKind::force_rollback:
             if (in_doubt()) return base::Ok{};
-            if (m_phase == Phase::heuristic) return base::failed_precondition(msg("the branch at %1 was already forced; it cannot be forced again", here));
-            return base::failed_precondition(msg("only a prepared branch can be forced, and the one at %1 is %2", here, stands));
+            if (m_phase == Phase::heuristic) return base::failed_precondition(msg("the branch at %1 already has a forced outcome", here));
+            return base::failed_precondition(msg("only a prepared branch can be forced; the branch at %1 is %2", here, stands));
         case OrderKind::forget:
             if (m_phase == Phase::heuristic && (m_known != Outcome::none || m_orphaned)) return base::Ok{};
             if (m_phase == Phase::heuristic)
-                return base::failed_precondition(msg("the coordinator's decision is not known at %1 yet; forgetting now could hide damage. Retry when %2 answers", here, m_id.context.coordinator.name()));
-            return base::failed_precondition(msg("only a finished heuristic branch can be forgotten, and the one at %1 is %2", here, stands));
+                return base::failed_precondition(msg("%1 has not received the coordinator's decision yet, so forgetting the branch "
+                                                     "could hide heuristic damage. Retry when %2 responds", here, m_id.context.coordinator.name()));
+            return base::failed_precondition(msg("only a finished heuristic branch can be forgotten; the branch at %1 is %2", here, stands));
         case OrderKind::retry:
             if (waits()) return base::Ok{};
-            return base::failed_precondition(msg("the branch at %1 is %2: it waits for no answer", here, stands));
+            return base::failed_precondition(msg("the branch at %1 is %2 and is not waiting for a response", here, stands));
         case OrderKind::deliver_commit:
         case OrderKind::deliver_abort:
             if (waits()) return checks_proof(order);
-            return base::failed_precondition(msg("the branch at %1 is %2: it waits for no answer", here, stands));
+            return base::failed_precondition(msg("the branch at %1 is %2 and is not waiting for a response", here, stands));
         case OrderKind::compensate:
-            if (m_phase != Phase::heuristic) return base::failed_precondition(msg("the branch at %1 was not forced: there is nothing to compensate", here));
-            if (m_known == Outcome::none) return base::failed_precondition(msg("the decision is not known at %1 yet: whether money is wrong there will show then", here));
+            if (m_phase != Phase::heuristic) return base::failed_precondition(msg("nothing to compensate: the branch at %1 has no "
+                                                                                  "forced outcome", here));
+            if (m_known == Outcome::none) return base::failed_precondition(msg("%1 has not received the decision yet, so it is unknown "
+                                                                               "whether there is heuristic damage", here));
             if ((m_known == Outcome::commit) != (m_heuristic == Heuristic::commit)) return base::Ok{};
-            return base::failed_precondition(msg("what was forced at %1 agrees with the decision: no money is wrong there", here));
+            return base::failed_precondition(msg("nothing to compensate: the forced outcome at %1 matches the decision", here));
         case OrderKind::refuse:
-            if (m_phase != Phase::none && m_phase != Phase::active) return base::failed_precondition(msg("the branch at %1 has voted; it can no longer refuse", here));
+            if (m_phase != Phase::none && m_phase != Phase::active) return base::failed_precondition(msg("the branch at %1 has already voted and can no longer vote NO", here));
             if (may_refuse(m_phase == Phase::none ? order.enrolled : m_enrolled)) return base::Ok{};
-            return base::failed_precondition(msg("%1 changes nothing in this transaction (it may vote READ-ONLY, which leaves no record): its refusal would prove nothing. Ask a branch that moves money, or abort at the coordinator %2", here, m_id.context.coordinator.name()));
+            return base::failed_precondition(msg("%1 is read-only in this transaction. It may have voted READ-ONLY, which is not "
+                                                 "logged, so a NO vote would prove nothing. Choose a branch that moves money, or abort "
+                                                 "at the coordinator %2", here, m_id.context.coordinator.name()));
         case OrderKind::abort:
-            return base::failed_precondition(msg("a prepared branch may not abort on its own: ask the coordinator %1, or force a ROLLBACK with a reason (heuristic)", m_id.context.coordinator.name()));
+            return base::failed_precondition(msg("a prepared branch cannot abort unilaterally: abort at the coordinator %1, or force a "
+                                                 "heuristic ROLLBACK and give a reason", m_id.context.coordinator.name()));
         case OrderKind::deliver:
         case OrderKind::note:
         case OrderKind::claim:
@@ -319,20 +325,21 @@ base::Result<> Participant::permits(const Order& order) const {
         case OrderKind::approve_request:
         case OrderKind::decline_request: break;  // between people and the service: no machine hears of them
     }
-    return base::failed_precondition(msg("unknown order"));
+    return base::failed_precondition(msg("unknown action"));
 }
 
 // A delivery is no heuristic because it names the record that proves it; one that could not exist is turned away.
 base::Result<> Participant::checks_proof(const Order& order) const {
     const std::string here = m_id.context.self.name();
     if (order.proof_lsn == 0 || order.proof_node.empty())
-        return base::failed_precondition(msg("a delivery needs the record that proves the decision, and this one names none; %1 goes on waiting", here));
+        return base::failed_precondition(msg("cannot deliver a decision without the log record that proves it; %1 remains in doubt", here));
     const auto managers = managers_of(m_id.context);  // any of them may hold the decision
     if (std::find(managers.begin(), managers.end(), order.proof_node) != managers.end()) return base::Ok{};
     const bool updater = std::any_of(m_enrolled.begin(), m_enrolled.end(),
                                      [&](const Enrolled& e) { return e.node == order.proof_node && e.updater && e.node != m_id.context.self; });
     if (updater) return base::Ok{};
-    return base::failed_precondition(msg("a record at %1 proves nothing here: only the coordinator %2 or another branch that moves money can know the decision", order.proof_node.name(), m_id.context.coordinator.name()));
+    return base::failed_precondition(msg("a record at %1 is not valid evidence: only the coordinator %2 or another branch that moves "
+                                         "money can know the decision", order.proof_node.name(), m_id.context.coordinator.name()));
 }
 
 void Participant::on_order(const Order& order, Effects& effects) {

@@ -38,32 +38,40 @@ std::optional<CostFigures> presumed_commit_cost(const CostQuestion& q) {
 
 Explained explained(std::vector<Text> own) {
     Explained words;
-    words.rules = {msg("The coordinator asks every branch to prepare. A branch that says YES has forced its PREPARED record first, and may then no longer decide alone."),
-                   msg("All YES: commit. One NO, or a time-out while votes are collected: abort. The decision to commit is on the coordinator's disk before anybody hears of it.")};
+    words.rules = {msg("The coordinator asks every branch to prepare. A branch forces its PREPARED record to disk before it votes YES. "
+                       "After that, it cannot decide unilaterally."),
+                   msg("If all branches vote YES, the coordinator commits. A NO vote or a vote timeout aborts. The commit decision is "
+                       "on the coordinator's disk before it is sent.")};
     words.rules.insert(words.rules.end(), own.begin(), own.end());
-    words.blocks = {msg("A branch that said YES waits for as long as nobody who knows can be reached: with the coordinator down, from its vote until the coordinator is back. Asking each other helps only where one of the branches knows.")};
-    words.breaks = {msg("Crashes, losses, delays and partitions do not. A disk that loses what it reported as written does, and so does a forced outcome that the decision contradicts.")};
+    words.blocks = {msg("When a branch has voted YES and cannot reach any node that knows the decision. If the coordinator is down, the "
+                        "branch waits for it to recover. Asking other branches helps only if one of them knows the outcome.")};
+    words.breaks = {msg("A disk that loses acknowledged writes, or a forced outcome that contradicts the decision. Crashes, message "
+                        "loss, delays and partitions are tolerated.")};
     return words;
 }
 
 Explained explained_presumed_abort() {
-    return explained({msg("Presumed abort: an abort needs no forced record and no acknowledgement. Whoever asks about a payment of which the coordinator knows nothing is told ABORT; a commit is therefore kept until every updater has acknowledged it.")});
+    return explained({msg("Presumed abort: an abort needs no forced write and no acknowledgement. If the coordinator has no record of a "
+                          "payment, it answers ABORT. It therefore keeps a commit until every updating branch has acknowledged it.")});
 }
 
 Explained explained_presumed_commit() {
-    return explained({msg("Presumed commit: the names of the branches are forced before the first PREPARE. A commit needs no acknowledgement: nothing known means COMMIT. An abort of branches that voted YES is kept until they have acknowledged it.")});
+    return explained({msg("Presumed commit: the list of branches is forced to disk before the first PREPARE. A commit needs no "
+                          "acknowledgement, because no record means COMMIT. An abort is kept until the branches that voted YES have "
+                          "acknowledged it.")});
 }
 
 Explained refuted(Explained base, const Text& change, const Text& breaks) {
     base.rules.push_back(change);
-    base.breaks = {breaks, msg("Explore finds a way there. Never used for payments.")};
+    base.breaks = {breaks, msg("Explore finds a counterexample. This protocol is never used for payments.")};
     return base;
 }
 
 Protocol basic_protocol() {
     Protocol protocol = row<basic>(translatable("two-phase commit, presumed nothing"));
     protocol.declared = {.acks_abort = true, .formula = "4N / 3 / 2N+1", .cost = basic_cost};
-    protocol.explained = explained({msg("Nothing is presumed: an abort too is forced, and both outcomes are kept until every branch that must hear them has acknowledged.")});
+    protocol.explained = explained({msg("Nothing is presumed: an abort is also forced to disk, and both outcomes are kept until every "
+                                        "affected branch has acknowledged.")});
     return protocol;
 }
 
