@@ -29,11 +29,11 @@ std::int64_t fold_threshold(const TimelineModel& model) {
 }  // namespace
 
 void build_breaks(TimelineModel& model) {
-    const std::int64_t threshold = fold_threshold(model);
+    model.pause_ns = fold_threshold(model);
     for (std::size_t i = 0; i < model.events.size(); ++i) {
         const bool last = i + 1 == model.events.size();
         const std::int64_t from = model.events[i].hlc, to = last ? model.end_hlc : model.events[i + 1].hlc;
-        if (to - from > threshold) model.breaks.push_back({static_cast<int>(i), last ? -1 : static_cast<int>(i + 1), from, to, base::short_duration_text(to - from)});
+        if (to - from > model.pause_ns) model.breaks.push_back({static_cast<int>(i), last ? -1 : static_cast<int>(i + 1), from, to, base::short_duration_text(to - from)});
     }
 }
 

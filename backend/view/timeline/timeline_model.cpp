@@ -164,11 +164,6 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
                       [](const TimelineLane& lane) { return std::pair(lane.role != LaneRole::manager, lane.node.name()); });
 }
 
-Text message_label(const TimelineMessage& message, NodeId to) {
-    const Text label = message.kind == MessageKind::inquiry ? msg("asks %1", to.name()) : base::verbatim(events::word(message.kind));
-    return message.number > 1 ? msg("%1 #%2", label, message.number) : label;
-}
-
 // The lane's node is down at this event, or crashes later.
 bool down_at_or_after(const TimelineModel& model, int lane, int event) {
     for (std::size_t i = model.events.size(); i-- > 0;) {
@@ -202,7 +197,8 @@ void build_messages(TimelineModel& model, bool finished, std::int64_t now_hlc) {
         message.repeat = content.repeat;
         message.presumed = content.presumed;
         message.number = ++counts[{content.kind, content.from, content.to}];
-        message.label = message_label(message, content.to);
+        message.name = content.kind == MessageKind::inquiry ? msg("asks %1", content.to.name()) : base::verbatim(events::word(content.kind));
+        message.label = message.number > 1 ? msg("%1 #%2", message.name, message.number) : message.name;
         return model.messages.emplace_back(std::move(message));
     };
     const auto message_of = [&](const Event& event) -> TimelineMessage& {

@@ -45,7 +45,8 @@ struct TimelineMessage {
     int number = 1;                        // how many of this kind went this way, this one included: "COMMIT #2"
     std::vector<int> again = {};           // events: deliveries beyond the first
     bool injected = false;                 // a fault made its fate
-    Text label;                            // "PREPARE", "COMMIT #2", "asks T"
+    Text name;                             // "PREPARE", "asks T"
+    Text label;                            // with its number: "COMMIT #2"
 };
 
 enum class BandKind : std::uint8_t { in_doubt, blocked, waiting, down, suspended, heuristic, damage };
@@ -120,6 +121,7 @@ struct TimelineModel {
     std::vector<TimelineLock> locks;
     std::vector<TimelineMark> marks;
     std::vector<TimelineBreak> breaks;
+    std::int64_t pause_ns = 0;             // a longer interval between two events is a break
     std::vector<int> lane_of;              // per event; -1: none
     std::int64_t begin_hlc = 0, end_hlc = 0;  // first event; last event, or `now` while it is open
     std::int64_t age_ns = 0;                  // Transaction::age_ns as of end_hlc: what follows the settling is drawn, and no part of it

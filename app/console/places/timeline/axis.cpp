@@ -13,6 +13,7 @@ namespace {
 
 constexpr double nsPerU = 1e6;  // u is a millisecond on the time axes
 constexpr double leastTickPx = 76;
+constexpr double markInsetPx = 24;
 
 double toU(qint64 ns) { return static_cast<double>(ns) / nsPerU; }
 
@@ -57,12 +58,11 @@ void Axis::stopBehind(std::size_t events, qint64 nowNs) {
     if (const Place now = at(nowNs); nowNs > 0 && now.x(1) > m_reached.x(1)) m_reached = now;
     for (Fold& fold : m_folds) {
         if (fold.fromNs < nowNs && nowNs < fold.toNs) {
-            const double through = fold.middle.px + m_foldPx / 4;  // the mark of the fold is whole, however short the wait is yet
-            if (m_reached.px < through) m_reached = {fold.middle.u, through};
+            const double through = fold.mark.px + std::min(markInsetPx / 2, m_foldPx / 4);  // the mark of the fold is whole, however short the wait is yet
+            if (m_reached.px < through) m_reached = {fold.mark.u, through};
             fold.text = feed::ageText(nowNs - fold.fromNs);
-            fold.remark.clear();
         }
-        fold.ahead = fold.middle.x(1) > m_reached.x(1);
+        fold.ahead = fold.mark.x(1) > m_reached.x(1);
     }
 }
 
@@ -74,14 +74,14 @@ void Axis::folded(std::span<const AxisEvent> events, std::span<const Stretch> st
     auto begun = stretches.end();
     const auto advance = [&](qint64 ns, bool tail) {
         if (ns <= last) return;
-        while (next != stretches.end() && next->toNs <= last && !(tail && next + 1 == stretches.end())) ++next;
+        while (next != stretches.end() && next->toNs <= last && !(tail && next->toNs == last)) ++next;
         // The last stretch ends at the now it was made for; a later now only makes it longer.
         const bool out = next != stretches.end() && next->fromNs <= last && (next->toNs > last || tail);
         if (out) {
             if (begun != next) {
                 begun = next;
-                Fold fold{place, next->fromNs, next->toNs, next->text, next->remark};
-                fold.middle.px += m_foldPx / 2;
+                Fold fold{place, next->fromNs, next->toNs, next->text};
+                fold.mark.px += m_foldPx - std::min(markInsetPx, m_foldPx / 2);
                 m_folds.push_back(fold);
             }
             const double whole = static_cast<double>(std::max<qint64>(1, next->toNs - next->fromNs));
@@ -215,7 +215,7 @@ std::vector<Tick> Axis::ticks(double scale, double fromX, double toX) const {
     double free = -1e18;  // right end of the last label
     for (std::size_t i = 0; i <= m_folds.size(); ++i) {
         const qint64 to = i < m_folds.size() ? m_folds[i].fromNs : m_knots.back().ns;
-        const double start = at(from).x(scale), stop = i < m_folds.size() ? at(to).x(scale) + m_foldPx / 2 - 22 : toX;
+        const double start = at(from).x(scale), stop = i < m_folds.size() ? at(to).x(scale) + 1 : toX;
         const bool tail = i == m_folds.size() && !m_folds.empty() && m_folds.back().toNs == to;
         if (!tail) {
             const double stepPx = static_cast<double>(step) / nsPerU * scale;

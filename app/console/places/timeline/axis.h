@@ -25,8 +25,7 @@ struct AxisEvent {
 
 struct Stretch {
     qint64 fromNs = 0, toNs = 0;
-    QString text;    // "41 s"
-    QString remark;  // what went on in it, if anything: "asks T ×8"
+    QString text;  // "41 s"
 };
 
 struct Place {
@@ -35,10 +34,9 @@ struct Place {
 };
 
 struct Fold {
-    Place middle;
+    Place mark;  // near the end of the fold, which leaves room for labels before it
     qint64 fromNs = 0, toNs = 0;
     QString text;  // "41 s"
-    QString remark;
     bool ahead = false;  // not yet: nothing is said of it
 };
 

@@ -302,6 +302,42 @@ void paintBadges(QPainter& p, const DiagramFrame& f, const Tokens& t, const Stor
     }
 }
 
+// First line: the node, and its vote or decision. Second line: its state, and as much of its role and amount as fits.
+void paintLaneHead(QPainter& p, const SceneLane& lane, double y, double right, const Tokens& t, bool clocks) {
+    constexpr double left = 34, gap = 6;
+    const double below = y + 18;
+    const auto width = [](TextRole role, const QString& text) { return theme::tabularWidth(QFontMetricsF(theme::font(role)), text); };
+    const auto put = [&](TextRole role, const QColor& ink, double x, double middle, const QString& text) {
+        p.setFont(theme::font(role));
+        p.setPen(ink);
+        theme::drawTabular(p, QRectF(x, middle - 10, width(role, text) + 2, 20), Qt::AlignLeft | Qt::AlignVCenter, text);
+    };
+    theme::paintPlate(p, QRectF(12, y - 8, 16, 16), lane.id, t, lane.muted);
+    const QFontMetricsF name(theme::font(TextRole::Strong));
+    const bool hasSign = lane.sign != theme::Glyph::None;
+    const double wordX = right - width(TextRole::Small, lane.word), signX = wordX - (lane.word.isEmpty() ? 16 : 21);
+    // A decision that leaves no room for the name replaces the protocol in the second line.
+    const bool verdictBelow = hasSign && lane.amount.isEmpty() && left + name.horizontalAdvance(lane.name) > signX - 3;
+    if (hasSign) {
+        const double at = verdictBelow ? below : y;
+        theme::paintGlyph(p, lane.sign, QRectF(signX, at - 8, 16, 16), t);
+        put(TextRole::Small, t.text, wordX, at, lane.word);
+    }
+    const double nameRoom = (hasSign && !verdictBelow ? signX - 3 : right) - left;
+    p.setFont(theme::font(TextRole::Strong));
+    p.setPen(t.text);
+    p.drawText(QRectF(left, y - 10, nameRoom, 20), Qt::AlignLeft | Qt::AlignVCenter, name.elidedText(lane.name, Qt::ElideRight, nameRoom));
+
+    if (lane.state.sign != theme::Glyph::None) theme::paintGlyph(p, lane.state.sign, QRectF(13, below - 7, 14, 14), t);
+    if (clocks && !lane.behind.isEmpty() && !verdictBelow) return put(TextRole::Axis, t.muted, left, below, lane.behind);
+    if (!lane.state.word.isEmpty()) put(TextRole::Axis, t.text, left, below, lane.state.word);
+    if (verdictBelow) return;
+    for (const QString& role : {(lane.role + u' ' + lane.amount).trimmed(), lane.amount}) {
+        const double x = right - width(TextRole::Axis, role);
+        if (!role.isEmpty() && x >= left + width(TextRole::Axis, lane.state.word) + gap) return put(TextRole::Axis, t.muted, x, below, role);
+    }
+}
+
 }  // namespace
 
 void paintPlot(QPainter& p, const DiagramFrame& f, const Tokens& t, const Story& story) {
@@ -313,12 +349,7 @@ void paintPlot(QPainter& p, const DiagramFrame& f, const Tokens& t, const Story&
     paintLanes(p, f, t);
     paintAhead(p, f, t);
     paintSpans(p, f, t);
-    if (!f.projection.moving())
-        for (const Fold& fold : f.projection.axis->folds()) {
-            if (fold.ahead) continue;
-            const double x = f.projection.at(fold.middle);
-            if (f.projection.sees(x - 8, x + 8)) theme::drawFold(p, t, x, f.geometry.compact ? 46 : 48, f.geometry.size.height() - 2);
-        }
+    for (const QLineF& mark : f.layout.foldMarks) theme::drawFold(p, t, mark.x1(), mark.y1(), mark.y2());
     paintMessages(p, f, t);
     paintMarks(p, f, t);
     paintBarWords(p, f, t);
@@ -342,40 +373,7 @@ void paintLaneHeads(QPainter& p, const DiagramFrame& f, const Tokens& t, bool cl
         const SceneLane& lane = f.scene.lanes[static_cast<std::size_t>(i)];
         const double y = g.laneY(i) + g.nameY;  // middle of the first line
         if (y < -40 || y > g.size.height() + 40) continue;
-        theme::paintPlate(p, QRectF(12, y - 8, 16, 16), lane.id, t, lane.muted);
-        double right = g.head - (g.compact ? 7 : 12);
-        // A decision that leaves no room for the name stands in the second line, before the protocol.
-        bool verdictBelow = false;
-        const QFontMetricsF name(theme::font(TextRole::Strong)), axis(theme::font(TextRole::Axis));
-        if (!lane.word.isEmpty() || lane.sign != theme::Glyph::None) {
-            const bool sign = lane.sign != theme::Glyph::None;
-            p.setFont(theme::font(TextRole::Small));
-            const double w = theme::tabularWidth(QFontMetricsF(p.font()), lane.word);
-            const double whole = (lane.word.isEmpty() ? 0 : w + 5) + (sign ? 16 + 3 : 3);
-            verdictBelow = lane.amount.isEmpty() && 34 + name.horizontalAdvance(lane.name) > right - whole;
-            const double at = verdictBelow ? y + 16 : y;
-            double end = verdictBelow ? 34 + whole : right;
-            p.setPen(sign ? t.text : t.muted);
-            theme::drawTabular(p, QRectF(end - w - 1, at - 10, w + 1, 20), Qt::AlignRight | Qt::AlignVCenter, lane.word);
-            end -= lane.word.isEmpty() ? 0 : w + 5;
-            if (sign) theme::paintGlyph(p, lane.sign, QRectF(end - 16, at - 8, 16, 16), t);
-            if (!verdictBelow) right -= whole;
-        }
-        p.setFont(theme::font(TextRole::Strong));
-        p.setPen(t.text);
-        p.drawText(QRectF(34, y - 10, right - 34, 20), Qt::AlignLeft | Qt::AlignVCenter,
-                   name.elidedText(lane.name, Qt::ElideRight, right - 34));
-        p.setFont(theme::font(TextRole::Axis));
-        p.setPen(t.muted);
-        if (verdictBelow) continue;
-        const QRectF second(34, y + 8, g.head - (g.compact ? 7 : 12) - 34, 16);
-        const QString left = clocks && !lane.behind.isEmpty()     ? lane.behind
-                             : g.compact || lane.amount.isEmpty() ? lane.role
-                                                                  : lane.role + QLatin1Char(' ') + lane.amount;
-        theme::drawTabular(p, second, Qt::AlignLeft | Qt::AlignVCenter, axis.elidedText(left, Qt::ElideRight, second.width()));
-        if (g.compact && !lane.amount.isEmpty() &&
-            axis.horizontalAdvance(left) + theme::tabularWidth(axis, lane.amount) + 8 < second.width())
-            theme::drawTabular(p, second, Qt::AlignRight | Qt::AlignVCenter, lane.amount);
+        paintLaneHead(p, lane, y, g.head - (g.compact ? 7 : 12), t, clocks);
     }
     // Lanes out of sight are said, never cut in silence.
     const auto more = [&](int count, double y, const QString& text) {

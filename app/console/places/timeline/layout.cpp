@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/timeline/layout.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include "ui/theme/fonts.h"
@@ -9,6 +10,9 @@ namespace indoubt::console::timeline {
 namespace {
 
 using theme::TextRole;
+
+// A fold mark counts as this many lines: only a label that must be shown may interrupt it.
+constexpr int foldPenalty = 5;
 
 bool crosses(const QLineF& line, const QRectF& box) {
     // Liang and Barsky, in short: does any part of the segment lie inside?
@@ -69,14 +73,21 @@ class Placer {
         bandWords();
         if (!out.dense) messageLabels();
         railWords();
+        foldMarks();
         return std::move(out);
     }
 
   private:
+    bool collapses() const { return p.axis->kind() == AxisKind::Folded; }
+    const QString& labelOf(const SceneMessage& m) const { return collapses() ? m.seriesText : m.text; }
+    bool onFold(const QRectF& box) const {
+        return std::ranges::any_of(foldBoxes, [&](const QRectF& fold) { return fold.intersects(box); });
+    }
+
     void messages() {
         for (std::size_t i = 0; i < s.messages.size(); ++i) {
             const SceneMessage& m = s.messages[i];
-            if (m.folded && p.axis->kind() == AxisKind::Folded) continue;
+            if (m.folded && collapses()) continue;
             const double x0 = p.x(m.send);
             const bool lost = m.lost;
             // A lost one leans as if it went on.
@@ -158,7 +169,7 @@ class Placer {
         for (const QPointF& at : topLefts) {
             const QRectF box(at, text.box.size());
             if (!inside(box) || !occupied.freeOfBoxes(box)) continue;
-            const int lines = occupied.linesThrough(box.adjusted(1, 2, -1, -2));
+            const int lines = occupied.linesThrough(box.adjusted(1, 2, -1, -2)) + (onFold(box) ? foldPenalty : 0);
             if (lines < best) {
                 best = lines;
                 chosen = box;
@@ -189,26 +200,35 @@ class Placer {
         std::stable_sort(longest.begin(), longest.end(), [](const Fold& a, const Fold& b) { return a.toNs - a.fromNs > b.toNs - b.fromNs; });
         for (const Fold& fold : longest) {
             if (fold.ahead) continue;
-            const double x = p.at(fold.middle), top = g.top - g.scrollY < 50 ? g.ruler + 2 : 30;
+            const double x = p.at(fold.mark), top = g.top - g.scrollY < 50 ? g.ruler + 2 : 30;
             if (!p.sees(x - 20, x + 20)) continue;
             const QSizeF size = sizeOf(fonts.strong, fold.text, 8);
             place({PlacedText::Style::FoldWord, {QPointF(), size}, fold.text, {}}, {{x - size.width() / 2, top}}, 99);
-            if (!fold.remark.isEmpty()) {
-                const QSizeF wide = sizeOf(fonts.axis, fold.remark, 6);
-                PlacedText remark{PlacedText::Style::Remark, {QPointF(), wide}, fold.remark, {}};
-                std::vector<QPointF> at;
-                for (int lane = 1; lane < g.lanes; ++lane)
-                    at.emplace_back(x - wide.width() / 2, g.laneY(lane) - 8 - (g.pitch - 30) / 2 - wide.height() / 2 + 6);
-                at.emplace_back(x - wide.width() / 2, top + 17);
-                place(remark, at, 2);
+            foldBoxes.emplace_back(x - foldMarkHalfWidth, top + 18, 2 * foldMarkHalfWidth, g.size.height() - top - 20);
+        }
+    }
+
+    void foldMarks() {
+        std::vector<QRectF> labels;
+        for (const PlacedText& text : out.texts) labels.push_back(text.box);
+        for (const SceneSpan& span : s.spans)
+            if (span.kind == SceneSpan::Kind::Heuristic) labels.push_back(spanBox(span, p, g));  // contains its own label
+        std::ranges::sort(labels, {}, &QRectF::top);
+        for (const QRectF& fold : foldBoxes) {
+            const double x = fold.center().x();
+            double y = fold.top();
+            for (const QRectF& label : labels) {
+                if (!label.intersects(fold)) continue;
+                if (label.top() - 2 > y) out.foldMarks.emplace_back(x, y, x, label.top() - 2);
+                y = std::max(y, label.bottom() + 2);
             }
-            for (const double side : {-7.0, 7.0}) occupied.addLine({x + side, top + 16, x + side, g.size.height()});
+            if (y < fold.bottom()) out.foldMarks.emplace_back(x, y, x, fold.bottom());
         }
     }
 
     void faults() {
         for (const SceneMark& mark : s.marks) {
-            if (mark.kind != SceneMark::Kind::Fault) continue;
+            if (mark.kind != SceneMark::Kind::Fault || (mark.folded && collapses())) continue;
             const double x = p.x(mark.event), y = laneYOf(mark.event);
             if (!p.sees(x - 4, x + 4)) continue;
             const QSizeF size = theme::faultTagSize(mark.text);
@@ -231,13 +251,13 @@ class Placer {
                    {x - 12 - plain.box.width(), y - 9},
                    {x - plain.box.width() / 2, y - 31},
                    {x - plain.box.width() / 2, y + 13}},
-                  2);
+                  2 + foldPenalty);
         }
     }
 
     void marks() {
         for (const SceneMark& mark : s.marks) {
-            if (mark.text.isEmpty() || mark.kind == SceneMark::Kind::Fault) continue;
+            if (mark.text.isEmpty() || mark.kind == SceneMark::Kind::Fault || (mark.folded && collapses())) continue;
             const double x = p.x(mark.event), y = laneYOf(mark.event);
             if (!p.sees(x - 150, x + 150)) continue;
             const bool verdict = mark.kind == SceneMark::Kind::Decide;
@@ -262,7 +282,7 @@ class Placer {
                     at = {{x - w / 2, up}, {x - 4, up}, {x - w + 4, up}, {x - w / 2, y + 12}, {x + 6, y + 12}, {x - w - 6, y + 12}};
                     break;
             }
-            place(text, at, verdict ? 9 : 0);  // what was decided is always said
+            place(text, at, verdict ? 9 + foldPenalty : 0);  // what was decided is always said
         }
         for (const SceneSpan& span : s.spans) {
             const QRectF box = spanBox(span, p, g);
@@ -274,7 +294,7 @@ class Placer {
             for (const double y : {box.top() - 3 - size.height(), box.bottom() + 3, box.top() - 19 - size.height()})
                 for (const double x : {box.right() + 8, right - size.width(), box.left()}) at.emplace_back(x, y);
             at.insert(at.begin(), QPointF(std::max(box.right(), box.left() + 44) + 6, box.center().y() - size.height() / 2));
-            place(text, at, 9);  // what is at stake is always said
+            place(text, at, 9 + foldPenalty);  // what is at stake is always said
         }
         for (const SceneSpan& span : s.spans)
             if (span.kind == SceneSpan::Kind::Down && !span.text.isEmpty())
@@ -305,9 +325,10 @@ class Placer {
             int best = 100;
             QRectF chosen;
             const double reach = (right - left - size.width()) / 2;
-            for (double away = 0; away <= reach + 0.01; away += std::max(7.0, reach / 24)) {
+            for (double away = 0; away <= reach + 0.01; away += std::max(3.0, reach / 48)) {
                 for (const double side : {-1.0, 1.0}) {
                     const QRectF at(QPointF(middle + side * away - size.width() / 2, y), size);
+                    if (onFold(at)) continue;
                     if (centreY == 0 && std::any_of(bars.begin(), bars.end(), [&](const QRectF& bar) { return bar.intersects(at); }))
                         continue;
                     if (std::any_of(out.texts.begin(), out.texts.end(),
@@ -357,16 +378,17 @@ class Placer {
         std::vector<const PlacedMessage*> labelled;
         for (const PlacedMessage& placed : out.messages) {
             const SceneMessage& m = s.messages[static_cast<std::size_t>(placed.index)];
-            if (m.text.isEmpty()) continue;
+            const QString& label = labelOf(m);
+            if (label.isEmpty()) continue;
             const QPointF end = m.lost ? theme::lostEnd(placed.from, placed.to, placed.gapEndY) : placed.to;
             // One label speaks for the fan of the same words around it.
             const bool said = std::any_of(labelled.begin(), labelled.end(), [&](const PlacedMessage* other) {
                 const SceneMessage& o = s.messages[static_cast<std::size_t>(other->index)];
-                return o.text == m.text && ((o.from == m.from && std::abs(other->from.x() - placed.from.x()) < 90) ||
+                return labelOf(o) == label && ((o.from == m.from && std::abs(other->from.x() - placed.from.x()) < 90) ||
                                             (o.to == m.to && !m.lost && !o.lost && std::abs(other->to.x() - placed.to.x()) < 90));
             });
             if (said) continue;
-            const QSizeF size = sizeOf(fonts.axis, m.text, 6);
+            const QSizeF size = sizeOf(fonts.axis, label, 6);
             std::vector<QPointF> at;
             if (m.lost) {
                 for (const double side : {16.0, -16 - size.width()}) at.emplace_back(end.x() + side, end.y() - size.height() / 2 - 4);
@@ -378,7 +400,7 @@ class Placer {
                 const double away = size.width() / 2 + 6 + std::min(14.0, std::abs(slope) * size.height() / 2);
                 for (const double side : {-away, away}) at.emplace_back(on.x() + side - size.width() / 2, on.y() - size.height() / 2);
             }
-            PlacedText text{PlacedText::Style::Message, {QPointF(), size}, m.text, {}};
+            PlacedText text{PlacedText::Style::Message, {QPointF(), size}, label, {}};
             if (place(text, at, 0)) {
                 labelled.push_back(&placed);
                 continue;
@@ -400,6 +422,7 @@ class Placer {
     Fonts fonts;
     Occupied occupied;
     std::vector<QRectF> bars;  // writes: no word of a band may stand on them
+    std::vector<QRectF> foldBoxes;
     Layout out;
 };
 

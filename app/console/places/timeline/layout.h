@@ -31,9 +31,11 @@ struct PlacedMessage {
 struct Layout {
     std::vector<PlacedMessage> messages;  // those in view
     std::vector<PlacedText> texts;
+    std::vector<QLineF> foldMarks;  // vertical centre lines of the fold marks, interrupted at every label
     bool dense = false;  // too many for halos and labels: lines only
 };
 
+inline constexpr double foldMarkHalfWidth = 9;
 inline constexpr std::size_t denseMessages = 260;  // more in view than this are drawn without halo and label
 
 Layout layOut(const Scene& scene, const Projection& projection, const Geometry& geometry, qint64 nowNs);

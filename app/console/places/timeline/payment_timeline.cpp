@@ -106,7 +106,7 @@ void PaymentTimeline::rebuild() {
         if (!events.empty()) *model = view::make_timeline(m_xid, std::move(events), options);
         dropOtherProgram(feed.view(), *model);
     }
-    auto scene = buildScene(*model, m_context.session);
+    auto scene = buildScene(*model, m_context.session, &m_context.feed->view());
     if (whole) keepRoom(*scene, *whole);
     m_scene = std::move(scene);
     m_later = later && model->events.empty();

@@ -19,7 +19,7 @@ struct Geometry {
     double pitch = theme::grid::lanePitchTimeline;
     double scrollY = 0;
     double left = 25, right = 14;  // from the heads to time 0; from the end to the edge
-    bool compact = false;          // embedded: amounts stand right in the heads
+    bool compact = false;          // embedded
 
     // Pitch follows the height between the embedded 54 and the full 84; below that the canvas scrolls.
     static Geometry fitting(QSizeF size, int lanes, bool compact);
@@ -36,7 +36,7 @@ struct Geometry {
     double plotWidth() const { return std::max(10.0, size.width() - head); }
     // Many folds must not take the room from what is drawn to scale.
     double foldPx(std::size_t folds = 1) const {
-        const double wide = compact ? 64 : 92;
+        constexpr double wide = 170;  // room for "blocked 1 min 4 s" beside the mark
         return std::clamp(fitWidth() * 0.4 / static_cast<double>(std::max<std::size_t>(1, folds)), 26.0, wide);
     }
     double fitWidth() const { return std::max(10.0, plotWidth() - left - right - 12); }

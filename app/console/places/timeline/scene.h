@@ -11,13 +11,19 @@
 
 namespace indoubt::console::timeline {
 
+struct LaneState {
+    theme::Glyph sign = theme::Glyph::None;
+    QString word;  // "down", "in doubt", "committed"; empty: unknown
+};
+
 struct SceneLane {
     QString id;                              // "T"
     QString name;                            // "Coordinator", "Hafenbank"
     QString role;                            // "presumed abort", "debit", "credit", "fee"
     QString amount;                          // "120.00"; empty at the coordinator
     theme::Glyph sign = theme::Glyph::None;  // vote, or the coordinator's verdict
-    QString word;                            // "YES", "COMMIT", "no answer"
+    QString word;                            // "YES", "COMMIT"
+    LaneState state;
     bool muted = false;                      // does not answer
     QString behind;                          // "B's clock is 120 ms behind"; empty when it agrees. Shown in Clock
 };
@@ -26,12 +32,13 @@ struct SceneMessage {
     int send = -1, arrive = -1;  // arrive -1: under way or lost
     int from = 0, to = 0;        // lanes
     theme::MessageKind kind = theme::MessageKind::Other;
-    QString text;  // "COMMIT ×2", "asks T"
+    QString text;  // "COMMIT #2", "asks T"
     bool repeat = false;
     bool lost = false;
     int held = -1, released = -1;  // a fault held it back at the recipient
     bool crossed = false;          // arrives before it was sent, by the clocks
-    bool folded = false;           // within a folded stretch: one more of what its remark tells
+    bool folded = false;           // a retry: the folded axis draws only the first message of its series
+    QString seriesText;            // replaces `text` on the folded axis: "asks T ×10"
 };
 
 struct SceneSpan {
@@ -48,6 +55,7 @@ struct SceneMark {
     Kind kind = Kind::Note;
     int event = 0;
     QString text;
+    bool folded = false;  // belongs to a retry that the folded axis does not draw
 };
 
 struct Scene {

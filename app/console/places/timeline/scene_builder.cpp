@@ -9,6 +9,8 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
+#include "places/timeline/folding.h"
+#include "places/timeline/lane_state.h"
 #include "view/fold/foreign.h"
 
 namespace indoubt::console::timeline {
@@ -32,8 +34,6 @@ theme::MessageKind strokeOf(events::MessageKind kind) {
     return strokes.value(kind, To::Other);  // its label says what it is
 }
 
-QString labelOf(const view::TimelineMessage& message) { return feed::localized(message.label, {{"%1 x%2", translatable("%1 ×%2")}}); }
-
 bool takesTime(EventKind kind) {
     return kind == EventKind::receive || kind == EventKind::durable || kind == EventKind::sync || kind == EventKind::timer ||
            kind == EventKind::restart || kind == EventKind::release || kind == EventKind::order || kind == EventKind::resume;
@@ -45,11 +45,12 @@ bool isDrawn(EventKind kind) {
     return drawn.contains(kind);
 }
 
-SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, bool down, bool databases) {
+SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, const view::NodeRow* node, bool databases) {
     SceneLane out;
     out.id = qs(lane.node.name());
     out.name = feed::localized(events::stored_name(lane.title));
-    out.muted = down;
+    out.state = laneState(model, lane, node, databases);
+    out.muted = out.state.sign == Glyph::Crash;
     if (lane.node == view::own_node) {
         out.role = Words::tr("decision log");
     } else if (lane.role == view::LaneRole::coordinator) {
@@ -60,18 +61,10 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         } else if (lane.outcome == events::Outcome::abort) {
             out.sign = Glyph::Aborted;
             out.word = Words::tr("ABORT");
-        } else if (down) {
-            out.word = Words::tr("no answer");
         }
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
         out.role = feed::localized(base::term(view::word(lane.role)));
-        if (down) out.word = Words::tr("no answer");
-    } else if (databases) {
-        // What was done against the decision stays done, whatever is written down later.
-        const bool commits = lane.heuristic == events::Heuristic::none ? lane.outcome == events::Outcome::commit : lane.heuristic == events::Heuristic::commit;
-        const bool over = lane.heuristic != events::Heuristic::none || lane.outcome != events::Outcome::none;
-        out.role = !over ? Words::tr("prepared") : commits ? Words::tr("committed") : Words::tr("rolled back");
-    } else {
+    } else if (!databases) {
         out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())
             out.amount = qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
@@ -97,53 +90,6 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         out.behind = lane.skew_ns < 0 ? Words::tr("clock %1 behind").arg(feed::ageText(-lane.skew_ns))
                                       : Words::tr("clock %1 ahead").arg(feed::ageText(lane.skew_ns));
     return out;
-}
-
-// Folded stretches. A branch that nobody answers asks again and again, further and further apart: the first time is drawn, the
-// rest goes into one fold that says how often, for a row of folds would leave no room for anything else.
-void addStretches(const view::TimelineModel& model, Scene& scene) {
-    std::vector<int> again(model.events.size(), -1);  // event -> message that only repeats in vain
-    for (std::size_t i = 0; i < model.messages.size(); ++i) {
-        const view::TimelineMessage& m = model.messages[i];
-        // Asked again, with no answer or one that settles nothing; or told again to one that does not hear.
-        const bool question = m.kind == events::MessageKind::inquiry || m.kind == events::MessageKind::peer_inquiry || m.kind == events::MessageKind::state_request;
-        const bool nothing = m.kind == events::MessageKind::undecided;
-        const bool vain = question || nothing ? m.number >= 2 : m.fate == view::MessageFate::lost && m.repeat && m.number >= 3;
-        if (!vain) continue;
-        for (const int event : {m.sent, m.received, m.dropped})
-            if (event >= 0) again[static_cast<std::size_t>(event)] = static_cast<int>(i);
-    }
-    const auto inVain = [&](std::size_t i) {
-        const EventKind kind = model.events[i].kind;
-        return again[i] >= 0 || kind == EventKind::timer || kind == EventKind::ask;
-    };
-    for (const view::TimelineBreak& gap : model.breaks) {
-        bool joins = !scene.stretches.empty();
-        QString last;
-        if (joins)
-            for (auto i = static_cast<std::size_t>(std::lower_bound(scene.events.begin(), scene.events.end(), scene.stretches.back().toNs,
-                                                                    [](const AxisEvent&e, std::int64_t ns) { return e.hlcNs < ns; }) -
-                                                   scene.events.begin());
-                 i < scene.events.size() && scene.events[i].hlcNs <= gap.from_hlc && joins; ++i) {
-                joins = inVain(i);
-                if (again[i] >= 0 && model.messages[static_cast<std::size_t>(again[i])].kind != events::MessageKind::undecided)
-                    last = labelOf(model.messages[static_cast<std::size_t>(again[i])]);
-            }
-        if (!joins || last.isEmpty()) {
-            scene.stretches.push_back({gap.from_hlc, gap.to_hlc, feed::ageText(gap.to_hlc - gap.from_hlc), {}});
-            continue;
-        }
-        Stretch& whole = scene.stretches.back();
-        whole.toNs = gap.to_hlc;
-        whole.text = feed::ageText(whole.toNs - whole.fromNs);
-        whole.remark = last;
-    }
-    for (SceneMessage& m : scene.messages) {
-        const std::int64_t at = scene.events[static_cast<std::size_t>(m.send)].hlcNs;
-        if (again[static_cast<std::size_t>(m.send)] >= 0)
-            m.folded = std::any_of(scene.stretches.begin(), scene.stretches.end(),
-                                   [&](const Stretch& stretch) { return at > stretch.fromNs && at < stretch.toNs; });
-    }
 }
 
 void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
@@ -285,7 +231,7 @@ QString protocolWords(const events::ProtocolChoice& protocol, bool whole) {
     return name;
 }
 
-std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::Session* session) {
+std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::Session* session, const view::View* cluster) {
     static quint64 versions = 0;
     auto scene = std::make_shared<Scene>();
     if (model.events.empty() || model.lanes.empty()) return scene;
@@ -295,10 +241,8 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
     scene->open = model.end_hlc > model.events.back().hlc;
     if (scene->open) scene->tail = feed::timeText(model.end_hlc, zone, feed::Precision::Seconds);
 
-    std::vector<bool> down(model.lanes.size());
-    for (const view::TimelineBand& band : model.bands)
-        if (band.kind == view::BandKind::down && band.end < 0) down[static_cast<std::size_t>(band.lane)] = true;
-    for (std::size_t i = 0; i < model.lanes.size(); ++i) scene->lanes.push_back(laneOf(model.lanes[i], model, down[i], session && session->databases()));
+    for (const view::TimelineLane& lane : model.lanes)
+        scene->lanes.push_back(laneOf(lane, model, cluster ? cluster->node(lane.node) : nullptr, session && session->databases()));
 
     std::map<events::EventRef, int> index;
     for (std::size_t i = 0; i < model.events.size(); ++i) index.emplace(model.events[i].ref(), static_cast<int>(i));
@@ -319,14 +263,19 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         const QString disk = log::onDiskText(e), detail = log::detailText(e, session);
         scene->details.push_back(disk.isEmpty() || detail.isEmpty() ? disk + detail : feed::listed({detail, disk}));
     }
-    for (const view::TimelineMessage& m : model.messages) {
+    const Retries retries = findRetries(model);
+    for (std::size_t i = 0; i < model.messages.size(); ++i) {
+        const view::TimelineMessage& m = model.messages[i];
         if (m.sent < 0 || m.from < 0 || m.to < 0) continue;
         SceneMessage out;
         out.send = m.sent;
         out.from = m.from;
         out.to = m.to;
         out.kind = strokeOf(m.kind);
-        out.text = labelOf(m);
+        out.text = feed::localized(m.label);
+        out.folded = retries.count[i] == 0;
+        out.seriesText = feed::localized(m.name);
+        if (retries.count[i] > 1) out.seriesText += QStringLiteral(" ×%1").arg(retries.count[i]);
         out.repeat = m.repeat;
         out.lost = m.fate == view::MessageFate::lost && m.held < 0;  // what was held back got as far as its recipient
         out.arrive = out.lost ? m.dropped : m.received;
@@ -337,15 +286,16 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         scene->messages.push_back(out);
         for (const int arrives : m.again) {  // a copy, which may decide more than the first
             out.arrive = arrives;
-            out.text = Words::tr("%1 (repeat)").arg(feed::localized(m.label));
+            out.text = out.seriesText = Words::tr("%1 (repeat)").arg(feed::localized(m.name));
             out.repeat = true;
             out.lost = false;
             scene->messages.push_back(out);
         }
     }
-    addStretches(model, *scene);
+    scene->stretches = longWaits(model, retries);
     addSpans(model, *scene, session && session->databases());
     addMarks(model, *scene);
+    for (SceneMark& mark : scene->marks) mark.folded = retries.hidden[static_cast<std::size_t>(mark.event)];
     return scene;
 }
 
@@ -362,9 +312,6 @@ void keepRoom(Scene& scene, const Scene& whole) {
         if (scene.events[i].hlcNs != whole.events[i].hlcNs || scene.events[i].lane != whole.events[i].lane) return;
     scene.room = whole.events;
     scene.stretches = whole.stretches;
-    std::map<int, bool> folded;
-    for (const SceneMessage& m : whole.messages) folded[m.send] = m.folded;
-    for (SceneMessage& m : scene.messages) m.folded = folded[m.send];
 }
 
 }  // namespace indoubt::console::timeline

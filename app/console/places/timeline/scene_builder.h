@@ -5,12 +5,13 @@
 
 #include "feed/session/session.h"
 #include "places/timeline/scene.h"
+#include "view/fold/view.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::console::timeline {
 
-// `session` gives the zone; null: UTC.
-std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::Session* session);
+// `session` gives the zone; null: UTC. `cluster` tells which nodes were already down or suspended when the payment started; it may be null.
+std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::Session* session, const view::View* cluster = nullptr);
 
 // The same payment at an earlier moment: it takes over the axis of the whole, if its events are the first of it.
 void keepRoom(Scene& scene, const Scene& whole);

@@ -136,12 +136,6 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
 
     connect(m_panel->payment(), &PaymentTimeline::changed, this, &TimelinePane::refreshHead);
     connect(m_panel, &TimelinePanel::eventShown, this, &TimelinePane::showEvent);
-    connect(m_panel, &TimelinePanel::tableRequested, this, [this] {
-        // It stands below already: go there, and be seen to.
-        m_table->setProperty("indoubtRing", true);
-        if (!m_table->currentIndex().isValid() && m_table->model()->rowCount() > 0) m_table->selectRow(0);
-        m_table->setFocus(Qt::TabFocusReason);
-    });
     connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
         if (!m_pinned) showPayment(selection().xid());
     });
@@ -212,19 +206,20 @@ QWidget* TimelinePane::buildBelow() {
     m_inspector->facts()->choosePath(QStringLiteral("causes[0]"));  // what one asks first, and its bytes
     auto* detail = new widgets::Pane(tr("Details"), m_inspector->facts(), this);
     m_detailHead = detail->head();
-    auto* right = new QSplitter(Qt::Vertical, this);
-    right->setObjectName(QStringLiteral("timelineRight"));
-    right->setChildrenCollapsible(false);
-    right->addWidget(detail);
-    right->addWidget(m_inspector->bytes());
-    right->setSizes({238, 130});
+    m_details = new QSplitter(Qt::Vertical, this);
+    m_details->setObjectName(QStringLiteral("timelineRight"));
+    m_details->setChildrenCollapsible(false);
+    m_details->addWidget(detail);
+    m_details->addWidget(m_inspector->bytes());
+    m_details->setSizes({238, 130});
 
     m_table->installEventFilter(this);
     m_columns->addWidget(events);
-    m_columns->addWidget(right);
+    m_columns->addWidget(m_details);
     m_columns->setStretchFactor(0, 1);
     m_columns->setStretchFactor(1, 0);
     m_columns->setSizes({812, 556});
+    m_details->hide();
     return m_columns;
 }
 
@@ -304,6 +299,7 @@ void TimelinePane::showCustomer() {
 
 void TimelinePane::refreshHead() {
     const view::TransactionPtr tx = m_panel->payment()->transaction();
+    m_columns->setHidden(m_panel->xid().empty());
     m_followUps->setPayment(tx);
     showCustomer();
     const view::TimelineModel& model = *m_panel->payment()->model();
@@ -321,7 +317,8 @@ void TimelinePane::showEvent(int index) {
     const view::TimelineModel& model = *m_panel->payment()->model();
     const int count = static_cast<int>(model.events.size());
     m_tableHead->setRight(index >= 0 ? tr("%1 of %2").arg(index + 1).arg(count) : count ? QString::number(count) : QString());
-    if (index < 0 || index >= count) {
+    m_details->setHidden(index < 0 || index >= count);
+    if (m_details->isHidden()) {
         m_inspector->clear();
         m_detailHead->setRight({});
         m_table->clearSelection();

@@ -56,7 +56,7 @@ class TimelinePane : public feed::Place {
     widgets::DataTable* m_table = nullptr;
     widgets::PaneHead *m_tableHead = nullptr, *m_detailHead = nullptr;
     log::EventInspector* m_inspector = nullptr;
-    QSplitter *m_rows, *m_columns = nullptr;
+    QSplitter *m_rows, *m_columns = nullptr, *m_details = nullptr;
     QPushButton *m_pin, *m_customer;
     bool m_pinned = false;
 };

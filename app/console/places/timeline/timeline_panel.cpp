@@ -20,6 +20,7 @@
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
 #include "places/timeline/events_model.h"
+#include "places/timeline/legend.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/export_dialog.h"
@@ -145,7 +146,9 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         });
         menu.exec(save->mapToGlobal(QPoint(0, save->height())));
     });
-    m_table = button(tr("Table"), tr("Show as a table"));
+    m_legend = button(tr("Legend"), tr("Timeline legend"));
+    m_legend->setObjectName(QStringLiteral("timelineLegend"));
+    connect(m_legend, &QPushButton::clicked, this, [this] { showLegend(m_legend); });
     if (style == PanelStyle::Embedded) {
         m_head->layout()->setContentsMargins(0, 0, 12, 1);  // quiet buttons show no edge: their words end at the pad
         m_head->layout()->setSpacing(6);
@@ -159,15 +162,15 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         m_stack->addWidget(m_canvas);
         m_stack->addWidget(m_twin);
         layout->addWidget(m_stack, 1);
-        m_table->setCheckable(true);
-        connect(m_table, &QPushButton::toggled, this, [this](bool table) {
+        auto* asTable = button(tr("Table"), tr("Show as a table"));
+        asTable->setCheckable(true);
+        connect(asTable, &QPushButton::toggled, this, [this](bool table) {
             m_stack->setCurrentIndex(table ? 1 : 0);
             m_stack->currentWidget()->setFocus();
         });
         connect(m_twin, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) { choose(index.row()); });
     } else {
         layout->addWidget(m_canvas, 1);
-        connect(m_table, &QPushButton::clicked, this, &TimelinePanel::tableRequested);
     }
     connect(m_canvas, &TimelineCanvas::eventChosen, this, &TimelinePanel::choose);
     connect(m_canvas, &TimelineCanvas::copyRequested, this, &TimelinePanel::copyPicture);
@@ -212,18 +215,6 @@ QString TimelinePanel::countsText() const {
     if (before && model.untraced) return tr("%1, from node logs (no messages, crashes or faults)").arg(text);
     if (before) return tr("%1; only log records before the last cluster start").arg(text);
     text += model.untraced == 0 ? tr(", all traced") : feed::counted(static_cast<std::uint64_t>(model.untraced), tr(", 1 message not traced"), tr(", %1 messages not traced"));
-    if (const auto& stretches = m_payment->scene()->stretches; m_canvas->axisKind() == AxisKind::Folded && !stretches.empty()) {
-        QStringList lengths;
-        for (const Stretch& gap : stretches) lengths << gap.text;
-        if (lengths.size() == 1)
-            text += tr("      one stretch folded: %1").arg(lengths[0]);
-        else if (lengths.size() <= 3)
-            text += tr("      %1 stretches folded: %2")
-                        .arg(lengths.size() == 2 ? tr("two") : tr("three"),
-                             lengths.mid(0, lengths.size() - 1).join(QStringLiteral(", ")) + tr(" and ") + lengths.last());
-        else
-            text += tr("      %1 stretches folded").arg(lengths.size());
-    }
     if (m_canvas->axisKind() == AxisKind::Clock && !model.skew_note.empty()) text += QStringLiteral("      ") + feed::localized(model.skew_note);
     return text;
 }
@@ -326,6 +317,7 @@ void TimelinePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool room = width() >= 1080;
     for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
+    m_legend->setVisible(m_style == PanelStyle::Large || width() >= 700);
     m_counts->setVisible(width() >= (m_hints.isEmpty() ? 640 : 740));  // the Desk in a small window: the title goes before the count
 }
 

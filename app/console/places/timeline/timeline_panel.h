@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment's diagram with its toolbar: axis, counts, zoom, export, table. In the Timeline it is large and its table stands
+// A payment's diagram with its toolbar: axis, counts, zoom, export, legend. In the Timeline it is large and its table stands
 // below; embedded (Desk, first run) it is compact and Table swaps the diagram for the list of events.
 //
 //     auto* panel = new timeline::TimelinePanel(context, timeline::PanelStyle::Embedded, this);
@@ -40,7 +40,6 @@ class TimelinePanel : public QWidget {
     void copyPicture();
 
   signals:
-    void tableRequested();       // Large: the table is the owner's
     void eventShown(int index);  // chosen here or elsewhere; -1: none
 
   protected:
@@ -64,7 +63,7 @@ class TimelinePanel : public QWidget {
     widgets::PaneHead* m_head;
     widgets::SegmentedControl* m_axis;
     widgets::ElidedLabel* m_counts;
-    QPushButton* m_table;
+    QPushButton* m_legend;
     QList<QWidget*> m_hints;
     widgets::DataTable* m_twin = nullptr;
     QStackedWidget* m_stack = nullptr;

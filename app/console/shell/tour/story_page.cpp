@@ -103,10 +103,6 @@ StoryPage::StoryPage(const feed::Context& context, QWidget* parent) : Place(cont
         const auto& events = m_panel->payment()->model()->events;
         if (index.isValid() && static_cast<std::size_t>(index.row()) < events.size()) selection().selectEvent(events[static_cast<std::size_t>(index.row())].ref(), m_xid);
     });
-    connect(m_panel, &timeline::TimelinePanel::tableRequested, this, [this] {
-        m_eventsTable->setProperty("indoubtRing", true);
-        m_eventsTable->setFocus(Qt::TabFocusReason);
-    });
     connect(m_panel, &timeline::TimelinePanel::eventShown, this, [this](int row) {
         if (row >= 0 && m_eventsTable->currentIndex().row() != row) m_eventsTable->setCurrentIndex(m_eventsTable->model()->index(row, 0));
     });

@@ -10,6 +10,7 @@
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
+#include "places/timeline/folding.h"
 #include "places/timeline/payment_head.h"
 #include "places/timeline/scene_builder.h"
 #include "places/timeline/timeline_pane.h"
@@ -99,12 +100,15 @@ void TimelineSceneTest::texts_neither_overlap_nor_leave_the_plot() {
                 texts += static_cast<int>(layout.texts.size());
                 for (std::size_t i = 0; i < layout.texts.size(); ++i) {
                     QVERIFY2(g.plot().contains(layout.texts[i].box), qPrintable(layout.texts[i].text));
+                    for (const QLineF& mark : layout.foldMarks)
+                        QVERIFY2(!QRectF(mark.p1(), mark.p2()).adjusted(-8, 0, 8, 0).intersects(layout.texts[i].box), qPrintable(layout.texts[i].text));
                     for (std::size_t j = i + 1; j < layout.texts.size(); ++j)
                         QVERIFY2(!layout.texts[i].box.intersects(layout.texts[j].box),
                                  qPrintable(layout.texts[i].text + QStringLiteral(" over ") + layout.texts[j].text));
                 }
             }
     QVERIFY(texts > 60);
+    QVERIFY(scene.stretches.size() <= maxFolds);
 }
 
 void TimelineSceneTest::a_committed_payment_shows_its_votes_bars_and_bands() {
@@ -143,7 +147,7 @@ void TimelineSceneTest::a_lost_message_ends_in_the_first_gap() {
     const QPointF end = theme::lostEnd({100, g.laneY(lost->from)}, {160, g.laneY(lost->to)}, g.laneY(lost->from + 1));
     QVERIFY(end.y() > g.laneY(0) && end.y() < g.laneY(0) + g.pitch / 2);
     QVERIFY(std::any_of(scene.messages.begin(), scene.messages.end(),
-                        [](const SceneMessage& m) { return m.repeat && m.text.contains(QStringLiteral("×2")); }));
+                        [](const SceneMessage& m) { return m.repeat && m.text.contains(QStringLiteral("#2")); }));
     QVERIFY(std::any_of(scene.spans.begin(), scene.spans.end(),
                         [](const SceneSpan& span) { return span.kind == SceneSpan::Kind::Down && span.lane == 0 && span.to >= 0; }));
     QVERIFY(!scene.stretches.empty());
@@ -246,7 +250,7 @@ void TimelineSceneTest::what_is_open_lasts_until_the_moment_shown() {
     const auto fold = std::find_if(axis.folds().begin(), axis.folds().end(), [&](const Fold& one) { return one.fromNs < other.hlc && other.hlc < one.toNs; });
     QVERIFY(fold != axis.folds().end());
     QVERIFY(axis.of(-1).x(1) < whole.at(fold->toNs).x(1));
-    QVERIFY(!fold->ahead && fold->remark.isEmpty());
+    QVERIFY(!fold->ahead);
     QCOMPARE(fold->text, feed::ageText(other.hlc - fold->fromNs));
 }
 
@@ -344,7 +348,7 @@ void TimelineSceneTest::the_longest_wait_is_named_first() {
     payment.setPayment(s.selection->xid());
     const Scene& scene = *payment.scene();
     int crowded = 0;
-    for (int width = 500; width < 1400; width += 50) {
+    for (int width = 320; width < 1400; width += 30) {
         const Geometry g = Geometry::fitting(QSize(width, 300), static_cast<int>(scene.lanes.size()), width < 800);
         const Axis axis(AxisKind::Folded, scene.events, scene.stretches, payment.model()->end_hlc, g.foldPx(scene.stretches.size()));
         const auto& folds = axis.folds();
