@@ -69,7 +69,7 @@ class AccountNumberTest : public QObject {
                 QVERIFY2(!is_iban(swapped), swapped.c_str());
             }
         }
-        QCOMPARE(number_fault(iban.substr(0, 21)), std::string("it has 21 characters, and an IBAN of DE has 22"));
+        QCOMPARE(number_fault(iban.substr(0, 21)), std::string("it has 21 characters, but an IBAN of DE has 22"));
         QVERIFY(!number_fault("NO938601111794").empty());
     }
 

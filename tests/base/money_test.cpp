@@ -34,7 +34,7 @@ class MoneyTest : public QObject {
     void a_withdrawn_currency_is_known_and_names_what_took_its_place() {
         for (const auto& [code, successor] : {std::pair("BGN", "EUR"), {"HRK", "EUR"}, {"ANG", "XCG"}, {"ZWL", "ZWG"}, {"SLL", "SLE"}}) {
             const auto today = Currency::parse(code);
-            QVERIFY2(!today.ok() && today.error().message == std::string(code) + " is no currency any more; " + successor + " took its place", code);
+            QVERIFY2(!today.ok() && today.error().message == "the currency " + std::string(code) + " is obsolete and was replaced by " + successor, code);
             QVERIFY(Currency::parse(successor).ok());
             QCOMPARE(Currency::parse_any(code)->code(), std::string(code));
         }

@@ -23,16 +23,16 @@ class WrittenAmountTest : public QObject {
     }
 
     void what_can_be_two_amounts_is_refused_with_both() {
-        QCOMPARE(read("1.250", "EUR"), QString("1.250 can be read in two ways: write 1250 or 1.25"));
-        QCOMPARE(read("1,250", "EUR"), QString("1,250 can be read in two ways: write 1250 or 1.25"));
-        QCOMPARE(read("1,250", "KWD"), QString("1,250 can be read in two ways: write 1250 or 1.250"));
+        QCOMPARE(read("1.250", "EUR"), QString("1.250 is ambiguous: write 1250 or 1.25"));
+        QCOMPARE(read("1,250", "EUR"), QString("1,250 is ambiguous: write 1250 or 1.25"));
+        QCOMPARE(read("1,250", "KWD"), QString("1,250 is ambiguous: write 1250 or 1.250"));
         QCOMPARE(read("1.005", "EUR"),
                  QString("the amount \"1.005\" has more decimals than EUR allows (2); if thousands are meant, write 1005"));
         // A yen has no decimals, and a dinar is shown with three.
         QCOMPARE(read("1,250", "JPY"), QString("1250 JPY"));
         QCOMPARE(read("1.250", "JPY"), QString("1250 JPY"));
         QCOMPARE(read("120,000", "JPY"), QString("120000 JPY"));
-        QCOMPARE(read("120.000", "JPY"), QString("120.000 can be read in two ways: write 120000 or 120"));
+        QCOMPARE(read("120.000", "JPY"), QString("120.000 is ambiguous: write 120000 or 120"));
         QCOMPARE(read("812.450", "KWD"), QString("812.450 KWD"));
     }
 

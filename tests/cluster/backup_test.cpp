@@ -138,7 +138,7 @@ class BackupTest : public QObject {
             QVERIFY(copy.start(options).ok());
             QVERIFY2(said.trouble.find("restored copy of \"Local sandbox\"") != std::string::npos, said.trouble.c_str());
             if (round == 0)  // once, not once a node
-                QVERIFY2(QString::fromStdString(said.all).count("New payments may take longer") == 1, said.all.c_str());
+                QVERIFY2(QString::fromStdString(said.all).count("New payments may be slower") == 1, said.all.c_str());
             QCOMPARE(paid_in(copy, "BEFORE"), before);  // it was paid, in both
             for (LiveCluster* one : {&live, &copy}) xids.insert(QString::fromStdString(paid_in(*one, "ROUND-" + std::to_string(round))));
             live.stop();
@@ -202,15 +202,15 @@ class BackupTest : public QObject {
         said.listen(options);
         const auto started = copy.start(options);
         QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
-        QVERIFY2(said.trouble.find("are a copy that was made while their cluster ran") != std::string::npos &&
-                     said.trouble.find("of different moments") != std::string::npos,
+        QVERIFY2(said.trouble.find("were copied while their cluster was running") != std::string::npos &&
+                     said.trouble.find("They are inconsistent") != std::string::npos,
                  said.all.c_str());
         QVERIFY2(said.trouble.find("node T has lost records") != std::string::npos, said.all.c_str());
         copy.stop();
         StartLines again;
         again.listen(options);
         QVERIFY(copy.start(options).ok());
-        QVERIFY2(again.all.find("are a copy") == std::string::npos, again.all.c_str());
+        QVERIFY2(again.all.find("were copied while") == std::string::npos, again.all.c_str());
     }
 
     void a_copy_whose_files_beside_the_logs_know_more_is_refused_and_every_node_named() {
@@ -228,7 +228,7 @@ class BackupTest : public QObject {
         QVERIFY(!started.ok());
         const std::string& why = started.error().message;
         for (const char* node : {"T", "A", "B", "C"})
-            QVERIFY2(why.find(std::string("/") + node + ".db are a copy that was made while the node wrote them") != std::string::npos,
+            QVERIFY2(why.find(std::string("/") + node + ".db were copied while the node was writing them") != std::string::npos,
                      why.c_str());
     }
 
@@ -244,7 +244,9 @@ class BackupTest : public QObject {
         said.listen(options);
         const auto started = copy.start(options);
         QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
-        QVERIFY2(said.all.find("copy") == std::string::npos && said.all.find("lost") == std::string::npos, said.all.c_str());
+        QVERIFY2(said.all.find("copy") == std::string::npos && said.all.find("copied") == std::string::npos &&
+                     said.all.find("lost") == std::string::npos,
+                 said.all.c_str());
     }
 };
 

@@ -153,7 +153,7 @@ class DiskTest : public QObject {
         if (root) QCOMPARE(::seteuid(0), 0);
         QVERIFY(!locked_out.ok());
         QCOMPARE(locked_out.error().code, ErrorCode::permission_denied);
-        QVERIFY2(locked_out.error().message.find("cannot write in " + live.path()) != std::string::npos, locked_out.error().message.c_str());
+        QVERIFY2(locked_out.error().message.find("cannot write to " + live.path()) != std::string::npos, locked_out.error().message.c_str());
         std::filesystem::remove_all(live.path());
 
         QVERIFY(live.start().ok());

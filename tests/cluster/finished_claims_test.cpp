@@ -75,7 +75,7 @@ class ClaimCluster {
     int m_actions = 0;
 };
 
-const std::string done = "done", ana_has_it = "Ana has claimed it, and releases it; to take it over, claim it";
+const std::string done = "done", ana_has_it = "only Ana, who claimed it, can release it; to take it over, claim it";
 constexpr int patience_ms = 30'000;
 
 }  // namespace

@@ -140,7 +140,7 @@ class ForeignBranchesTest : public QObject {
         const auto first = order(xid, Action::force_commit);
         QVERIFY2(!first && first.error().message.find("did nothing") != std::string::npos, first ? "done" : first.error().message.c_str());
         const auto again = order(xid, Action::deliver);
-        QVERIFY(!again && again.error().message.find("next restart") != std::string::npos);
+        QVERIFY(!again && again.error().message.find("after the server restarts") != std::string::npos);
         QVERIFY(m_live->show(xid)->open());
         m_orders->change([](FakeDatabase& it) { it.settles = {Settled::End::done, {}, "done"}; });
         m_orders->prepare("t1", "o");  // the server was restarted
@@ -158,7 +158,7 @@ class ForeignBranchesTest : public QObject {
             it.ended = {Settled::End::before, Resolution::rollback, "rolled back"};
         });
         const auto refused = order(xid, Action::force_commit);
-        QVERIFY(!refused && refused.error().message.find("Nothing was sent") != std::string::npos);
+        QVERIFY(!refused && refused.error().message.find("No command was sent") != std::string::npos);
         QVERIFY(looks_twice(*m_orders));
         QVERIFY(m_live->show(xid)->open());
         QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
@@ -192,7 +192,7 @@ class ForeignBranchesTest : public QObject {
             it.ended = {Settled::End::before, {}, "it is no longer prepared"};
         });
         const auto first = order(xid, Action::force_rollback);
-        QVERIFY(!first && first.error().message.find("Look at its data") != std::string::npos);
+        QVERIFY(!first && first.error().message.find("Check the data on that server") != std::string::npos);
         QVERIFY(m_live->show(xid)->open());
         const auto second = order(xid, Action::force_rollback);
         QVERIFY2(second, second ? "" : second.error().message.c_str());
@@ -233,7 +233,7 @@ class ForeignBranchesTest : public QObject {
         const base::Xid xid = found("t1");
         m_stock->change([](FakeDatabase& it) { it.answers = false; });
         const auto refused = order(xid, Action::force_rollback);
-        QVERIFY(!refused && refused.error().message.find("stock does not answer") != std::string::npos);
+        QVERIFY(!refused && refused.error().message.find("stock is not responding") != std::string::npos);
         QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
         m_stock->change([](FakeDatabase& it) { it.answers = it.replica = true; });
         QVERIFY(order(xid, Action::force_rollback));
@@ -255,7 +255,7 @@ class ForeignBranchesTest : public QObject {
         m_orders->change([](FakeDatabase& it) { it.settles = {Settled::End::done, {}, "done"}; });
         QVERIFY(order(xid, Action::force_commit));  // done at one of them: that is for good
         const auto back = order(xid, Action::force_rollback);
-        QVERIFY(!back && back.error().message.find("decided otherwise") != std::string::npos);
+        QVERIFY(!back && back.error().message.find("the opposite decision is already logged") != std::string::npos);
         m_stock->change([](FakeDatabase& it) { it.settles = {Settled::End::done, {}, "done"}; });
         QVERIFY(order(xid, Action::deliver));
         QVERIFY(ends(xid, PaymentState::committed));
@@ -294,7 +294,7 @@ class ForeignBranchesTest : public QObject {
         const auto deliver = order(xid, Action::deliver);
         qunsetenv("INDOUBT_DATABASES");
         QVERIFY(!deliver);
-        QVERIFY2(deliver.error().message.find("its manager has decided to commit it") != std::string::npos,
+        QVERIFY2(deliver.error().message.find("its transaction manager decided to commit it") != std::string::npos,
                  deliver.error().message.c_str());
         QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), reported);
         QCOMPARE(m_live->show(xid)->decision, events::Outcome::abort);
@@ -313,7 +313,7 @@ class ForeignBranchesTest : public QObject {
         const base::Xid xid = found("t1");
         m_orders->change([](FakeDatabase& it) { it.settles = it.ended = {Settled::End::before, {}, "it is no longer prepared"}; });
         const auto first = order(xid, Action::force_rollback);
-        QVERIFY(!first && first.error().message.find("Look at its data") != std::string::npos);
+        QVERIFY(!first && first.error().message.find("Check the data on that server") != std::string::npos);
         const auto second = order(xid, Action::force_commit);
         QVERIFY2(second, second ? "" : second.error().message.c_str());
         QVERIFY(ends(xid, PaymentState::committed));

@@ -42,7 +42,7 @@ class HandedOverTest : public QObject {
         QCOMPARE(nothing.error().code, base::ErrorCode::failed_precondition);
         QVERIFY(order(Action::claim, "ana").ok());
         const auto not_hers = order(events::OrderKind::release_claim, "ben");
-        QVERIFY2(not_hers.error().message.starts_with("ana has claimed it"), not_hers.error().message.c_str());
+        QVERIFY2(not_hers.error().message.starts_with("only ana, who claimed it"), not_hers.error().message.c_str());
         QCOMPARE(owner(), std::string("ana"));
         const auto release = hand_over_order(xid, events::OrderKind::release_claim, "ana", "my shift ends");
         QVERIFY(live.client().order(release).ok());
@@ -62,7 +62,7 @@ class HandedOverTest : public QObject {
         QVERIFY(live.client().order(take_over).ok());
         QCOMPARE(owner(), std::string("ana"));
         const auto too_late = order(events::OrderKind::release_claim, "ben");
-        QVERIFY2(too_late.error().message.starts_with("ana has claimed it"), too_late.error().message.c_str());
+        QVERIFY2(too_late.error().message.starts_with("only ana, who claimed it"), too_late.error().message.c_str());
 
         client::OrderQuestion all;
         const auto audit = live.client().orders(all);

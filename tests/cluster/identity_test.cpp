@@ -142,7 +142,7 @@ class IdentityTest : public QObject {
         QCOMPARE(here.cluster().shape().identity, identity);
         QCOMPARE(tests::node_status(here, "B").state, std::string("down"));
         const std::string why = tests::node_status(here, "B").problem;
-        QVERIFY2(why.find("another cluster") != std::string::npos, why.c_str());
+        QVERIFY2(why.find("a different cluster") != std::string::npos, why.c_str());
         QVERIFY(!here.client().node(NodeId::of("B"), client::NodeAction::restart, "Ana").ok());
     }
 
@@ -156,7 +156,7 @@ class IdentityTest : public QObject {
         QVERIFY(live.start().ok());
         const auto b = tests::node_status(live, "B");
         QCOMPARE(b.state, std::string("down"));
-        QVERIFY2(b.problem.find("B.db holds the log of node A") != std::string::npos, b.problem.c_str());
+        QVERIFY2(b.problem.find("B.db contains the log of node A") != std::string::npos, b.problem.c_str());
     }
 
     // The last participant's file says how many there are; gone, it must not make the cluster smaller, and its money vanish.

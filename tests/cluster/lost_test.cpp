@@ -367,7 +367,7 @@ class LostTest : public QObject {
         QVERIFY(live.start().ok());
         for (const char* node : {"A", "B"}) {
             QCOMPARE(tests::node_status(live, node).state, std::string("down"));
-            QVERIFY2(tests::node_status(live, node).problem.find("holds the log of node") != std::string::npos,
+            QVERIFY2(tests::node_status(live, node).problem.find("contains the log of node") != std::string::npos,
                      tests::node_status(live, node).problem.c_str());
         }
         live.stop();

@@ -91,7 +91,7 @@ class NodesTest : public QObject {
         QVERIFY2(first.ok(), first.ok() ? "" : first.error().message.c_str());
         const auto second = live.client().restart(T, seen, "Ben");
         QCOMPARE(second.error().code, ErrorCode::failed_precondition);
-        QCOMPARE(second.error().message, std::string("node T has been restarted already by Ana"));
+        QCOMPARE(second.error().message, std::string("node T has already been restarted by Ana"));
         const auto info = live.client().info();
         QVERIFY(info.ok());
         for (const auto& node : info->nodes)

@@ -110,7 +110,7 @@ class RaftLiveTest : public QObject {
             std::uint64_t payments = 0;
             if (const auto span = live.client().history_span())
                 for (const auto& mark : span->marks)
-                    if (view::turned_away(mark) != 0 && mark.note()->text == "the managers had no leader") payments += view::turned_away(mark);
+                    if (view::turned_away(mark) != 0 && mark.note()->text == "the replicas had no leader") payments += view::turned_away(mark);
             return payments;
         };
         QTRY_COMPARE_WITH_TIMEOUT(counted(), std::uint64_t{3}, 20'000);

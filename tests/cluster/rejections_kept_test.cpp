@@ -76,15 +76,15 @@ class RejectionsKeptTest : public QObject {
                 if (one.rule.name == name) return one.says.english();
             return std::string();
         };
-        QTRY_COMPARE_WITH_TIMEOUT(says("hers"), std::string("100 % of 30 payments were refused within 5 min, 30 of them before they began"),
-                                  20'000);
-        for (const char* other : {"small", "voted"}) QCOMPARE(says(other), std::string("no payment ended within 5 min"));
+        QTRY_COMPARE_WITH_TIMEOUT(
+            says("hers"), std::string("100 % of 30 payments were aborted or rejected within 5 min (30 rejected on submission)"), 20'000);
+        for (const char* other : {"small", "voted"}) QCOMPARE(says(other), std::string("no payments finished within 5 min"));
         // Of the past their number is known, and not who they were.
         const auto left_out = [&] {
             const auto past = live.client().rules().attempt({"past", "party:mara", "refused>20%", 300, {}}, 0);
             return past ? past->missing : past.error().message;
         };
-        QTRY_VERIFY2_WITH_TIMEOUT(left_out().find("because only their number is stored: 30") != std::string::npos, left_out().c_str(),
+        QTRY_VERIFY2_WITH_TIMEOUT(left_out().find("because only their count is stored: 30") != std::string::npos, left_out().c_str(),
                                   20'000);
     }
 

@@ -38,7 +38,7 @@ struct ActionContext {
     std::optional<std::string> token;
 };
 
-const std::string removed = "Ana Ruiz was removed from the people of this cluster, and their token is worth nothing any more";
+const std::string removed = "user Ana Ruiz was removed from this cluster, and the token is revoked";
 
 }  // namespace
 
@@ -49,9 +49,8 @@ class RemovedPersonTest : public QObject {
         QTest::addColumn<int>("change");
         QTest::addColumn<QString>("why");
         QTest::newRow("removed") << static_cast<int>(Change::remove) << QString::fromStdString(removed);
-        QTest::newRow("new token")
-            << static_cast<int>(Change::token)
-            << "Ana Ruiz has a new token, and the one before is worth nothing any more; use the file with the new one";
+        QTest::newRow("new token") << static_cast<int>(Change::token)
+                                   << "the token of Ana Ruiz was rotated and the old one is no longer valid; use the new token file";
     }
     void who_is_removed_or_has_a_new_token_hears_no_more_events_and_reads_why() {
         QFETCH(int, change);
@@ -131,7 +130,7 @@ class RemovedPersonTest : public QObject {
             QVERIFY(office.live.client().node(base::NodeId::of(node), client::NodeAction::crash, "Mara").ok());
         const auto refused = office.live.client().change_users({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", "no-node"});
         QCOMPARE(refused.error().code, base::ErrorCode::unavailable);
-        QCOMPARE(refused.error().message, std::string("no node that could write it down is up; start one first"));
+        QCOMPARE(refused.error().message, std::string("no node is up to log this action; start one first"));
         QCOMPARE(office.live.client().people()->people.size(), std::size_t{1});
         QVERIFY(office.live.client().node(base::NodeId::of("B"), client::NodeAction::restart, "Mara").ok());
         const auto again = [&] {

@@ -231,10 +231,10 @@ class TypedPaymentsTest : public QObject {
         Cards cards;
         QVERIFY(cards.start().ok());
         QVERIFY(cards.begin("refnd", "X-1", 100).error().message.find("did you mean refund") != std::string::npos);
-        QVERIFY(cards.begin("card-capture", "X-2", 100).error().message.find("continues a payment") != std::string::npos);
+        QVERIFY(cards.begin("card-capture", "X-2", 100).error().message.find("is a follow-up type") != std::string::npos);
         const auto authorised = cards.begin("card-authorise", "X-3", 100);
         QVERIFY(paid(authorised));
-        QVERIFY(cards.go_on(authorised->xid, "refund", 50).error().message.find("cannot continue") != std::string::npos);
+        QVERIFY(cards.go_on(authorised->xid, "refund", 50).error().message.find("is not a valid follow-up") != std::string::npos);
         events::Payment made = tests::story_payment("X-4");
         made.follows = "X-3";
         QVERIFY(!cards.client().submit(made, std::nullopt, Wait::applied).ok());

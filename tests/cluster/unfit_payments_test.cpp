@@ -120,8 +120,8 @@ class UnfitPaymentsTest : public QObject {
         }
         events::AccountSettings till;
         till.aliases = "till";
-        QVERIFY(set("A/outside", till).contains("no other name"));
-        QVERIFY(open(b, "B/outside", Kind::outside, 0, "till").contains("no other name"));
+        QVERIFY(set("A/outside", till).contains("cannot have an alias"));
+        QVERIFY(open(b, "B/outside", Kind::outside, 0, "till").contains("cannot have an alias"));
         QVERIFY(open(b, "TILL", Kind::outside).contains("begin with B/"));
 
         // Nor does a refund of a payment that only calls it its payee.
@@ -154,22 +154,22 @@ class UnfitPaymentsTest : public QObject {
             const auto bank = base::NodeId::of(std::string(name, 1));
             QVERIFY2(reported(send(with_legs(a, mara, bank, name))).contains("own account"), name);
             QVERIFY2(reported(send(typed("transfer", mara, name, 100))).contains("own account"), name);
-            QVERIFY2(close(name).contains("never closed"), name);
+            QVERIFY2(close(name).contains("cannot be closed"), name);
             for (const auto state : {events::AccountState::closing, events::AccountState::closed})
-                QVERIFY2(set_state(name, state).contains("never closed"), name);
+                QVERIFY2(set_state(name, state).contains("cannot be closed"), name);
         }
         for (const std::string place : {"C/due-B", "payer.bank/clearing-USD", "payee.bank/owes-fund"})
-            QVERIFY2(load("odd debit payer amount; credit " + place + " rest").contains("only settlement"), place.c_str());
+            QVERIFY2(load("odd debit payer amount; credit " + place + " rest").contains("reserved for settlement"), place.c_str());
         QVERIFY(load("settlement debit payer amount; credit payee rest").contains("another name"));
         for (const char* type : {"clearing-window", "settlement", "guarantee-cover"}) {
             events::Payment payment = with_legs(a, mara, b, shop);
             payment.type = type;
-            QVERIFY2(reported(send(payment)).contains("only settlement"), type);
+            QVERIFY2(reported(send(payment)).contains("reserved for settlement"), type);
         }
         events::Payment labelled = with_legs(a, mara, b, shop);  // it has reserved nothing
         labelled.type = "card-authorise";
         QCOMPARE(reported(send(labelled)), "paid");
-        QVERIFY(reported(send(after(labelled, 1, "card-release", 0))).contains("has reserved money"));
+        QVERIFY(reported(send(after(labelled, 1, "card-release", 0))).contains("a payment that reserved funds"));
         QCOMPARE(posted("A/reserved"), 100);
     }
 
@@ -226,7 +226,7 @@ class UnfitPaymentsTest : public QObject {
         auto later = after(first, 1, "return", 100);
         later.reason_code = "AC04";
         later.execution_date = "2099-01-01";
-        QVERIFY2(reported(send(later)).contains("made at once"), qPrintable(reported(send(later))));
+        QVERIFY2(reported(send(later)).contains("executed immediately"), qPrintable(reported(send(later))));
     }
 
     void a_follow_up_with_a_surcharge_stays_within_the_rest() {
@@ -262,7 +262,7 @@ class UnfitPaymentsTest : public QObject {
         QVERIFY(m_live->client().rules().types().chain(paid->xid)->front().types.empty());
         const auto cash = typed("cash", mara, "", 100);
         QCOMPARE(reported(send(cash)), "paid");
-        QVERIFY(reported(send(after(cash, 1, "return", 100))).contains("cannot continue"));
+        QVERIFY(reported(send(after(cash, 1, "return", 100))).contains("is not a valid follow-up"));
     }
 
     void a_wallet_is_topped_up_and_withdrawn_from_and_has_no_credit() {
@@ -275,15 +275,15 @@ class UnfitPaymentsTest : public QObject {
             QVERIFY2(refused && refused->refusal == events::Refusal::type_not_allowed, qPrintable(reported(refused)));
             events::Payment labelled = with_legs(a, mara, b, shop);
             labelled.type = type;
-            QVERIFY(reported(send(labelled)).contains("makes its own"));
+            QVERIFY(reported(send(labelled)).contains("generates the legs"));
         }
         QCOMPARE(posted("W-1"), 3'000);
         QCOMPARE(posted("B/fees"), 50);
         QCOMPARE(posted(mara), before - 8'000 + 4'950);
         events::AccountSettings credit;
         credit.floor_minor = -100;
-        QVERIFY(set("W-1", credit).contains("no credit line"));
-        QVERIFY(open(b, "W-2", Kind::wallet, 0, "", -100).contains("no credit line"));
+        QVERIFY(set("W-1", credit).contains("only a current account can have an overdraft limit"));
+        QVERIFY(open(b, "W-2", Kind::wallet, 0, "", -100).contains("only a current account can have an overdraft limit"));
     }
 
     void a_deposit_a_fee_and_a_correction_are_booked() {

@@ -131,7 +131,7 @@ class UsersTest : public QObject {
         QVERIFY(chen->show(paid->xid).ok());
         const auto noted = chen->order(UsersCluster::order(paid->xid, Action::note));
         QVERIFY(!noted && noted.error().code == ErrorCode::permission_denied);
-        QVERIFY2(noted.error().message.find("right to act, which Chen Li does not have; Ana Ruiz, Ben Roth") != std::string::npos,
+        QVERIFY2(noted.error().message.find("Chen Li does not have the act permission; ask Ana Ruiz, Ben Roth") != std::string::npos,
                  noted.error().message.c_str());
         QVERIFY(chen->submit(tests::story_payment("NO"), std::nullopt, client::Wait::decided).error().code == ErrorCode::permission_denied);
         QTRY_COMPARE(fixture.refused(paid->xid), std::vector<std::string>{"Chen Li: note"});
@@ -187,12 +187,12 @@ class UsersTest : public QObject {
         QCOMPARE(fixture.live.client().list("is:to-approve", 10)->transactions.size(), std::size_t{1});
 
         const auto repeated = ana->order(UsersCluster::order(xid, Action::force_rollback));
-        QVERIFY2(text_of(repeated).starts_with("you have asked for this already"), text_of(repeated).c_str());
+        QVERIFY2(text_of(repeated).starts_with("you already requested this"), text_of(repeated).c_str());
         QVERIFY(ana->order(UsersCluster::order(xid, events::OrderKind::approve_request)).error().code ==
                 ErrorCode::permission_denied);  // she may not approve at all
         QVERIFY(fixture.change({Change::set, {"Ana Ruiz", true, true, false}, {}, "Mara", "", ""}).ok());
         const auto own = ana->order(UsersCluster::order(xid, events::OrderKind::approve_request));
-        QVERIFY2(text_of(own).starts_with("you have asked for this, so somebody else"), text_of(own).c_str());
+        QVERIFY2(text_of(own).starts_with("you cannot approve your own request"), text_of(own).c_str());
         QVERIFY(ben->order(UsersCluster::order(xid, Action::note)).ok());  // no fact
 
         const auto approved = ben->order(UsersCluster::order(xid, events::OrderKind::approve_request, "", "I have called her"));
@@ -204,9 +204,9 @@ class UsersTest : public QObject {
         QCOMPARE(forced->order->facts.approved_by, std::string("Ben Roth"));
         QCOMPARE(forced->request->ended_by, std::string("Ben Roth"));
         const auto reported = ana->order(first);  // the very same call once more
-        QVERIFY2(reported && reported->text == "done: Ben Roth has approved it", text_of(reported).c_str());
+        QVERIFY2(reported && reported->text == "done: approved by Ben Roth", text_of(reported).c_str());
         const auto again = ben->order(UsersCluster::order(xid, events::OrderKind::approve_request));
-        QVERIFY2(text_of(again).starts_with("Ben Roth has approved it already"), text_of(again).c_str());
+        QVERIFY2(text_of(again).starts_with("Ben Roth already approved the request"), text_of(again).c_str());
         QTRY_COMPARE(fixture.refused(xid),
                      (std::vector<std::string>{"Ana Ruiz: force ROLLBACK", "Ana Ruiz: approve", "Ana Ruiz: approve", "Ben Roth: approve"}));
     }
@@ -222,7 +222,7 @@ class UsersTest : public QObject {
         QVERIFY2(text_of(asked).find("you under another name") != std::string::npos, text_of(asked).c_str());
         QVERIFY2(text_of(asked).find("indoubtctl") == std::string::npos, text_of(asked).c_str());  // a screen shows it, too
         const auto own = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
-        QVERIFY2(text_of(own).ends_with("the owner of the cluster under another name"), text_of(own).c_str());
+        QVERIFY2(text_of(own).ends_with("the cluster owner under another name"), text_of(own).c_str());
     }
     void smaller_ones_and_those_without_the_setting_are_forced_as_ever() {
         UsersCluster fixture;
@@ -240,7 +240,7 @@ class UsersTest : public QObject {
         QVERIFY(fixture.live.client().node(NodeId::of("T"), client::NodeAction::restart, "Mara").ok());
         QVERIFY(fixture.live.until(xid, [](const view::Transaction& t) { return !t.open(); }));
         const auto late = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
-        QVERIFY2(text_of(late).starts_with("not carried out: the request has lapsed, for since then: ABORT decided"),
+        QVERIFY2(text_of(late).starts_with("not carried out: the request expired because the evidence changed: ABORT decided"),
                  text_of(late).c_str());
         QVERIFY(late.error().reason == base::ReasonCode::request_expired);
         QTRY_COMPARE(fixture.refused(xid), std::vector<std::string>{"Ben Roth: approve"});
@@ -255,7 +255,7 @@ class UsersTest : public QObject {
         for (const auto action : {client::NodeAction::crash, client::NodeAction::restart}) {  // back again, it stays lapsed
             QVERIFY(fixture.live.client().node(NodeId::of("C"), action, "Mara").ok());
             const auto late = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
-            QVERIFY2(text_of(late).starts_with("not carried out: the request has lapsed, for since then: C went down"),
+            QVERIFY2(text_of(late).starts_with("not carried out: the request expired because the evidence changed: C went down"),
                      text_of(late).c_str());
         }
         QVERIFY(fixture.live.show(xid)->branch(NodeId::of("A"))->in_doubt());
@@ -290,7 +290,8 @@ class UsersTest : public QObject {
             xid, [](const view::Transaction& t) { return t.request && t.branch(NodeId::of("C"))->in_doubt(); }, 30'000));
         QVERIFY(!fixture.live.show(xid)->to_approve());
         const auto late = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
-        QVERIFY2(text_of(late).starts_with("not carried out: the request has lapsed, for since then: C went down"), text_of(late).c_str());
+        QVERIFY2(text_of(late).starts_with("not carried out: the request expired because the evidence changed: C went down"),
+                 text_of(late).c_str());
         clock.advance(30s);
         QCOMPARE(expiries(), once);
     }
@@ -337,7 +338,7 @@ class UsersTest : public QObject {
             auto late = UsersCluster::order(xid, answer);
             late.asked_hlc = read;
             const auto refused = ben->order(late);
-            QVERIFY2(!refused && text_of(refused).starts_with("that was another request; Ana Ruiz has asked to force COMMIT at A"),
+            QVERIFY2(!refused && text_of(refused).starts_with("the request has changed: Ana Ruiz requested approval to force COMMIT at A"),
                      text_of(refused).c_str());
         }
         const auto now = fixture.live.show(xid);
@@ -365,7 +366,8 @@ class UsersTest : public QObject {
         const bool first = replies[0].ok();
         QVERIFY2(first != replies[1].ok(), (text_of(replies[0]) + " / " + text_of(replies[1])).c_str());
         const std::string reported = text_of(replies[first ? 1 : 0]);
-        QVERIFY2(reported.starts_with(first ? "Ben Roth has approved it already" : "Dora Wolf has approved it already"), reported.c_str());
+        QVERIFY2(reported.starts_with(first ? "Ben Roth already approved the request" : "Dora Wolf already approved the request"),
+                 reported.c_str());
         QTRY_COMPARE(fixture.refused(xid), std::vector<std::string>{first ? "Dora Wolf: approve" : "Ben Roth: approve"});
     }
     void of_two_who_force_opposite_outcomes_at_once_one_wins_and_the_audit_shows_both() {
@@ -381,7 +383,7 @@ class UsersTest : public QObject {
         other.join();
         QVERIFY2(hers.ok() != his.ok(), (text_of(hers) + " / " + text_of(his)).c_str());
         const std::string reported = text_of(hers ? his : hers);
-        const std::string first = hers ? ": Ana Ruiz resolved it to COMMIT " : ": Ben Roth resolved it to ROLLBACK ";
+        const std::string first = hers ? "; Ana Ruiz forced COMMIT " : "; Ben Roth forced ROLLBACK ";
         QVERIFY2(reported.find(first) != std::string::npos && reported.ends_with(" before you"), reported.c_str());
         QTRY_COMPARE(fixture.refused(xid), std::vector<std::string>{hers ? "Ben Roth: force ROLLBACK" : "Ana Ruiz: force COMMIT"});
         const auto audit = fixture.live.client().orders({});
@@ -410,7 +412,7 @@ class UsersTest : public QObject {
         other.join();
         QVERIFY2(hers.ok() != his.ok(), (text_of(hers) + " / " + text_of(his)).c_str());
         const std::string reported = text_of(hers ? his : hers);
-        QVERIFY2(reported.find(hers ? ": Ana Ruiz delivered it " : ": Ben Roth delivered it ") != std::string::npos &&
+        QVERIFY2(reported.find(hers ? "; Ana Ruiz delivered the decision " : "; Ben Roth delivered the decision ") != std::string::npos &&
                      reported.ends_with(" before you"),
                  reported.c_str());
         QTRY_COMPARE(fixture.refused(*xid), std::vector<std::string>{hers ? "Ben Roth: deliver" : "Ana Ruiz: deliver"});
@@ -422,7 +424,7 @@ class UsersTest : public QObject {
         QVERIFY(paid.ok());
         QVERIFY(fixture.as("Ana Ruiz")->order(UsersCluster::order(paid->xid, Action::claim)).ok());
         const auto other = fixture.as("Ben Roth")->order(UsersCluster::order(paid->xid, events::OrderKind::release_claim));
-        QVERIFY2(!other && text_of(other).starts_with("Ana Ruiz has claimed it"), text_of(other).c_str());
+        QVERIFY2(!other && text_of(other).starts_with("only Ana Ruiz, who claimed it"), text_of(other).c_str());
         QTRY_COMPARE(fixture.refused(paid->xid), std::vector<std::string>{"Ben Roth: release claim"});
     }
     void an_open_request_stands_after_a_restart_data() {

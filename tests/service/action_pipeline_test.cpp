@@ -136,7 +136,7 @@ class ActionPipelineTest : public QObject {
         QCOMPARE(service.error(action_by("Chen Li", Action::note), viewer).code, ErrorCode::permission_denied);
         QCOMPARE(service.error(action_by("Ana", Action::approve_request), clerk).code, ErrorCode::permission_denied);
         QCOMPARE(host.acts, 0);
-        QCOMPARE(service.text(action_by("Mara", Action::unmask), viewer), "done: written down at T");
+        QCOMPARE(service.text(action_by("Mara", Action::unmask), viewer), "done: logged at T");
         QCOMPARE(host.notes.back().actor, std::string("Chen Li"));
     }
 
@@ -148,14 +148,15 @@ class ActionPipelineTest : public QObject {
             {"action: ", {Action{}, stuck_xid, ana}},
             {"actor: ", {Action::retry, stuck_xid, {}}},
             {"xid.counter: ", {Action::retry, base::invalid_argument("xid.counter: out of range"), ana}},
-            {"branch: C has no part", {Action::retry, stuck_xid, ana, "C"}},
+            {"branch: C is not a participant", {Action::retry, stuck_xid, ana, "C"}},
             {"reason: a note", {Action::note, stuck_xid, ana}},
-            {"reason: a forced outcome", {Action::force_commit, stuck_xid, ana}},
+            {"reason: required for a forced outcome", {Action::force_commit, stuck_xid, ana}},
             {"informed: ", {.action = Action::retry, .xid = stuck_xid, .by = ana, .informed = {"It is late."}}},
             {"informed: ", {.action = Action::force_commit, .xid = stuck_xid, .by = ana, .informed = {"It is late.", "Wait."}}},
-            {"look_again_ns: goes with", {.action = Action::retry, .xid = stuck_xid, .by = ana, .look_again_ns = 1}},
-            {"look_again_ns: a time", {.action = Action::unmask, .by = ana, .look_again_ns = 1}},
-            {"look_again_ns: that time is over", {.action = Action::claim, .xid = stuck_xid, .by = ana, .look_again_ns = 1}},
+            {"look_again_ns: allowed only with", {.action = Action::retry, .xid = stuck_xid, .by = ana, .look_again_ns = 1}},
+            {"look_again_ns: invalid reminder time", {.action = Action::unmask, .by = ana, .look_again_ns = 1}},
+            {"look_again_ns: the reminder time must be in the future",
+             {.action = Action::claim, .xid = stuck_xid, .by = ana, .look_again_ns = 1}},
         };
         for (const auto& [prefix, request] : cases) {
             const base::Error error = service.error(request);
@@ -182,19 +183,19 @@ class ActionPipelineTest : public QObject {
         host.cannot_send[NodeId::of("B")] = base::unavailable("went away");
         const ActionRequest resend = action_by("Ana", Action::retry, "1"), note = action_by("Ana", Action::note, "2");
         PipelineFixture service(host);
-        QCOMPARE(service.text(resend), "done: asked or sent again at A; B: went away");
-        QCOMPARE(service.text(note), "done: written down at T");
+        QCOMPARE(service.text(resend), "done: retried at A; B: went away");
+        QCOMPARE(service.text(note), "done: logged at T");
         host.publish();
 
         PipelineFixture restarted(host);
         const auto replayed = restarted.run(resend);
         QVERIFY(replayed.ok());
-        QCOMPARE(replayed->text, std::string("done: asked or sent again at A"));
+        QCOMPARE(replayed->text, std::string("done: retried at A"));
         QVERIFY(replayed->missed == std::vector{NodeId::of("B")});
-        QCOMPARE(restarted.text(note), "done: written down at T");
+        QCOMPARE(restarted.text(note), "done: logged at T");
         for (const ActionRequest& other :
              {action_by("Ana", Action::force_commit, "1"), action_by("Ben", Action::retry, "1"), action_by("Ana", Action::claim, "2")})
-            QVERIFY(restarted.text(other).startsWith("idempotency_key: it belongs to another order"));
+            QVERIFY(restarted.text(other).startsWith("idempotency_key: already used for another action"));
         QCOMPARE(host.acts, 2);
     }
 
@@ -214,8 +215,8 @@ class ActionPipelineTest : public QObject {
         QVERIFY(service.run(action_by("Ana", Action::claim)).ok());
         const base::Error second = service.error(action_by("Ben", Action::claim));
         QCOMPARE(second.code, ErrorCode::failed_precondition);
-        QVERIFY2(second.message.starts_with("Ana has claimed it just now"), second.message.c_str());
-        QVERIFY(service.text(action_by("Ben", Action::release_claim)).startsWith("Ana has claimed it, and releases it"));
+        QVERIFY2(second.message.starts_with("Ana has just claimed it"), second.message.c_str());
+        QVERIFY(service.text(action_by("Ben", Action::release_claim)).startsWith("only Ana, who claimed it, can release it"));
         host.pass(3'000'000'000);
         QVERIFY(service.run(action_by("Ben", Action::claim)).ok());
     }
@@ -226,7 +227,7 @@ class ActionPipelineTest : public QObject {
         QVERIFY(service.run(action_by("Ana", Action::retry, "1")).ok());
         const base::Error second = service.error(action_by("Ben", Action::retry, "2"));
         QCOMPARE(second.code, ErrorCode::failed_precondition);
-        QVERIFY2(second.message.starts_with("it is done already; somebody was first: Ana had it sent again 0."), second.message.c_str());
+        QVERIFY2(second.message.starts_with("already done; Ana retried it 0."), second.message.c_str());
         QCOMPARE(host.orders_sent.load(), 2);
         QVERIFY(service.run(action_by("Ana", Action::retry, "3")).ok());  // she knows of her own action
     }
@@ -236,7 +237,7 @@ class ActionPipelineTest : public QObject {
         host.step_duration_ns = 4'000'000'000;
         PipelineFixture service(host);
         QVERIFY(service.run(action_by("Ana", Action::retry)).ok());
-        QVERIFY(service.text(action_by("Ben", Action::retry)).startsWith("it is done already; somebody was first: Ana had it sent again "));
+        QVERIFY(service.text(action_by("Ben", Action::retry)).startsWith("already done; Ana retried it "));
         host.pass(3'000'000'000);
         QVERIFY(service.run(action_by("Ben", Action::retry)).ok());
     }
@@ -249,9 +250,9 @@ class ActionPipelineTest : public QObject {
             host.feed(durable_decision(same ? events::Outcome::abort : events::Outcome::commit));
             host.pass(40'000'000'000);
             const QString second = service.text(action_by("Ben", Action::abort));
-            QVERIFY2(second.startsWith(same ? "ABORT is decided" : "COMMIT is decided"), qPrintable(second));
-            QVERIFY2(second.endsWith("; somebody was first: Ana aborted it 40.0 s before you") == same, qPrintable(second));
-            QVERIFY2(second.contains("somebody was first") == same, qPrintable(second));
+            QVERIFY2(second.startsWith(same ? "the decision is already ABORT" : "the decision is COMMIT"), qPrintable(second));
+            QVERIFY2(second.endsWith("; Ana aborted it 40.0 s before you") == same, qPrintable(second));
+            QVERIFY2(second.contains(" before you") == same, qPrintable(second));
         }
     }
 
@@ -261,7 +262,7 @@ class ActionPipelineTest : public QObject {
         service.require_approval();
         const operators::Caller ana{{"Ana", true, true}}, ben{{"Ben", false, true}};
         ActionRequest approval = action_by("Ben", Action::approve_request, "2");
-        QVERIFY(service.text(approval, ben).startsWith("nobody has asked"));
+        QVERIFY(service.text(approval, ben).startsWith("this payment has no approval request"));
         for (int attempt = 0; attempt < 2; ++attempt) {
             const base::Error pending = service.error(action_by("Ana", Action::force_rollback, "1"), ana);
             QCOMPARE(pending.reason, ReasonCode::approval_pending);
@@ -271,16 +272,16 @@ class ActionPipelineTest : public QObject {
         QCOMPARE(host.notes.size(), std::size_t{1});
         QCOMPARE(service.error(approval, ana).code, ErrorCode::permission_denied);  // her token counts, not the name that she gives
         approval.asked_hlc = 1;
-        QVERIFY(service.text(approval, ben).startsWith("that was another request"));
+        QVERIFY(service.text(approval, ben).startsWith("the request has changed"));
         QCOMPARE(host.orders_sent.load(), 0);
 
         approval.asked_hlc = host.hub().with_view([](const view::View& view) { return view.find(stuck_xid)->request->asked_hlc; });
-        QCOMPARE(service.text(approval, ben), "done: forced ROLLBACK at A and B, as Ana had asked");
+        QCOMPARE(service.text(approval, ben), "done: forced ROLLBACK at A and B, as requested by Ana");
         QCOMPARE(host.notes.back().actor, std::string("Ana"));
         QCOMPARE(host.notes.back().reason, std::string("approved by Ben:\u00a0the customer waits"));
         host.publish();
-        QVERIFY(service.text(approval, ben).contains("Ben has approved it"));
-        QVERIFY(service.text(action_by("Mara", Action::approve_request)).startsWith("Ben has approved it already"));
+        QVERIFY(service.text(approval, ben).contains("approved by Ben"));
+        QVERIFY(service.text(action_by("Mara", Action::approve_request)).startsWith("Ben already approved the request"));
         QCOMPARE(host.orders_sent.load(), 2);
     }
 
@@ -296,7 +297,7 @@ class ActionPipelineTest : public QObject {
             QCOMPARE(service.error(decline, chen).code, ErrorCode::permission_denied);
             for (int attempt = 0; attempt < 2; ++attempt) {
                 QCOMPARE(service.text(decline, own ? ana : ben),
-                         own ? "done: the request is withdrawn" : "done: declined; nothing was forced");
+                         own ? "done: request withdrawn" : "done: request declined; no outcome was forced");
                 host.publish();
             }
             const base::Error retried = service.error(force, ana);
@@ -342,7 +343,7 @@ class ActionPipelineTest : public QObject {
         const base::Error failed = service.error(action_by("Ben", Action::approve_request));
         QCOMPARE(failed.code, ErrorCode::unavailable);
         QCOMPARE(failed.reason, ReasonCode::approved_not_carried_out);
-        QVERIFY(service.text(force).startsWith("Ben has approved it, and it was not carried out"));
+        QVERIFY(service.text(force).startsWith("approved by Ben, but not carried out"));
     }
 
     void the_answer_to_a_request_names_the_facts_that_were_logged() {

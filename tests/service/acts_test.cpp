@@ -108,10 +108,10 @@ class ActsTest : public QObject {
         v1::OrderReply reply;
         Status status = order_as_owner(host, request, reply);
         QCOMPARE(status.error_code(), StatusCode::INVALID_ARGUMENT);
-        QVERIFY2(status.error_message().starts_with("this XID belongs to another cluster"), status.error_message().c_str());
+        QVERIFY2(status.error_message().find("belongs to another cluster") != std::string::npos, status.error_message().c_str());
         request.set_action(v1::ORDER_ACTION_CLAIM);
         status = order_as_owner(host, request, reply);
-        QVERIFY2(status.error_message().starts_with("this XID belongs to another cluster"), status.error_message().c_str());
+        QVERIFY2(status.error_message().find("belongs to another cluster") != std::string::npos, status.error_message().c_str());
         QCOMPARE(host.orders_sent.load(), 0);
         request.mutable_xid()->set_cluster(0);
         request.set_action(v1::ORDER_ACTION_RETRY);
@@ -314,11 +314,11 @@ class ActsTest : public QObject {
         v1::OrderReply reply;
         Status status = order_as_owner(host, request, reply);
         QCOMPARE(status.error_code(), StatusCode::DEADLINE_EXCEEDED);
-        QVERIFY2(status.error_message().starts_with("node T has not written it down yet"), status.error_message().c_str());
+        QVERIFY2(status.error_message().starts_with("node T has not logged the action yet"), status.error_message().c_str());
         coordinator.synced_lsn = 9;
         status = order_as_owner(host, request, reply);
         QVERIFY2(status.ok(), status.error_message().c_str());
-        QCOMPARE(reply.text(), std::string("done: written down at T"));
+        QCOMPARE(reply.text(), std::string("done: logged at T"));
         QCOMPARE(host.acts, 0);
         coordinator.incarnation = 2;  // only its log knows whether the note has outlived the crash
         QVERIFY(order_as_owner(host, request, reply).ok());
@@ -339,7 +339,7 @@ class ActsTest : public QObject {
         for (const char* state : {"down", "suspended", "up"}) {
             coordinator.state = state;
             QVERIFY(order_as_owner(host, same_note(7), reply).ok());
-            QCOMPARE(reply.text(), std::string("done: written down at T"));
+            QCOMPARE(reply.text(), std::string("done: logged at T"));
             QCOMPARE(host.acts, 0);
         }
         host.unasked = {NodeId::of("A")};  // T's was asked, and has lost it

@@ -320,7 +320,7 @@ class AlertEvaluatorTest : public QObject {
         host.evaluate();
         QVERIFY(host.written().contains("T alert: rule one"));
         const auto test = evaluator.test(rules::ChannelKind::mail, "Mara");
-        QVERIFY(!test.ok() && test.error().message.find("restored copy") != std::string::npos);
+        QVERIFY(!test.ok() && test.error().message.find("restored from a backup") != std::string::npos);
         host.advance(1min);
         QVERIFY(evaluator.list()->channels.off && mailbox.subjects().isEmpty());
         QVERIFY(evaluator.set(rules::ChannelsChange{{}, {}, false}, by_mara).ok());

@@ -226,7 +226,7 @@ class DuplicateDetectorTest : public QObject {
             const auto import = duplicate_detector.begin();
             duplicate_detector.compare(import, Rows{compared.row(rent(file))});
             QTRY_COMPARE(compared.words(), QString("suspected"));
-            QVERIFY2(compared.text().contains("withdrawn by ana on 2023-11-14: paid in cash"), qPrintable(compared.text()));
+            QVERIFY2(compared.text().contains("cancelled by ana on 2023-11-14: paid in cash"), qPrintable(compared.text()));
             duplicate_detector.pay(import, Rows{paid.row(rent(file))});
             QTRY_COMPARE(paid.words(), QString("suspected"));
             ProgressLog older;  // a client that sends no file to compare
@@ -270,10 +270,9 @@ class DuplicateDetectorTest : public QObject {
         };
         QCOMPARE(delivered({of("Invoice 17", 5700, "2023-11-14", "corrected.csv")}),
                  QString("new: in addition to 75.00 EUR for the same account and reference, paid on 2023-11-14"));
-        QCOMPARE(
-            delivered({of("Rent", 21000, "2023-11-28", "corrected.csv")}),
-            QString("new: in addition to 200.00 EUR for the same account and reference, which waits until 2023-11-28. Withdraw that one "
-                    "if this replaces it"));
+        QCOMPARE(delivered({of("Rent", 21000, "2023-11-28", "corrected.csv")}),
+                 QString("new: in addition to 200.00 EUR for the same account and reference, scheduled for 2023-11-28. Cancel that payment "
+                         "if this one replaces it"));
         QCOMPARE(delivered({of("Invoice 18", 5700, "2023-11-14", "corrected.csv")}), QString("new: "));
         // The earlier payment is that of another row, and not replaced.
         QCOMPARE(delivered({of("Invoice 17", 7500, "2023-11-14", "longer.csv"), of("Invoice 17", 5700, "2023-11-14", "longer.csv")}),

@@ -66,7 +66,7 @@ class ErrorIdsTest : public QObject {
         tests::FakeHost host;
         const operators::RequestedAccount good{{"A-1", "Ana", {}, 0}, "EUR"}, overdrawn{{"A-2", "Ben", {}, -1}, "EUR"};
         const Text got = operators::open_accounts(host, {}, base::NodeId::of("A"), {good, overdrawn}).error().message;
-        const Text expected = "lines[1]." + msg("posted_minor: an opening balance is not negative");
+        const Text expected = "lines[1]." + msg("posted_minor: the opening balance must not be negative");
         QCOMPARE(got.english(), expected.english());
         QCOMPARE(got.ids(), expected.ids());
     }

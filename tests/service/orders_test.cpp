@@ -49,7 +49,7 @@ class OrdersTest : public QObject {
             const auto steps = plan_order(action, D, "reason", in_doubt(), all_up());
             QVERIFY(!steps);
             QCOMPARE(steps.error().code, base::ErrorCode::failed_precondition);
-            QVERIFY2(steps.error().message.find("only checks") != std::string::npos, steps.error().message.c_str());
+            QVERIFY2(steps.error().message.find("is read-only") != std::string::npos, steps.error().message.c_str());
         }
         const auto all = plan_order(Action::refuse, std::nullopt, "reason", in_doubt(), all_up());
         QVERIFY(all.ok());
@@ -80,7 +80,7 @@ class OrdersTest : public QObject {
         QVERIFY2(plan.ok(), plan.ok() ? "" : plan.error().message.c_str());
         QCOMPARE(plan->steps.front().kind, commit::OrderKind::deliver_commit);
         QCOMPARE(plan->steps.front().proof_node, A);
-        QCOMPARE(done_text(Action::deliver, plan->steps), std::string("done: the proved decision was delivered to A"));
+        QCOMPARE(done_text(Action::deliver, plan->steps), std::string("done: the logged decision was delivered to A"));
     }
     void a_compensation_is_an_order_of_its_own_and_older_programs_call_it_a_delivery() {
         view::Transaction payment = in_doubt();
@@ -102,7 +102,7 @@ class OrdersTest : public QObject {
         QVERIFY2(plan.ok(), plan.ok() ? "" : plan.error().message.c_str());
         QCOMPARE(plan->steps.size(), std::size_t{1});
         QCOMPARE(plan->steps.front().kind, commit::OrderKind::compensate);
-        QCOMPARE(done_text(Action::compensate, plan->steps), std::string("done: A has booked what was decided; the damage there is compensated"));
+        QCOMPARE(done_text(Action::compensate, plan->steps), std::string("done: compensated the heuristic damage at A"));
         payment.branches[0].phase = view::BranchPhase::committed;  // whoever repeats the order is told the same
         QVERIFY(meant_by(Action::deliver, A, payment) == Action::compensate);
     }
@@ -136,7 +136,8 @@ class OrdersTest : public QObject {
         for (const Action action : {Action::force_commit, Action::force_rollback, Action::deliver, Action::forget, Action::refuse}) {
             const auto steps = plan_order(action, A, "reason", payment, all_up());
             QVERIFY(!steps);
-            QCOMPARE(QString::fromStdString(steps.error().message), QStringLiteral("the payment is already committed at 2026-11-20 18:00:31 UTC; nothing is left to do at A"));
+            QCOMPARE(QString::fromStdString(steps.error().message), QStringLiteral("the payment is already committed at 2026-11-20 "
+                                                                                   "18:00:31 UTC; no action is needed at A"));
         }
         QVERIFY(plan_order(Action::abort, std::nullopt, "", payment, all_up()).error().message.starts_with("the payment is already committed at "));
         // What was forced is remembered until somebody forgets it.
@@ -147,7 +148,7 @@ class OrdersTest : public QObject {
         payment.branches[0].decided_hlc = payment.ended_hlc;
         payment.state = view::PaymentState::committing;
         QCOMPARE(QString::fromStdString(plan_order(Action::force_rollback, A, "reason", payment, all_up()).error().message),
-                 QStringLiteral("branch A has already committed at 2026-11-20 18:00:31 UTC; nothing is left to do at A"));
+                 QStringLiteral("branch A has already committed at 2026-11-20 18:00:31 UTC; no action is needed at A"));
     }
     void an_operator_chooses_between_mixed_forced_outcomes_if_the_decision_is_unknown() {
         view::Transaction payment = in_doubt();

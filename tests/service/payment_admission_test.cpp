@@ -147,10 +147,10 @@ class PaymentAdmissionTest : public QObject {
         QVERIFY(answer_with([](auto& payment) { payment.follows = "other"; }).startsWith("rejected: payment.follows:"));
         QVERIFY(answer_with([](auto& payment) { payment.expires_at_ns = 1; }).startsWith("rejected: payment.expires_at_ns:"));
         QVERIFY(answer_with([](auto& payment) { payment.legs[0].exempt = true; }).startsWith("rejected: payment.legs: only the service"));
-        QVERIFY(answer_with([](auto& payment) { payment.legs[1].amount.minor = 41; }).startsWith("rejected: the legs do not sum to zero"));
+        QVERIFY(answer_with([](auto& payment) { payment.legs[1].amount.minor = 41; }).startsWith("rejected: the legs are not balanced"));
         QVERIFY(answer_with([](auto& payment) { payment.execution_date = "31.12."; }).startsWith("rejected: payment.execution_date:"));
         QCOMPARE(pipeline.answer_to({.payment = *tests::transfer("key", "A", "A-1", "A", "A-1", 40)}),
-                 QString("rejected: payment.legs: account A-1 at A would pay itself; name another creditor"));
+                 QString("rejected: payment.legs: account A-1 at A would pay itself; specify another creditor"));
         QCOMPARE(pipeline.host.payments.load(), 0);
     }
 
@@ -171,8 +171,8 @@ class PaymentAdmissionTest : public QObject {
         request.payment.execution_date = typed.payment.execution_date = "2023-11-17";
         QCOMPARE(pipeline.answer_to(request), QString("accepted"));
         pipeline.host.schedule_and_withdraw(request.payment);
-        QVERIFY(pipeline.answer_to(request).startsWith("aborted: withdrawn by ana on 2023-11-14: paid in cash"));
-        QVERIFY(pipeline.answer_to(typed).startsWith("aborted: withdrawn by ana on 2023-11-14: paid in cash"));
+        QVERIFY(pipeline.answer_to(request).startsWith("aborted: cancelled by ana on 2023-11-14: paid in cash"));
+        QVERIFY(pipeline.answer_to(typed).startsWith("aborted: cancelled by ana on 2023-11-14: paid in cash"));
         QCOMPARE(pipeline.refusal, events::Refusal::suspected_duplicate);
         request.payment.idempotency_key = "another";
         QCOMPARE(pipeline.answer_to(request), QString("accepted"));
@@ -195,7 +195,7 @@ class PaymentAdmissionTest : public QObject {
         request.payment.type = "return";
         request.payment.follows = "original";
         request.payment.reason_code = "AC04";
-        QVERIFY(pipeline.answer_to(request).startsWith("rejected: payment.amount: must be more than zero"));
+        QVERIFY(pipeline.answer_to(request).startsWith("rejected: payment.amount: must be greater than zero"));
         request.has_amount = false;
         QCOMPARE(pipeline.answer_to(request), QString("accepted"));
         QCOMPARE(pipeline.submitted_legs(), QString("B-1 -100, A-1 100"));
@@ -204,7 +204,7 @@ class PaymentAdmissionTest : public QObject {
     void only_the_service_may_debit_a_banks_own_account() {
         Pipeline pipeline;
         pipeline.host.open_own_account("A", "fees");
-        const QString why = "A/fees is the bank's own account: only payment types and settlement take from it";
+        const QString why = "A/fees is the bank's own account: only payment types and settlement can debit it";
         QCOMPARE(pipeline.answer_to(transfer_request("A/fees")), "rejected: " + why);
         QCOMPARE(pipeline.answer_to(row_request("A/fees"), true), "failed: " + why);
         QCOMPARE(pipeline.answer_to(row_request("A/fees")), "failed: " + why);

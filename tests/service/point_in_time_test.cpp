@@ -345,9 +345,9 @@ class PointInTimeTest : public QObject {
                 QCOMPARE(static_cast<std::size_t>(delivered), all - together);
                 QVERIFY(moment->first && moment->last);
                 const std::string first = std::to_string(middle.lsn), last = std::to_string(middle.lsn + together - 1);
-                const std::string one = "record " + first + " of node " + middle.node.name() + " is damaged and is missing here",
+                const std::string one = "record " + first + " of node " + middle.node.name() + " is damaged and was skipped",
                                   several = "records " + first + " to " + last + " of node " + middle.node.name() +
-                                            " are damaged and are missing here";
+                                            " are damaged and were skipped";
                 QCOMPARE(moment->missing, together == 1 ? one : several);
             }
         }

@@ -98,7 +98,7 @@ class SettlementOrdersTest : public QObject {
         QVERIFY(service.scheduler.execute({.action = SettlementAction::set_agent, .bank = service.host.b}).ok());
         operators::SettlementOrder order{.action = SettlementAction::fund, .bank = service.host.a, .currency = "EUR"};
         order.note.idempotency_key = "monday";
-        QCOMPARE(service.scheduler.execute(order).error().message, std::string("amount: it must be above zero"));
+        QCOMPARE(service.scheduler.execute(order).error().message, std::string("amount: must be greater than zero"));
         order.amount_minor = 500;
         QVERIFY(service.scheduler.execute(order).ok());
         QCOMPARE(service.host.last->idempotency_key, std::string("funding/monday"));

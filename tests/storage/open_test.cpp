@@ -85,7 +85,7 @@ class OpenTest : public QObject {
         overwrite(path, QByteArray(8192, 'x'));
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
-        QVERIFY2(text(error).contains("no SQLite database"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("not an SQLite database"), qPrintable(text(error)));
     }
 
     void version_0_is_migrated_with_all_its_records() {
@@ -141,7 +141,7 @@ class OpenTest : public QObject {
         sql(path, "DELETE FROM records WHERE lsn = 50");
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
-        QVERIFY2(text(error).contains("damaged at record 50") && text(error).contains("the next one is 51"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("damaged at record 50") && text(error).contains("the next record is 51"), qPrintable(text(error)));
     }
 
     void records_that_changed_places_are_found() {
@@ -187,7 +187,7 @@ class OpenTest : public QObject {
         QVERIFY(QFile::remove(path));
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
-        QVERIFY2(text(error).contains("is missing") && text(error).contains("put back from one copy"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("is missing") && text(error).contains("restore the set from a single copy"), qPrintable(text(error)));
         QVERIFY(QFile::remove(path + ".lock"));
         QVERIFY(WaitedLog(path.toStdString()).ok());
     }
@@ -234,7 +234,7 @@ class OpenTest : public QObject {
         for (const QByteArray& bad : {QByteArray(), wal.left(wal.size() / 2), wal.left(wal.size() - 1), flipped}) {
             const base::Error error = error_with(bad);
             QCOMPARE(error.code, base::ErrorCode::data_loss);
-            QVERIFY2(text(error).contains("record 203 was durable") || text(error).contains("nothing can be read"), qPrintable(text(error)));
+            QVERIFY2(text(error).contains("record 203 was durable") || text(error).contains("no records can be read"), qPrintable(text(error)));
         }
         QCOMPARE(text(error_with(wal)), QStringLiteral("it was opened"));
     }
@@ -296,7 +296,7 @@ class OpenTest : public QObject {
         QVERIFY(QFile::remove(path) && QFile::remove(path + ".lock"));
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
-        QVERIFY2(text(error).contains("-wal is there, with records that belong to it"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("-wal contains records"), qPrintable(text(error)));
         QCOMPARE(bytes(path + "-wal"), wal);
         QVERIFY(!QFile::exists(path));
     }
@@ -343,7 +343,7 @@ class OpenTest : public QObject {
         const base::Error error = refusal(closed + "/node.db");
         if (root) QCOMPARE(::seteuid(0), 0);
         QCOMPARE(error.code, base::ErrorCode::permission_denied);
-        QVERIFY2(text(error).contains("may write to"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("needs a writable directory"), qPrintable(text(error)));
     }
 
     void its_files_are_for_their_owner_whatever_the_umask() {
@@ -381,7 +381,7 @@ class OpenTest : public QObject {
     }
 
     void a_full_disk_stops_the_log_and_loses_nothing_reported() { disk_fault([](storage::VfsShim& disk) { disk.set_full(true); }, base::ErrorCode::resource_exhausted, "disk is full"); }
-    void a_failing_sync_stops_the_log_for_good() { disk_fault([](storage::VfsShim& disk) { disk.set_sync_fails(true); }, base::ErrorCode::data_loss, "disk failed"); }
+    void a_failing_sync_stops_the_log_for_good() { disk_fault([](storage::VfsShim& disk) { disk.set_sync_fails(true); }, base::ErrorCode::data_loss, "I/O error"); }
     // The sync of a checkpoint counts like any other: it is not tried again, for SQLite would take for kept what the disk has dropped.
     void a_failing_sync_of_a_checkpoint_stops_the_log_too() {
         storage::LogOptions options;
@@ -400,7 +400,7 @@ class OpenTest : public QObject {
                 QTest::qWait(1);
             }
             QVERIFY(log.wait_failed(10));
-            QVERIFY2(text(*log.failure()).contains("folding the write-ahead log") && text(*log.failure()).contains("the node stops"), qPrintable(text(*log.failure())));
+            QVERIFY2(text(*log.failure()).contains("checkpointing the write-ahead log") && text(*log.failure()).contains("the node stops"), qPrintable(text(*log.failure())));
             told = log.synced_lsn();
             options.vfs->set_fold_sync_fails(false);  // too late
             log.append_samples(log.log().stats().appended_lsn + 100);
@@ -410,10 +410,10 @@ class OpenTest : public QObject {
         WaitedLog again(path);
         QVERIFY(again.ok() && again.recovered().last_lsn >= told);
     }
-    void a_failing_write_stops_the_log_for_good() { disk_fault([](storage::VfsShim& disk) { disk.set_write_fails(true); }, base::ErrorCode::data_loss, "disk failed"); }
+    void a_failing_write_stops_the_log_for_good() { disk_fault([](storage::VfsShim& disk) { disk.set_write_fails(true); }, base::ErrorCode::data_loss, "I/O error"); }
     // The disk is sound: what stands in the way is named, for other things help against it.
     void a_quota_and_a_file_size_limit_are_named() {
-        disk_fault([](storage::VfsShim& disk) { disk.set_write_error(EDQUOT); }, base::ErrorCode::resource_exhausted, "your disk quota is used up");
+        disk_fault([](storage::VfsShim& disk) { disk.set_write_error(EDQUOT); }, base::ErrorCode::resource_exhausted, "the disk quota is exceeded");
         disk_fault([](storage::VfsShim& disk) { disk.set_write_error(EFBIG); }, base::ErrorCode::resource_exhausted, "ulimit -f");
     }
 

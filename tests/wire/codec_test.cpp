@@ -230,10 +230,10 @@ class CodecTest : public QObject {
         };
         QVERIFY(error_of([](v1::Event& e) { e.mutable_record()->mutable_payment()->mutable_legs(1)->mutable_amount()->set_currency("EURO"); })
                     .startsWith("event.record.payment.legs[1].amount.currency"));
-        QCOMPARE(error_of([](v1::Event& e) { e.set_kind(static_cast<v1::EventKind>(99)); }), QStringLiteral("event.kind has the unknown value 99; this program knows 1 to 36"));
+        QCOMPARE(error_of([](v1::Event& e) { e.set_kind(static_cast<v1::EventKind>(99)); }), QStringLiteral("event.kind has the unknown value 99; this program supports 1 to 36"));
         QCOMPARE(error_of([](v1::Event& e) { e.clear_kind(); }), QStringLiteral("event.kind is missing"));
         QCOMPARE(error_of([](v1::Event& e) { e.mutable_record()->set_text(std::string(5000, 'x')); }),
-                 QStringLiteral("event.record.text has 5000 bytes, at most 4000 are allowed"));
+                 QStringLiteral("event.record.text has 5000 bytes; the limit is 4000"));
         QVERIFY(error_of([](v1::Event& e) { e.set_node("no spaces"); }).startsWith("event.node a node name has"));
         QVERIFY(error_of([](v1::Event& e) {
                     for (int i = 0; i < 70; ++i) *e.mutable_record()->mutable_payment()->add_legs() = e.record().payment().legs(0);

@@ -177,7 +177,7 @@ class VerifyTest : public QObject {
             record.order = std::make_shared<const events::OperatorNote>(std::move(order));
         });
         const auto verdict = verify();
-        QVERIFY2(problems(verdict).contains(QRegularExpression("A: the chain of orders is broken at record \\d+")),
+        QVERIFY2(problems(verdict).contains(QRegularExpression("A: the hash chain of operator actions is broken at record \\d+")),
                  qPrintable(problems(verdict)));
     }
 
@@ -192,7 +192,7 @@ class VerifyTest : public QObject {
             record.order = std::make_shared<const events::OperatorNote>(std::move(order));
         });
         const auto verdict = verify();
-        QVERIFY2(problems(verdict).contains(QRegularExpression("A: the chain of orders is broken at record \\d+")),
+        QVERIFY2(problems(verdict).contains(QRegularExpression("A: the hash chain of operator actions is broken at record \\d+")),
                  qPrintable(problems(verdict)));
     }
 
@@ -232,7 +232,7 @@ class VerifyTest : public QObject {
         const auto lsn = find(log("A"), [](const auto& record) { return record.kind == events::RecordKind::account; });
         forge(log("A"), lsn, [](events::Record& record) { record.accounts.front().posted_minor += 100; });
         const auto verdict = verify();
-        QVERIFY2(problems(verdict).contains("snapshot of record") && problems(verdict).contains("the records say"),
+        QVERIFY2(problems(verdict).contains("snapshot at record") && problems(verdict).contains("the records give"),
                  qPrintable(problems(verdict)));
     }
 
@@ -256,7 +256,7 @@ class VerifyTest : public QObject {
         QFETCH(QString, node);
         sql(m_data + "/" + node + ".db", "DELETE FROM records WHERE lsn > 20; DELETE FROM snapshot");
         const auto verdict = verify();
-        QVERIFY2(problems(verdict).contains(node + ": it ends too soon for the others"), qPrintable(problems(verdict)));
+        QVERIFY2(problems(verdict).contains(node + ": the log is behind the other logs"), qPrintable(problems(verdict)));
         for (const auto& one : verdict.nodes) QCOMPARE(one.problems.empty(), one.node.name() != node.toStdString());
     }
 };
