@@ -97,6 +97,9 @@ constexpr DisplayWording reworded_details[] = {
     {"the cluster stops", translatable("cluster shutdown")},
     {"%1 events were dropped because this client fell behind; the state is told anew",
      translatable("%1 events were dropped because this client fell behind; the state was sent again")},
+    // Remarks of imported payments, which are stored with the payment
+    {"execution date %1 is past: paid today", translatable("execution date %1 has passed: paid today")},
+    {"paid when its day begins, not at %1", translatable("paid at the start of the execution date, not at %1")},
     // Reasons for an abort, which filters, metrics and JSON output use
     {"restarted since", translatable("participant restarted")},
     {"asked to refuse", translatable("NO vote requested")},

@@ -21,7 +21,7 @@ Result<std::string> Target::token_file() const {
     for (const auto& running : security::running_clusters())
         if (security::same_address(running.address, name())) return running.token_file;
     if (const char* file = std::getenv(token_variable); file && *file) return std::string(file);
-    return base::not_found(msg("no cluster of this user is known at %1; is the address right? For another one, name the file with its token: "
+    return base::not_found(msg("no cluster of the current user is registered at %1; check the address, or give the token with "
                                "--token-file or INDOUBT_TOKEN_FILE", name()), base::ReasonCode::token_unavailable);
 }
 
@@ -30,13 +30,14 @@ Result<std::string> Target::token() {
     auto file = token_file();
     if (!file) return file.error();
     auto token = security::read_token_file(*file);
-    if (!token) return base::Error{token.error().code, msg("the token of %1: %2", name(), token.error().message), base::ReasonCode::token_unavailable};
+    if (!token) return base::Error{token.error().code, msg("cannot read the token for %1: %2", name(), token.error().message), base::ReasonCode::token_unavailable};
     return m_token = std::move(token).value();
 }
 
 Result<std::string> Target::sign(grpc::ClientContext& context) {
     if (security::stranger_listens(name()))
-        return base::Error{base::ErrorCode::permission_denied, msg("at %1 listens a program of another user: it is not shown the token; is your cluster still running there?", name())};
+        return base::Error{base::ErrorCode::permission_denied, msg("the process listening at %1 belongs to another user, so the token "
+                                                                   "was not sent; check that your cluster is still running there", name())};
     std::lock_guard lock(m_mutex);
     auto known = token();
     if (known) context.AddMetadata(std::string(security::token_header), std::string(security::token_scheme) + *known);
@@ -62,13 +63,13 @@ Result<> Target::call(std::chrono::milliseconds deadline, const std::stop_token&
         if (!signed_with) return signed_with.error();
         context.set_deadline(std::chrono::system_clock::now() + deadline);
         const UnderWay under_way(*this, context);
-        if (under_way.ended()) return base::unavailable(msg("the program is closing"));
+        if (under_way.ended()) return base::unavailable(msg("the program is shutting down"));
         const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
         const auto status = attempt(context);
         if (!status) return status.error();
         if (status->ok()) return base::Ok{};
-        if (stop.stop_requested()) return base::unavailable(msg("nobody waits for the answer any more"));
-        if (under_way.ended()) return base::unavailable(msg("the program closed before the answer came"));
+        if (stop.stop_requested()) return base::unavailable(msg("the request was cancelled"));
+        if (under_way.ended()) return base::unavailable(msg("the program shut down before the response arrived"));
         if (status->error_code() != grpc::StatusCode::UNAUTHENTICATED || !first || !has_other_token(*signed_with)) return error(*status);
     }
 }

@@ -55,7 +55,7 @@ class Target {
                   const std::stop_token& stop = {}) {
         bool begun = false, complete = false;
         auto done = call(deadline, stop, [&](grpc::ClientContext& context) -> Result<grpc::Status> {
-            if (begun) return base::unavailable(msg("the answer of %1 broke off; try again", name()));  // a second call would repeat parts
+            if (begun) return base::unavailable(msg("the response from %1 was interrupted; try again", name()));  // a second call would repeat parts
             auto reader = (stub().*method)(&context, request);
             Result<> taken = base::Ok{};
             for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) {
@@ -68,7 +68,7 @@ class Target {
             if (!taken) return taken.error();
             return status;
         });
-        if (done && !complete) return base::unavailable(msg("the answer of %1 broke off; try again", name()));
+        if (done && !complete) return base::unavailable(msg("the response from %1 was interrupted; try again", name()));
         return done;
     }
     base::Error error(const grpc::Status& status) const;

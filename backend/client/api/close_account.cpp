@@ -67,7 +67,7 @@ Result<view::AccountRow> one_account(OperatorClient& client, const std::string& 
     std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });
     auto chosen = view::choose_account(found->accounts, bank);
     if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
-    if (!chosen.row) return base::not_found(msg("no account '%1' is known here", text));
+    if (!chosen.row) return base::not_found(msg("account '%1' not found", text));
     return std::move(*chosen.row);
 }
 
@@ -77,27 +77,27 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
     ClosePlan plan{std::move(*row), {}, {}, {}};
     const view::AccountRow& closing = plan.account;
     const std::string name = view::full_name(closing);
-    if (closing.state == AccountState::closed) return base::failed_precondition(msg("account %1 is closed already", name));
+    if (closing.state == AccountState::closed) return base::failed_precondition(msg("account %1 is already closed", name));
     using Kind = events::AccountKind;
     if (closing.kind != Kind::current && closing.kind != Kind::wallet && closing.kind != Kind::loan)
         return base::failed_precondition(
-            msg("%1 is the bank's own account, and is never closed: payments and settlement need it", closing.account));
+            msg("%1 is an internal account of the bank and cannot be closed: payments and settlement need it", closing.account));
     if (closing.state == AccountState::frozen || closing.state == AccountState::no_payments_out)
         return base::failed_precondition(msg("account %1 is frozen and cannot be closed; unfreeze it first", name));
     if (closing.posted_minor < 0)
-        return base::failed_precondition(msg("account %1 is %2 below zero; that has to be paid back before it is closed", name,
+        return base::failed_precondition(msg("account %1 is overdrawn by %2; repay that before closing it", name,
                                              base::text({-closing.posted_minor, closing.currency})));
     if (!to.empty()) {
         auto target = one_account(client, to, {});
         if (!target) return target.error();
         if (target->node == closing.node && target->account == closing.account)
-            return base::invalid_argument(msg("account %1 cannot get its own money; name another one", name));
+            return base::invalid_argument(msg("account %1 cannot receive its own balance; specify another account", name));
         if (target->currency != closing.currency)
-            return base::failed_precondition(msg("account %1 is kept in %2, and %3 in %4", name, closing.currency.code(),
+            return base::failed_precondition(msg("account %1 is in %2, but %3 is in %4", name, closing.currency.code(),
                                                  view::full_name(*target), target->currency.code()));
         if (target->state != AccountState::open && target->state != AccountState::no_payments_out)
             return base::failed_precondition(
-                msg("account %1 is %2, and takes no money", view::full_name(*target), base::term(events::word(target->state))));
+                msg("account %1 is %2 and cannot receive payments", view::full_name(*target), base::term(events::word(target->state))));
         plan.to = std::move(*target);
     }
     plan.under_way = under_way_at(client, closing);
@@ -111,8 +111,8 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
 Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& plan, AccountOrder order) {
     ClosedAccount done{plan.account, 0, {}};
     const auto unnamed = [&done] {
-        return base::invalid_argument(msg("account %1 has %2; name the account that is to get it", view::full_name(done.account),
-                                          base::text({done.account.posted_minor, done.account.currency})));
+        return base::invalid_argument(msg("account %1 has a balance of %2; specify an account to transfer it to",
+                                          view::full_name(done.account), base::text({done.account.posted_minor, done.account.currency})));
     };
     if (!plan.to && plan.account.posted_minor != 0) return unnamed();
     const auto set = [&](AccountState state) {
@@ -141,7 +141,8 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
                 done.account.posted_minor = 0;
             } else if (paid->refusal != events::Refusal::account_closed) {  // else a payment to it is still under way
                 return base::failed_precondition(
-                    msg("what is left could not be paid to %1: %2; the account is closing, and nothing else comes or goes",
+                    msg("the remaining balance could not be transferred to %1: %2; the account stays in the closing state and accepts no "
+                        "other payments",
                         view::full_name(*plan.to), paid->text));
             }
         }
@@ -161,9 +162,9 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
         done.account = std::move(*row);
     }
     const auto under_way = under_way_at(client, done.account);
-    return base::unavailable(msg("account %1 is closing, and takes and pays nothing new. %2. Close it again once that is over",
+    return base::unavailable(msg("account %1 is closing and accepts no new payments. %2. Close it again when those payments have finished",
                                  view::full_name(done.account),
-                                 under_way.empty() ? lock_blockers : msg("Under way: %1", listed(under_way))));
+                                 under_way.empty() ? lock_blockers : msg("In progress: %1", listed(under_way))));
 }
 
 }  // namespace indoubt::client

@@ -15,7 +15,7 @@
 namespace indoubt::client {
 namespace {
 template <class What>
-base::Error odd(const What& what) { return base::data_loss(msg("the service sent something this program cannot read: %1", what)); }
+base::Error odd(const What& what) { return base::data_loss(msg("cannot decode the response from the service: %1", what)); }
 
 Result<NodeId> node_of(const std::string& name) {
     if (name.empty()) return NodeId{};
@@ -53,13 +53,14 @@ base::Error from_status(const grpc::Status& status, const std::string& target) {
     constexpr const char* ended[] = {"Cancelling all calls", "Socket closed", "Connection reset", "GOAWAY", "recvmsg", "CANCELLED", "Broken pipe"};
     Text text = base::verbatim(message);
     if (code == base::ErrorCode::unavailable && (message.starts_with("failed to connect") || message.starts_with("connections to all") || message.empty()))
-        text = msg("no cluster answers at %1; is it running? (%2)", target, message.substr(message.rfind(": ") == message.npos ? 0 : message.rfind(": ") + 2));  // "Connection refused"
+        text = msg("cannot connect to the cluster at %1; is it running? (%2)", target, message.substr(message.rfind(": ") == message.npos ? 0 : message.rfind(": ") + 2));  // "Connection refused"
     if (std::ranges::any_of(ended, [&](const char* words) { return text.english().find(words) != std::string::npos; }))
-        text = msg("the cluster at %1 went away; what was under way is answered by asking again", target);
+        text = msg("the connection to the cluster at %1 was lost; repeat the request to get its result", target);
     if (status.error_code() == grpc::StatusCode::CANCELLED || status.error_code() == grpc::StatusCode::UNKNOWN) code = base::ErrorCode::unavailable;
-    if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && text.empty()) text = msg("the cluster at %1 runs an older version, which cannot do this; start it with this one", target);
-    if (text.empty()) text = msg("the call to %1 could not be made, or its answer not be read: one of its texts may be no UTF-8", target);
-    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") text = msg("%1 did not answer in time; whether the call was carried out is not known", target);
+    if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && text.empty()) text = msg("the cluster at %1 runs an older version "
+                                                                                           "that does not support this; upgrade it", target);
+    if (text.empty()) text = msg("the call to %1 failed, or its response could not be decoded; a text field may not be valid UTF-8", target);
+    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") text = msg("the call to %1 timed out; it is unknown whether it took effect", target);
     return {code, text, legacy_reason(text.english())};
 }
 
@@ -105,7 +106,7 @@ Result<T> read_as(const Message& message, const char* what) {
 Result<view::Posting> from_message(const v1::Posting& message) { return read_as<view::Posting>(message, "posting"); }
 Result<NodeStatus> from_message(const v1::NodeStatus& message) { return read_as<NodeStatus>(message, "node"); }
 Result<Fault> from_message(const v1::Fault& message) { return read_as<Fault>(message, "fault"); }
-Result<ParkedPayment> from_message(const v1::ParkedPayment& message) { return read_as<ParkedPayment>(message, "parked payment"); }
+Result<ParkedPayment> from_message(const v1::ParkedPayment& message) { return read_as<ParkedPayment>(message, "scheduled payment"); }
 Result<view::GivenOrder> from_message(const v1::GivenOrder& message) { return read_as<view::GivenOrder>(message, "order"); }
 
 Result<view::TransactionPtr> from_message(const v1::Transaction& message) {

@@ -12,7 +12,7 @@ constexpr std::chrono::milliseconds cut_most{15000};
 
 Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
     if (targets.size() > 1)
-        return base::invalid_argument(base::verbatim("connect: the logs of one cluster are cut at a time; name one address"));
+        return base::invalid_argument(base::verbatim("connect: a point in time can be read from only one cluster; give one address"));
     Connection connection;
     if (targets.empty()) {
         auto running = security::find_running_cluster();

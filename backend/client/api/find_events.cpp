@@ -94,7 +94,7 @@ Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestio
     for (const auto& node : info->nodes)
         sources.emplace_back([&client, &missing, id = node.node, next = std::uint64_t{1}]() mutable {
             auto page = client.records(id, next, records_at_once);
-            if (!page) missing.push_back(msg("the log of %1 could not be read to its end: %2", id.name(), page.error().message));
+            if (!page) missing.push_back(msg("cannot read the whole log of %1: %2", id.name(), page.error().message));
             if (!page || page->empty()) return std::vector<events::Event>();
             next = page->back().lsn + 1;
             return std::move(*page);

@@ -90,7 +90,8 @@ class GrpcClient final : public OperatorClient {
         const auto reply = m_target->ask(&Stub::ResolveReference, request, question_most);
         if (!reply) return reply.error();
         if (reply->matches().empty())
-            return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version that cannot match exactly; name the payment by its XID")};
+            return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version that cannot match exactly; "
+                                                                   "specify the payment by its XID")};
         std::vector<Xid> matches;
         if (auto read = read_all(reply->matches(), matches); !read) return read.error();
         return matches;
@@ -217,7 +218,8 @@ class GrpcClient final : public OperatorClient {
         const auto service = info();
         if (!service) return service.error();
         if (!service->reminds)
-            return base::failed_precondition(msg("this cluster runs an older version, which cannot remind anybody; leave out the time to look again, or start it with this one"));
+            return base::failed_precondition(msg("this cluster runs an older version that does not support reminders; omit the reminder "
+                                                 "time, or upgrade it"));
         m_reminds = true;
         return base::Ok{};
     }
@@ -321,7 +323,8 @@ Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
         return list.orders.size() < limit;
     });
     if (!done && done.error().code == base::ErrorCode::unimplemented)
-        return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version, which cannot list orders; start it with this one")};
+        return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version that cannot list operator actions; "
+                                                               "upgrade it")};
     if (!done) return done.error();
     return list;
 }

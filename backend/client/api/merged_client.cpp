@@ -80,7 +80,7 @@ class MergedClient final : public OperatorClient {
     Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token& stop) override {
         auto found = ask(host_of_coordinator(), [&](OperatorClient& host) { return host.summarise(request, stop); });
         if (found && m_parts.size() > 1)
-            found->complete_until = {0, view::CompleteUntil::Reason::other_service, 0, msg("only the coordinator's service was asked")};
+            found->complete_until = {0, view::CompleteUntil::Reason::other_service, 0, msg("only the coordinator's service was queried")};
         return found;
     }
 
@@ -210,7 +210,8 @@ std::optional<base::Error> MergedClient::strangers() {
     for (const auto& [part, shape] : m_shapes) {
         const auto& first = m_shapes.begin()->second;
         if (shape.identity != first.identity)
-            return base::invalid_argument(msg("the services named with --connect belong to different clusters (%1 and %2); name those of one cluster", first.name, shape.name));
+            return base::invalid_argument(msg("the services given with --connect belong to different clusters (%1 and %2); give those "
+                                              "of one cluster", first.name, shape.name));
     }
     return std::nullopt;
 }
@@ -224,7 +225,7 @@ Result<OperatorClient*> MergedClient::host_of(NodeId node) {
         }
         if (attempt == 0) learn();
     }
-    return base::unavailable(msg("none of the %1 services that were named hosts node %2", m_parts.size(), node.name()));
+    return base::unavailable(msg("none of the %1 given services hosts node %2", m_parts.size(), node.name()));
 }
 
 Result<OperatorClient*> MergedClient::host_of_coordinator() {
@@ -234,7 +235,7 @@ Result<OperatorClient*> MergedClient::host_of_coordinator() {
         std::lock_guard lock(m_mutex);
         coordinator = m_coordinator;
     }
-    if (coordinator.empty()) return base::unavailable(msg("none of the services that were named answers"));
+    if (coordinator.empty()) return base::unavailable(msg("none of the given services is responding"));
     return host_of(coordinator);
 }
 
@@ -271,7 +272,7 @@ Result<ClusterInfo> MergedClient::info() {
         status.bic = member.bic;
         status.coordinator = merged->shape.manages(member.node) && !merged->shape.participates(member.node);
         status.state = "unreachable";
-        status.problem = error ? error->message : msg("no service that was named hosts it");
+        status.problem = error ? error->message : msg("none of the given services hosts it");
         merged->nodes.push_back(std::move(status));
     }
     return merged;
@@ -300,7 +301,7 @@ Result<Xid> MergedClient::resolve_reference(const std::string& text) {
     if (!answers) return answers.error();
     const std::set<Xid> found(answers->begin(), answers->end());
     if (found.size() == 1) return *found.begin();
-    return base::failed_precondition(msg("'%1' fits more than one payment: %2, %3", text, found.begin()->text(), std::next(found.begin())->text()));
+    return base::failed_precondition(msg("'%1' matches more than one payment: %2, %3", text, found.begin()->text(), std::next(found.begin())->text()));
 }
 
 Result<std::vector<Xid>> MergedClient::exact_matches(const std::string& text) {
@@ -403,7 +404,7 @@ Result<AccountHistory> MergedClient::history(const std::string& account) {
     auto found = everyone<AccountHistory>(nullptr, [&](OperatorClient& part, Coverages*) { return part.history(account); });
     if (!found) return found.error();
     if (found->size() == 1) return std::move(found->front());
-    return base::invalid_argument(msg("'%1' exists at %2 and %3; ask the service of one of them", account, found->front().account.node.name(), found->back().account.node.name()));
+    return base::invalid_argument(msg("'%1' exists at %2 and %3; connect to the service of one of them", account, found->front().account.node.name(), found->back().account.node.name()));
 }
 
 Result<view::AccountRow> MergedClient::set_account(const AccountOrder& order, Coverages* coverage) {

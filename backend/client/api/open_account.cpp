@@ -10,10 +10,9 @@ Result<> open_account(OperatorClient& client, NodeId node, const events::Account
     if (!others) return others.error();
     for (const view::AccountRow& row : others->accounts)
         if (row.account == line.name())
-            return base::Error{base::ErrorCode::already_exists, msg("the account %1 is at %2 already", line.name(), row.node.name())};
+            return base::Error{base::ErrorCode::already_exists, msg("account %1 already exists at %2", line.name(), row.node.name())};
     const Text fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : Text();
-    if (!fault.empty() && others->accounts.empty())
-        return base::invalid_argument(msg("the account %1 cannot be opened: %2", line.account, fault));
+    if (!fault.empty() && others->accounts.empty()) return base::invalid_argument(msg("cannot open account %1: %2", line.account, fault));
     const auto opened = client.open_accounts(node, {line}, actor);
     return opened ? Result<>(base::Ok{}) : opened.error();
 }

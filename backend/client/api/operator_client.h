@@ -299,10 +299,10 @@ class OperatorClient {
     virtual Result<> keep_trace(const Xid& xid) = 0;
 
     // Who has a token of their own, and whose token this client has. An older service knows nobody: UNIMPLEMENTED.
-    virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, msg("this cluster knows no people")}; }
+    virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, msg("this cluster does not support users")}; }
     // The answer is the token of whoever was added or gets a new one: it is told here and nowhere else.
     virtual Result<std::string> change_users(const view::UserChange& /*order*/) {
-        return base::Error{base::ErrorCode::unimplemented, msg("this cluster knows no people")};
+        return base::Error{base::ErrorCode::unimplemented, msg("this cluster does not support users")};
     }
 
     // Nobody waits for answers any more: calls under way, and all that come later, end at once with UNAVAILABLE. What a service has

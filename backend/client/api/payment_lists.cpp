@@ -44,7 +44,7 @@ view::CompleteUntil bound_of_older(const v1::ListTransactionsReply& reply) {
     using Reason = view::CompleteUntil::Reason;
     if (!reply.missing().empty()) return {0, Reason::unreadable_log, 0, missing_of(reply)};
     if (!reply.incomplete() || reply.indexed_hlc() == 0) return {};
-    return {reply.indexed_hlc(), Reason::behind, 0, msg("the search index of the service is behind")};
+    return {reply.indexed_hlc(), Reason::behind, 0, msg("the search index is not up to date")};
 }
 
 // An older service ignores the order, the actor and the watched payments. Its `matched` may be too low without saying so, and it ends a

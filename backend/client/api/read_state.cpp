@@ -49,8 +49,8 @@ class StateReader final : public EventSink {
             return m_came.wait_for(lock, 3s, [&] { return what; });
         };
         if (!comes(m_answers) || (m_says && !comes(m_whole)))
-            return base::unavailable(m_trouble.empty() ? msg("the cluster has not told all of its state")
-                                                       : msg("the cluster has not told all of its state: %1", m_trouble));
+            return base::unavailable(m_trouble.empty() ? msg("the cluster has not sent its complete state")
+                                                       : msg("the cluster has not sent its complete state: %1", m_trouble));
         if (m_says) return base::Ok{};
         // An older service does not say: its state is complete when events are younger than the question, or none come any more.
         while (m_newest_hlc <= asked_ns)

@@ -26,7 +26,7 @@ class PatientSession final : public SubmitSession {
         if (m_retries) m_retries->stop();
         m_session.reset();  // whatever is under way is answered
         for (const auto& [due, order] : m_due)
-            order->done(base::unavailable(msg("nothing was paid, and the session was closed before it was tried again")));
+            order->done(base::unavailable(msg("the payment was not made: the session was closed before it could be retried")));
     }
 
     void submit(const events::Payment& payment, Wait wait, Done done) override {
@@ -71,7 +71,7 @@ class PatientSession final : public SubmitSession {
             }
         }
         SubmitReply last = *reply;
-        last.text = msg("%1, tried %2 times", last.text, order->tries);
+        last.text = msg("%1, after %2 attempts", last.text, order->tries);
         order->done(last);
     }
 

@@ -159,9 +159,7 @@ class NoRules final : public RuleCalls {
     Result<Text> test(rules::ChannelKind, const By&) override { return none(); }
 
   private:
-    static base::Error none() {
-        return {base::ErrorCode::unimplemented, msg("there are no alert rules here; they need a running cluster")};
-    }
+    static base::Error none() { return {base::ErrorCode::unimplemented, msg("alert rules require a running cluster")}; }
 };
 
 }  // namespace

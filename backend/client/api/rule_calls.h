@@ -68,7 +68,7 @@ class RuleCalls {
     virtual Result<Text> test(rules::ChannelKind channel, const By& by) = 0;  // what came of it, in words
     // As the service itself has judged it, of the nodes that it serves. An older one: UNIMPLEMENTED.
     virtual Result<WhatIsWrong> what_is_wrong() {
-        return base::Error{base::ErrorCode::unimplemented, base::verbatim("this cluster does not say what is wrong")};
+        return base::Error{base::ErrorCode::unimplemented, base::verbatim("this cluster does not report alerts")};
     }
     virtual TypeCalls& types();  // of payments; a source that has none says so at every call
 };

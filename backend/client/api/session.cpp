@@ -83,12 +83,12 @@ class Session : public SubmitSession {
             std::size_t count = 0;
         };
         auto answers = std::make_shared<Answers>();
-        answers->list.assign(file.size(), base::unavailable(msg("no answer")));
+        answers->list.assign(file.size(), base::unavailable(msg("no response")));
         const PayCall* stream = nullptr;
         for (std::size_t i = 0; i < file.size(); ++i) {
             std::unique_lock lock(m_mutex);
             m_room.wait(lock, [&] { return m_queued.compare_size() < compare_queued_max; });
-            if (i > 0 && m_call != stream) return base::unavailable(msg("the connection to %1 broke", m_target->name()));
+            if (i > 0 && m_call != stream) return base::unavailable(msg("the connection to %1 was lost", m_target->name()));
             if (auto opened = open(); !opened) return opened.error();
             stream = m_call;
             add(file[i], Wait::decided, [answers, i](const Result<SubmitReply>& reply) {
@@ -103,7 +103,7 @@ class Session : public SubmitSession {
         std::unique_lock lock(answers->mutex);
         for (std::size_t before = 0; answers->count < file.size(); before = answers->count)
             if (!answers->came.wait_for(lock, compare_most, [&] { return answers->count > before; }))
-                return base::unavailable(msg("the cluster at %1 did not say in time what was paid before", m_target->name()));
+                return base::unavailable(msg("the check for earlier payments timed out at %1", m_target->name()));
         return std::move(answers->list);
     }
 
@@ -193,7 +193,7 @@ class Session : public SubmitSession {
             delete call;
             grpc::ClientContext context;  // for its message
             auto reason = m_target->sign(context);
-            return reason ? base::unavailable(msg("the stream to %1 did not open", m_target->name())) : reason.error();
+            return reason ? base::unavailable(msg("cannot open a stream to %1", m_target->name())) : reason.error();
         }
         m_call = call;
         return base::Ok{};

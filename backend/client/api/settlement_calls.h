@@ -79,7 +79,7 @@ class SettlementCalls {
     virtual Result<SettleResult> settle(const SettleOrder& /*order*/) { return none(); }
 
   private:
-    static base::Error none() { return {base::ErrorCode::unimplemented, msg("banks do not settle here; that needs a running cluster")}; }
+    static base::Error none() { return {base::ErrorCode::unimplemented, msg("settlement requires a running cluster")}; }
 };
 
 }  // namespace indoubt::client

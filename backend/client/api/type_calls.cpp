@@ -84,9 +84,7 @@ class NoTypes final : public TypeCalls {
     Result<std::vector<ChainedPayment>> chain(const Xid&) override { return none(); }
 
   private:
-    static base::Error none() {
-        return {base::ErrorCode::unimplemented, msg("there are no payment types here; they need a running cluster")};
-    }
+    static base::Error none() { return {base::ErrorCode::unimplemented, msg("payment types require a running cluster")}; }
 };
 
 }  // namespace

@@ -55,13 +55,13 @@ Outcome changed(client::OperatorClient& client, const view::Transaction& payment
     const auto ordered = last_order(client, payment);
     if (!ordered) return outcome;  // by itself or not: nobody can tell
     if (const OrderPtr& first = *ordered) {
-        if (first->actor != actor) outcome.text = msg("%1; %2 was first: %3", outcome.text, first->actor, first->action);
+        if (first->actor != actor) outcome.text = msg("%1; %2 acted first: %3", outcome.text, first->actor, first->action);
     } else if (outcome.ended) {
         const bool committed = payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed;
         outcome.by_itself = committed ? events::Outcome::commit : events::Outcome::abort;
-        outcome.text = committed                ? msg("it was committed by then")
-                       : payment.reason.empty() ? msg("it was aborted by then")
-                                                : msg("it was aborted by then: %1", payment.reason);
+        outcome.text = committed                ? msg("it had already committed")
+                       : payment.reason.empty() ? msg("it had already aborted")
+                                                : msg("it had already aborted: %1", payment.reason);
     }
     return outcome;
 }
@@ -159,9 +159,14 @@ bool is_settled(const Outcome& outcome, client::Action order) {
 }
 
 std::string_view word(End end) {
-    constexpr std::array words{translatable("not tried"), translatable("done"),          translatable("done in part"),
-                               translatable("refused"),   translatable("changed since"), translatable("not known")};
+    constexpr std::array words{"not tried", "done", "done in part", "refused", "changed since", "not known"};
     return words.at(static_cast<std::size_t>(end));
+}
+
+Text label(End end) {
+    constexpr std::array labels{translatable("not attempted"), translatable("done"),          translatable("partly done"),
+                                translatable("rejected"),      translatable("state changed"), translatable("unknown")};
+    return base::term(labels.at(static_cast<std::size_t>(end)));
 }
 
 std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group,

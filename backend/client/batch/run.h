@@ -30,7 +30,8 @@ enum class End : std::uint8_t {
     changed,    // what the summary said is no longer true; the text says what is
     not_known,  // it may have been carried out: the same with the same key finds out, and repeats nothing
 };
-std::string_view word(End end);  // "done", "refused", ...
+std::string_view word(End end);  // for JSON output
+Text label(End end);             // for users
 
 struct Outcome {
     End end = End::not_tried;

@@ -31,8 +31,7 @@ Judgement order(Judgement judged, advice::Remedy remedy) {
 }
 
 Text over_text(const view::Transaction& payment) {
-    return payment.state == view::PaymentState::committed ? msg("it is committed, nothing is left to do")
-                                                          : msg("it is aborted, nothing is left to do");
+    return payment.state == view::PaymentState::committed ? msg("already committed") : msg("already aborted");
 }
 
 // The last reason to leave one out: the order would find nobody who could take it.
@@ -51,9 +50,8 @@ Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const vie
             away = away.empty() ? base::verbatim(branch.node.name()) : msg("%1 and %2", away, branch.node.name());
     }
     if (!waits)
-        return leave(std::move(judged), Left::other,
-                     msg("nobody waits for an answer: no branch is in doubt, and no decision is under way"));
-    if (!anybody) return leave(std::move(judged), Left::out_of_reach, msg("it can be told once %1 can be reached", away));
+        return leave(std::move(judged), Left::other, msg("nothing to retry: no branch is in doubt, and no decision is undelivered"));
+    if (!anybody) return leave(std::move(judged), Left::out_of_reach, msg("the decision can be delivered once %1 can be reached", away));
     return judged;
 }
 
@@ -73,11 +71,11 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
         return leave(std::move(judged), Left::over, over_text(payment));
     }
     if (wanted.order == events::OrderKind::release_claim && payment.claimed_by.empty())
-        return leave(std::move(judged), Left::over, msg("nobody has claimed it: there is nothing to release"));
+        return leave(std::move(judged), Left::over, msg("not claimed"));
     if (wanted.order == Action::claim && payment.claimed_by == wanted.actor)
-        return leave(std::move(judged), Left::over, msg("you have claimed it already"));
+        return leave(std::move(judged), Left::over, msg("already claimed by you"));
     if (!payment.claimed_by.empty() && payment.claimed_by != wanted.actor)
-        return leave(std::move(judged), Left::claimed, msg("%1 has claimed it", payment.claimed_by));
+        return leave(std::move(judged), Left::claimed, msg("claimed by %1", payment.claimed_by));
     if (remarks) return order(std::move(judged), {*wanted.order});
 
     judged.verdict = advice.verdict;
@@ -87,7 +85,7 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
     judged.for_a_person = advice.verdict == Verdict::undetermined && !advice::remedy_of(advice);
     const auto forced = [](const view::Branch& branch) { return branch.heuristic != events::Heuristic::none; };
     if (std::any_of(payment.branches.begin(), payment.branches.end(), forced))
-        return leave(std::move(judged), Left::other, msg("a branch of it was forced: it has to be looked at by itself"));
+        return leave(std::move(judged), Left::other, msg("a branch was forced: review this payment individually"));
     const auto remedy = advice::remedy_of(advice);
     const Left kind = advice.verdict == Verdict::settled        ? Left::over
                       : advice.verdict == Verdict::undetermined ? Left::undetermined
@@ -150,7 +148,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
                                 const std::function<bool(std::size_t found)>& found) {
     const auto parsed = view::Filter::parse(filter);
     if (!parsed) return parsed.error();
-    if (parsed->empty()) return base::invalid_argument(msg("filter: say which payments are meant, for example state:in-doubt"));
+    if (parsed->empty()) return base::invalid_argument(msg("filter: specify which payments, for example state:in-doubt"));
     const std::string named = "(" + view::filter_naming(filter, wanted.actor) + ")";
     const bool of_people = wanted.order == Action::claim || wanted.order == events::OrderKind::release_claim;
     const std::string actionable = std::string("(") + still_open + " or " + (of_people ? forced_or_awaited : forced) + ")";
@@ -166,7 +164,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
         given_up = !found(summary.payments());
         return !given_up;
     });
-    if (given_up) return base::unavailable(msg("given up while payments were looked for"));
+    if (given_up) return base::unavailable(msg("the search for payments was cancelled"));
     if (!listed) return listed.error();
     summary.complete_until = listed->complete_until;
     if (all) return summary;

@@ -176,7 +176,7 @@ class Places {
         const auto banks = view::banks_of(*chosen.row);
         if (const std::string bank = bank_code(party.bic);
             !bank.empty() && !banks.empty() && std::find(banks.begin(), banks.end(), bank) == banks.end())
-            return Mapping::Place{{}, "", msg("it stands for %1, which is not at the bank %2", view::full_name(*chosen.row), bank)};
+            return Mapping::Place{{}, "", msg("it is an alias of %1, which is not at bank %2", view::full_name(*chosen.row), bank)};
         const auto name = base::parts_of(chosen.row->account);
         return Mapping::Place{chosen.row->node, name.bank, {}, std::make_shared<const view::AccountRow>(*chosen.row), name.number, true};
     }
@@ -193,7 +193,7 @@ class Places {
         const auto chosen = view::choose_account(rows, bank);
         if (!chosen.unclear.empty()) return {{}, "", chosen.unclear};
         if (const Text fault = base::number_fault(party.account); rows.empty() && bank.empty() && !fault.empty())
-            return {{}, "", msg("it looks like an IBAN, but %1; if it is none, name its bank", fault)};
+            return {{}, "", msg("it looks like an IBAN, but %1; if it is not an IBAN, specify its bank", fault)};
         if (chosen.row)
             return {chosen.row->node,
                     bank.empty() ? base::parts_of(chosen.row->account).bank : bank,
@@ -209,7 +209,7 @@ class Places {
         if (banks.empty()) return {};
         std::vector<Text> all;
         for (const auto& [code, node] : banks) all.push_back(base::verbatim(code));
-        return {{}, "", msg("the file has accounts with this number at several banks (%1); name the bank here too", base::join(all))};
+        return {{}, "", msg("the file has accounts with this number at several banks (%1); specify the bank here too", base::join(all))};
     }
 
     Mapping& m_mapping;

@@ -160,7 +160,7 @@ void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFi
         payment.amount = order.amount;
         if (const auto day = days.find(purpose_of(payment)); day != days.end())
             plan.results[i].reason =
-                msg("an equal payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2", day->second,
+                msg("an identical payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2", day->second,
                     plan.results[i].reason);
     }
 }
@@ -223,7 +223,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
     for (std::size_t k = 0; k < places.size(); ++k) plan.payments[places[k]] = std::move(rows[k]);
     if (!answers)
         return base::Error{answers.error().code,
-                           msg("whether the file was paid before cannot be told, so nothing was paid: %1", answers.error().message)};
+                           msg("cannot check whether the file was already paid, so nothing was paid: %1", answers.error().message)};
     for (std::size_t k = 0; k < places.size(); ++k) {
         const std::size_t i = places[k];
         const base::Result<client::SubmitReply>& answer = (*answers)[k];
@@ -270,7 +270,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
         const bool refused = reply.error().code == base::ErrorCode::invalid_argument;
         result.outcome = refused ? OrderOutcome::rejected : OrderOutcome::unknown;
         result.code = refused ? "FF01" : "";
-        result.reason = refused ? reply.error().message : msg("no answer (%1); importing the file again is safe", reply.error().message);
+        result.reason = refused ? reply.error().message : msg("no response (%1); importing the file again is safe", reply.error().message);
         return result;
     }
     result.xid = reply->xid;
@@ -309,7 +309,7 @@ void add_remarks(Text& remark, const Plan& plan, const PaymentFile& file, std::s
     if (const auto before = plan.tries.find(order); before != plan.tries.end()) client::add_clause(remark, before->second);
     if (const auto twin = plan.again.find(order); paid && twin != plan.again.end())
         client::add_clause(remark,
-                           msg("paid too, though end-to-end id, parties and amount are those of %1", file.orders[twin->second].where));
+                           msg("also paid, although its end-to-end id, parties and amount match %1", file.orders[twin->second].where));
 }
 
 }  // namespace indoubt::workload

@@ -103,7 +103,7 @@ class Import {
             return base::Ok{};
         }
         if (opened.error().code != base::ErrorCode::failed_precondition)
-            return base::Error{opened.error().code, msg("opening accounts at %1: %2", node.name(), opened.error().message)};
+            return base::Error{opened.error().code, msg("cannot open accounts at %1: %2", node.name(), opened.error().message)};
         if (lines.size() == 1) return base::Ok{};
         const auto middle = lines.begin() + static_cast<std::ptrdiff_t>(lines.size() / 2);
         if (auto first = open(node, {lines.begin(), middle}); !first) return first;
@@ -172,10 +172,10 @@ class Import {
             OrderResult result;
             result.position = m_file.orders[i].position;
             if (i >= next && m_options.stop.stop_requested()) {
-                result = rejection_of(m_file.orders[i], events::iso_reason(events::Refusal::operator_order), msg("the import was stopped before; importing the file again pays it"));
+                result = rejection_of(m_file.orders[i], events::iso_reason(events::Refusal::operator_order), msg("the import was stopped before this row; import the file again to pay it"));
                 result.not_begun = true;
             } else {
-                result.reason = msg("no answer for %1 s; importing the file again is safe", m_options.patience_ms / 1000);
+                result.reason = msg("no response for %1 s; importing the file again is safe", m_options.patience_ms / 1000);
             }
             settle(i, std::move(result));
         }
@@ -332,7 +332,8 @@ base::Result<Mapping> mapping_of(client::OperatorClient& client) {
     const auto info = client.info();
     if (!info) return info.error();
     if (!info->compares_files || !info->keeps_dated)
-        return base::failed_precondition(msg("the cluster runs an older version, which cannot tell what other files have paid, so nothing was paid: restart it with the indoubtd of this version, or import with the indoubtctl that came with it"));
+        return base::failed_precondition(msg("nothing was paid: the cluster runs an older version that cannot detect duplicates across "
+                                             "files; upgrade indoubtd, or import with the matching indoubtctl"));
     return Mapping(info->shape);
 }
 

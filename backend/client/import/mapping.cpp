@@ -23,7 +23,7 @@ base::Result<base::NodeId> Mapping::participant(std::string_view name) const {
         if (node.name() == name) return node;
         known.push_back(base::verbatim(node.name()));
     }
-    return base::invalid_argument(msg("\"%1\" is no participant; there are %2", name.substr(0, 16), base::join(known)));
+    return base::invalid_argument(msg("unknown participant \"%1\"; the participants are %2", name.substr(0, 16), base::join(known)));
 }
 
 base::Result<> Mapping::read(std::string_view text) {
@@ -49,7 +49,7 @@ base::Result<> Mapping::read(std::string_view text) {
         } else if (base::looks_like_bank(key)) {
             m_banks[bank_code(key)] = *node;
         } else {
-            return rejected(msg("\"%1\" does not have the form of a BIC (8 or 11 characters)", key.substr(0, 40)));
+            return rejected(msg("\"%1\" is not a valid BIC (8 or 11 characters)", key.substr(0, 40)));
         }
     }
     return base::Ok{};

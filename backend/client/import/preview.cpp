@@ -105,7 +105,7 @@ bool names_stranger(const Plan& plan, const PaymentOrder& order, const PreviewRo
 }  // namespace
 
 std::string_view word(Fate fate) {
-    constexpr std::array words{"refused", "not clear", "suspected duplicate", "paid before", "paid on its day", "paid now"};
+    constexpr std::array words{"rejected", "uncertain", "suspected duplicate", "already paid", "scheduled", "pay now"};
     return words.at(static_cast<std::size_t>(fate));
 }
 

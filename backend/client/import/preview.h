@@ -27,7 +27,7 @@ enum class Fate : std::uint8_t {  // exceptions first: rows are shown in this or
     now,
 };
 inline constexpr std::size_t fate_kinds = 6;
-std::string_view word(Fate fate);  // "refused", "not clear", "suspected duplicate", "paid before", "paid on its day", "paid now"
+std::string_view word(Fate fate);  // "rejected", "uncertain", "suspected duplicate", "already paid", "scheduled", "pay now"
 
 struct PreviewRow {
     std::uint32_t position = 0;  // in the file, from 1

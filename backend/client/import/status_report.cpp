@@ -150,8 +150,8 @@ struct Summary {
 };
 
 std::string in_words(const OrderResult& result) {
-    if (result.outcome == OrderOutcome::committed && !result.booked) return "decided to be paid; not every branch has booked it yet";
-    if (!result.parked_until.empty()) return "accepted, and paid on " + result.parked_until;
+    if (result.outcome == OrderOutcome::committed && !result.booked) return "committed; not yet posted at every participant";
+    if (!result.parked_until.empty()) return "accepted, scheduled for " + result.parked_until;
     return (result.reason.empty() ? result.remark : result.reason).english();
 }
 

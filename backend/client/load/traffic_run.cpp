@@ -54,9 +54,8 @@ struct TrafficRun::Shared {
     Text held_up() const {  // mutex
         if (!full() || finished || Clock::now() - room < held_up_after) return {};
         if (counts.in_flight >= options.in_flight_max)
-            return msg("%1 of its payments are not decided: it sends no more until one of them is, so that a stopped cluster is not buried in "
-                       "payments", counts.in_flight);
-        return msg("%1 of its payments are decided and not booked everywhere: until some are, it sends one a second at most", unsettled);
+            return msg("paused: %1 payments are undecided; traffic resumes when one of them is decided", counts.in_flight);
+        return msg("limited to one payment a second: %1 payments are decided but not yet posted at every participant", unsettled);
     }
 
     void answered(const base::Result<client::SubmitReply>& reply) {  // mutex

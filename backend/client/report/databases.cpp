@@ -19,24 +19,24 @@ std::string servers_of(const view::Transaction& t) {
 
 std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
     const auto advice = advice::foreign_advice(known.view, t);
-    std::vector<Fact> facts{{msg("made by"), advice::made_by(t)},
+    std::vector<Fact> facts{{msg("created by"), advice::made_by(t)},
                             {msg("state"), state_text(t)},
                             {msg("prepared at"), servers_of(t)},
                             {msg("since"), time_text(t.begun_hlc, reader.zone)},
-                            {t.open() ? msg("for so long") : msg("took"), base::duration_text(t.age_ns(reader.now_hlc))},
-                            {msg("how it is to end"), advice.title}};
-    add_sentences(facts, msg("why so"), advice.reason);
-    add_sentences(facts, msg("would settle it"), advice.settles);
-    facts.push_back({msg("worked on by"), t.claimed_by});
-    facts.push_back({msg("look at it again"), time_text(t.look_again_ns, reader.zone)});
-    facts.push_back({msg("its name in this program"), t.xid.text()});
+                            {t.open() ? msg("age") : msg("duration"), base::duration_text(t.age_ns(reader.now_hlc))},
+                            {msg("advice"), advice.title}};
+    add_sentences(facts, msg("rationale"), advice.reason);
+    add_sentences(facts, msg("can be resolved by"), advice.settles);
+    facts.push_back({msg("claimed by"), t.claimed_by});
+    facts.push_back({msg("reminder"), time_text(t.look_again_ns, reader.zone)});
+    facts.push_back({msg("id in Indoubt"), t.xid.text()});
     if (const auto* shape = known.view.shape()) facts.push_back({msg("environment"), shape->environment});
     return facts;
 }
 
 // The ids that an administrator finds in the servers' own logs, also when it is over.
 Table branches_table(const KnownPayment& known) {
-    Table table{msg("Branches"), {{msg("Server"), Of::as_is}, {msg("Database"), Of::as_is}, {msg("Its id there"), Of::as_is}}, {}};
+    Table table{msg("Branches"), {{msg("Server"), Of::as_is}, {msg("Database"), Of::as_is}, {msg("Branch id"), Of::as_is}}, {}};
     for (const auto& event : known.events) {
         const auto* record = event.kind == events::EventKind::append ? event.record() : nullptr;
         if (!record || record->kind != events::RecordKind::prepared) continue;
@@ -48,12 +48,12 @@ Table branches_table(const KnownPayment& known) {
 
 // This program never decides. It writes down what a manager's log, a server or a person has said.
 Text decision_step(const view::Transaction& t) {
-    if (t.decision == events::Outcome::commit) return t.reason.empty() ? msg("wrote down COMMIT") : msg("wrote down COMMIT: %1", t.reason);
-    return t.reason.empty() ? msg("wrote down ROLLBACK") : msg("wrote down ROLLBACK: %1", t.reason);
+    if (t.decision == events::Outcome::commit) return t.reason.empty() ? msg("logged COMMIT") : msg("logged COMMIT: %1", t.reason);
+    return t.reason.empty() ? msg("logged ROLLBACK") : msg("logged ROLLBACK: %1", t.reason);
 }
 
 Table servers_table(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
-    Table table{msg("At the servers"), {{msg("Server"), Of::as_is}, {msg("What")}, {msg("Says")}}, {}};
+    Table table{msg("Server details"), {{msg("Server"), Of::as_is}, {msg("Property")}, {msg("Value")}}, {}};
     for (const auto& there : known.server_evidence) {
         const auto* branch = t.branch(there.node);
         if (!branch || !branch->in_doubt()) continue;  // what it had said is over
@@ -68,11 +68,10 @@ Table servers_table(const KnownPayment& known, const view::Transaction& t, const
 std::vector<Step> steps_at_servers(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
     std::vector<Step> steps;
     for (const auto& branch : t.branches) {
-        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("has it prepared"), branch.prepared_lsn});
+        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("prepared"), branch.prepared_lsn});
         if (branch.decided_hlc == 0) continue;
         const bool commits = branch.phase == view::BranchPhase::committed || branch.heuristic == events::Heuristic::commit;
-        steps.push_back(
-            {branch.decided_hlc, branch.node, commits ? msg("has committed it") : msg("has rolled it back"), branch.decided_lsn});
+        steps.push_back({branch.decided_hlc, branch.node, commits ? msg("committed") : msg("rolled back"), branch.decided_lsn});
     }
     if (t.decided_hlc != 0) steps.push_back({t.decided_hlc, t.decided_at, decision_step(t), t.decision_lsn});
     add_steps_of_nodes(steps, known.marks, t, reader);
@@ -81,12 +80,12 @@ std::vector<Step> steps_at_servers(const KnownPayment& known, const view::Transa
 
 Table transactions_table(const std::vector<view::Transaction>& first, std::uint64_t all, Span span, const Reader& reader) {
     Table table{msg("Transactions"),
-                {{msg("Its manager's name for it"), Of::as_is},
-                 {msg("Made by")},
-                 {msg("At"), Of::as_is},
-                 {msg("Since"), Of::as_is},
-                 {msg("Now")},
-                 {msg("After")}},
+                {{msg("Global transaction id"), Of::as_is},
+                 {msg("Created by")},
+                 {msg("Servers"), Of::as_is},
+                 {msg("Start"), Of::as_is},
+                 {msg("State")},
+                 {msg("Duration")}},
                 {}};
     for (const view::Transaction& t : first) {
         table.rows.push_back({verbatim(t.payment ? events::best_reference(*t.payment) : t.xid.short_text()), advice::made_by(t),
@@ -98,13 +97,13 @@ Table transactions_table(const std::vector<view::Transaction>& first, std::uint6
 }
 
 Text stuck_text(std::size_t open) {
-    return open == 0   ? msg("Nothing is stuck now.")
+    return open == 0   ? msg("No transactions are stuck now.")
            : open == 1 ? msg("1 transaction is stuck now.")
                        : msg("%1 transactions are stuck now.", count_text(open));
 }
 
 Text settled_text(std::size_t settled) {
-    return settled == 1 ? msg("1 was settled in this time.") : msg("%1 were settled in this time.", count_text(settled));
+    return settled == 1 ? msg("1 was resolved in this time range.") : msg("%1 were resolved in this time range.", count_text(settled));
 }
 
 }  // namespace

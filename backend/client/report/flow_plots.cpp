@@ -57,7 +57,7 @@ Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, con
                      end = one.until_hlc == 0 ? last : std::min(place(one.until_hlc), last);
         if (end > begin) plot.troubles.emplace_back(begin, end);
     }
-    plot.trouble = msg("something was wrong");
+    plot.trouble = msg("incident");
     return plot;
 }
 
@@ -65,8 +65,8 @@ Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, con
 Text bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s) {
     const std::int64_t rest = (until_s - from_s) % bucket_s;
     const Text each = base::duration_text(bucket_s * second_ns);
-    return rest == 0 ? msg("Each bar stands for %1.", each)
-                     : msg("Each bar stands for %1, the last one for %2.", each, base::duration_text(rest * second_ns));
+    return rest == 0 ? msg("Each bar covers %1.", each)
+                     : msg("Each bar covers %1; the last covers %2.", each, base::duration_text(rest * second_ns));
 }
 
 Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
@@ -87,9 +87,9 @@ Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
 }
 
 Plot latencies(Plot plot, const summary::Flow& flow, const Clock& clock) {
-    plot.title = msg("How long commits took");
+    plot.title = msg("Commit latency");
     plot.durations = true;
-    plot.series = {{msg("half of them at most"), Series::Look::line, {}}, {msg("99 of 100 at most"), Series::Look::dashed, {}}};
+    plot.series = {{msg("median"), Series::Look::line, {}}, {msg("p99"), Series::Look::dashed, {}}};
     for (const summary::Bar& bar : flow.bars) {
         plot.series[0].values.push_back(plotted_ms(bar.p50_us));
         plot.series[1].values.push_back(plotted_ms(bar.p99_us));

@@ -37,12 +37,12 @@ Figure all_waited(const RangeSummary& range) {
 }
 
 Table figures_table(const Text& title) {
-    return {title, {{msg("How they stand now")}, {msg("Payments"), Of::count}, {msg("Money"), Of::number}}, {}};
+    return {title, {{msg("Current state")}, {msg("Payments"), Of::count}, {msg("Amount"), Of::number}}, {}};
 }
 
 Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
-    Table table{msg("What was wrong"),
-                {{msg("Since"), Of::as_is}, {msg("Until")}, {msg("What")}, {msg("Payments"), Of::count}, {msg("Money"), Of::number}},
+    Table table{msg("Causes"),
+                {{msg("Start"), Of::as_is}, {msg("End")}, {msg("Cause")}, {msg("Payments"), Of::count}, {msg("Amount"), Of::number}},
                 {}};
     bool longer = false;
     for (const summary::CauseTotal& one : summary::weightiest(range.causes, causes_shown)) {
@@ -52,32 +52,33 @@ Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
                               one.text, verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
     }
     if (range.cause_count > table.rows.size())
-        table.remarks.push_back(msg("And %1 more, for which fewer payments waited.", count_text(range.cause_count - table.rows.size())));
-    if (range.for_several == 1) table.remarks.push_back(msg("1 payment waited for more than one of these, and counts for each."));
+        table.remarks.push_back(
+            msg("%1 more causes, which affected fewer payments, are not shown.", count_text(range.cause_count - table.rows.size())));
+    if (range.for_several == 1) table.remarks.push_back(msg("1 payment was affected by several causes and is counted for each."));
     if (range.for_several > 1)
-        table.remarks.push_back(msg("%1 payments waited for more than one of these, and count for each.", count_text(range.for_several)));
-    if (longer) table.remarks.push_back(msg("Some of it began earlier or went on later; only payments of this time are counted."));
+        table.remarks.push_back(
+            msg("%1 payments were affected by several causes and are counted for each.", count_text(range.for_several)));
+    if (longer) table.remarks.push_back(msg("Some causes extend beyond this time range; only payments within it are counted."));
     if (table.rows.empty()) table.remarks.push_back(msg("The logs show no problem that lasted more than two seconds."));
     return table;
 }
 
 Table outcomes_table(const RangeSummary& range) {
-    Table table = figures_table(msg("Payments that had to wait"));
+    Table table = figures_table(msg("Payments delayed over 2 s or forced"));
     for (const summary::StateTotal& state : range.waited) add_row(table, state.state, state.figure);
-    if (!table.rows.empty())
-        table.remarks.push_back(msg("These took more than two seconds or were forced. Faster aborts are not included."));
+    if (!table.rows.empty()) table.remarks.push_back(msg("Payments that aborted within two seconds are not included."));
     return table;
 }
 
 Table payments_table(const RangeSummary& range, Span span, const Reader& reader) {
-    Table table{msg("One by one"),
+    Table table{msg("Affected payments"),
                 {{msg("Payment"), Of::as_is},
-                 {msg("From"), Of::as_is},
-                 {msg("To"), Of::as_is},
+                 {msg("Debtor"), Of::as_is},
+                 {msg("Creditor"), Of::as_is},
                  {msg("Amount"), Of::number},
-                 {msg("Begun"), Of::as_is},
-                 {msg("Now")},
-                 {msg("After")}},
+                 {msg("Start"), Of::as_is},
+                 {msg("State")},
+                 {msg("Duration")}},
                 {}};
     for (const view::Transaction& t : range.first) {
         static const events::Payment unknown;
@@ -98,7 +99,7 @@ Text waited_text(const RangeSummary& range) {
     const Figure all = all_waited(range);
     if (all.count == 0) return msg("No payment took more than two seconds or was forced.");
     return all.count == 1 ? msg("1 payment of %1 took more than two seconds or was forced.", sum_of(all))
-                          : msg("%1 payments of %2 took more than two seconds or were forced.", count_text(all.count), sum_of(all));
+                          : msg("%1 payments totalling %2 took more than two seconds or were forced.", count_text(all.count), sum_of(all));
 }
 
 // The forced outcomes and their consequences, most severe first.
@@ -107,34 +108,36 @@ std::vector<Text> forced_sentences(const RangeSummary& range) {
     std::vector<Text> sentences;
     if (damaged.count == 1)
         sentences.push_back(
-            msg("1 payment of %1 was forced against the decision: damage of %2.", sum_of(damaged), summary::sums_text(at_stake)));
+            msg("1 payment of %1 was forced against the decision: heuristic damage of %2.", sum_of(damaged), summary::sums_text(at_stake)));
     if (damaged.count > 1)
-        sentences.push_back(msg("%1 payments of %2 were forced against the decision: damage of %3.", count_text(damaged.count),
-                                sum_of(damaged), summary::sums_text(at_stake)));
+        sentences.push_back(msg("%1 payments totalling %2 were forced against the decision: heuristic damage of %3.",
+                                count_text(damaged.count), sum_of(damaged), summary::sums_text(at_stake)));
     if (compensated.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced against the decision; the damage has been compensated.", sum_of(compensated)));
+        sentences.push_back(
+            msg("1 payment of %1 was forced against the decision; the heuristic damage has been compensated.", sum_of(compensated)));
     if (compensated.count > 1)
-        sentences.push_back(msg("%1 payments of %2 were forced against the decision; the damage has been compensated.",
+        sentences.push_back(msg("%1 payments totalling %2 were forced against the decision; the heuristic damage has been compensated.",
                                 count_text(compensated.count), sum_of(compensated)));
     if (unsure.count == 1)
-        sentences.push_back(msg("1 payment of %1 was forced; it is not yet known whether this caused damage.", sum_of(unsure)));
+        sentences.push_back(msg("1 payment of %1 was forced; it is not yet known whether this caused heuristic damage.", sum_of(unsure)));
     if (unsure.count > 1)
-        sentences.push_back(msg("%1 payments of %2 were forced; it is not yet known whether this caused damage.", count_text(unsure.count),
-                                sum_of(unsure)));
-    if (forced.count == 1) sentences.push_back(msg("1 payment of %1 was forced, without damage.", sum_of(forced)));
+        sentences.push_back(msg("%1 payments totalling %2 were forced; it is not yet known whether this caused heuristic damage.",
+                                count_text(unsure.count), sum_of(unsure)));
+    if (forced.count == 1) sentences.push_back(msg("1 payment of %1 was forced, without heuristic damage.", sum_of(forced)));
     if (forced.count > 1)
-        sentences.push_back(msg("%1 payments of %2 were forced, without damage.", count_text(forced.count), sum_of(forced)));
+        sentences.push_back(
+            msg("%1 payments totalling %2 were forced, without heuristic damage.", count_text(forced.count), sum_of(forced)));
     return sentences;
 }
 
 Text end_text(std::uint64_t lasting) {
-    if (lasting == 0) return msg("nothing was wrong");
-    return lasting == 1 ? msg("1 thing was still wrong") : msg("%1 things were still wrong", lasting);
+    if (lasting == 0) return msg("no ongoing problems");
+    return lasting == 1 ? msg("1 ongoing problem") : msg("%1 ongoing problems", lasting);
 }
 
 // Empty if there was no significant pause.
 Text pause_text(const summary::Pause& pause, Span span, view::Zone zone) {
-    if (pause.no_commit) return msg("No decision to commit was made in this time.");
+    if (pause.no_commit) return msg("No commit decision was made in this time range.");
     if (pause.length_ns == 0) return {};
     return msg("Longest time without a commit decision: %1, starting at %2.", base::duration_text(pause.length_ns),
                time_beside(pause.from_hlc, span.until_hlc, zone));
@@ -150,9 +153,9 @@ Table totals_table(const RangeSummary& range) {
         else
             (total.outcome == events::Outcome::commit ? committed : open).add(total.figure);
     }
-    Table table = figures_table(msg("Payments that began in this time"));
+    Table table = figures_table(msg("Payments started in this time range"));
     add_row(table, msg("committed"), committed);
-    for (const auto& [why, figure] : refusals) add_row(table, msg("not carried out: %1", why), figure);
+    for (const auto& [why, figure] : refusals) add_row(table, msg("aborted: %1", why), figure);
     add_row(table, msg("open"), open);
     if (!range.complete_until.exact()) table.remarks.push_back(msg("These counts and sums are lower bounds."));
     return table;
@@ -164,7 +167,7 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     for (const summary::Count& rejected : range.rejected)
         report.summary.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
     if (Text pause = pause_text(range.pause, span, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
-    report.facts.push_back({msg("at its end"), end_text(range.lasting)});
+    report.facts.push_back({msg("at the end"), end_text(range.lasting)});
     std::vector<Trouble> troubles;
     for (const summary::CauseTotal& cause : range.causes) troubles.push_back({cause.since_hlc, cause.until_hlc});
     report.plots = flow_plots(range.flow, troubles, reader.zone);

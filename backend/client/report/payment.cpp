@@ -53,10 +53,10 @@ void add_others(OperatorClient& client, const Transaction& t, std::vector<events
 void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& reader) {
     const std::int64_t since = view::stands_since(t);
     facts.push_back({msg("state"), state_text(t)});
-    facts.push_back({msg("begun at"), time_text(t.begun_hlc, reader.zone)});
+    facts.push_back({msg("start time"), time_text(t.begun_hlc, reader.zone)});
     facts.push_back({msg("since"), since == t.begun_hlc ? "" : time_beside(since, t.begun_hlc, reader.zone)});
     facts.push_back(
-        {t.open() ? msg("for so long") : msg("took"), base::duration_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
+        {t.open() ? msg("age") : msg("duration"), base::duration_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
 }
 
 // What is safe, why, and the step that takes it on without forcing anything.
@@ -65,25 +65,25 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
     std::vector<Text> branches;
     for (const base::NodeId node : against.branches) branches.push_back(verbatim(node.name()));
     if (!branches.empty())
-        facts.push_back({msg("damage"), msg("the decision is %1, and the other way was forced at %2", events::word(against.proved),
-                                            base::join_and(branches))});
-    facts.push_back({msg("wrong there"), against.stake.empty() ? "" : amounts_text(against.stake)});
+        facts.push_back({msg("heuristic damage"), msg("the decision is %1, but the opposite was forced at %2", events::word(against.proved),
+                                                      base::join_and(branches))});
+    facts.push_back({msg("discrepancy"), against.stake.empty() ? "" : amounts_text(against.stake)});
     const auto advised = advice::advise(view, t);
     if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {  // else there is something left to do
         facts.push_back({msg("advice"), advice::verdict_text(advised, against)});
-        facts.push_back({msg("why so"), advice::reason_of(advised)});
+        facts.push_back({msg("rationale"), advice::reason_of(advised)});
     }
-    facts.push_back({msg("would settle it"), advice::settled_by(advised)});
-    facts.push_back({msg("next step, which forces nothing"), advice::next_command(view, t, advised)});
+    facts.push_back({msg("can be resolved by"), advice::settled_by(advised)});
+    facts.push_back({msg("safe next step"), advice::next_command(view, t, advised)});
 }
 
 // What to tell the customer now, and what they have heard last.
 void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
-    add_sentences(facts, msg("tell the customer"), advice::customer_words(known.view, t, known.attempts));
+    add_sentences(facts, msg("customer message"), advice::customer_words(known.view, t, known.attempts));
     const auto informed = advice::last_informed(known.orders.orders);
     if (!informed) return;
-    add_sentences(facts, msg("the customer was told"), informed->sentences);
-    facts.push_back({msg("told by"), informed->by + ", " + time_beside(informed->hlc, t.begun_hlc, reader.zone)});
+    add_sentences(facts, msg("customer informed"), informed->sentences);
+    facts.push_back({msg("informed by"), informed->by + ", " + time_beside(informed->hlc, t.begun_hlc, reader.zone)});
 }
 
 std::string others_text(const View& view, const Transaction& t) {
@@ -97,25 +97,25 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
     const View& view = known.view;
     std::vector<Fact> facts;
     add_state(facts, t, reader);
-    facts.push_back({msg("aborted because"), view::why_aborted(t)});
-    facts.push_back({t.open() ? msg("waits because") : msg("remark"), view::why(t, known.broken)});
+    facts.push_back({msg("abort reason"), view::why_aborted(t)});
+    facts.push_back({t.open() ? msg("cause") : msg("detail"), view::why(t, known.broken)});
     facts.push_back({msg("on hold"), t.held_minor() > 0 ? amounts_text(t.held()) : ""});
     add_advice(facts, view, t);
     add_customer(facts, t, known, reader);
-    facts.push_back({msg("also open for this payer"), others_text(view, t)});
-    facts.push_back({msg("worked on by"), t.claimed_by});
-    facts.push_back({msg("look at it again"), time_text(t.look_again_ns, reader.zone)});
+    facts.push_back({msg("debtor's other open payments"), others_text(view, t)});
+    facts.push_back({msg("claimed by"), t.claimed_by});
+    facts.push_back({msg("reminder"), time_text(t.look_again_ns, reader.zone)});
     if (t.payment) {
         const events::Payment& payment = *t.payment;
-        facts.push_back({msg("payer"), party_text(payment.debtor, reader)});
-        facts.push_back({msg("payee"), party_text(payment.creditor, reader)});
+        facts.push_back({msg("debtor"), party_text(payment.debtor, reader)});
+        facts.push_back({msg("creditor"), party_text(payment.creditor, reader)});
         facts.push_back({msg("due"), time_text(payment.due_at_ns, reader.zone)});
         facts.push_back({msg("execution date"), payment.execution_date});
         for (const events::ReferenceKind& kind : events::reference_kinds)
             facts.push_back({base::term(kind.title), payment.refs.*kind.text});
         facts.push_back({msg("reason code"), payment.reason_code});
-        facts.push_back({msg("made by"), payment.by});
-        facts.push_back({msg("remark on it"), payment.remark});
+        facts.push_back({msg("created by"), payment.by});
+        facts.push_back({msg("remark"), payment.remark});
     }
     facts.push_back({msg("status in pain.002"), view::iso_text(t)});
     facts.push_back({verbatim("xid"), t.xid.text()});
@@ -139,25 +139,25 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
     const bool informed = order != known.orders.end();
     const Text by = informed ? by_whom(*order) : Text();
     const Step forced{informed ? order->hlc : branch.decided_hlc, branch.node,
-                      by.empty() ? msg("was forced: %1", base::term(events::word(branch.heuristic)))
-                      : commits  ? msg("was forced to COMMIT by %1", by)
-                                 : msg("was forced to ROLLBACK by %1", by),
+                      by.empty() ? msg("forced: %1", base::term(events::word(branch.heuristic)))
+                      : commits  ? msg("COMMIT forced by %1", by)
+                                 : msg("ROLLBACK forced by %1", by),
                       compensated && informed ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
     if (informed || !compensated) steps.push_back(forced);
     if (!compensated || !branch.closed_by) return;
-    steps.push_back({branch.decided_hlc, branch.node, msg("was compensated by %1", by_whom(*branch.closed_by)), branch.decided_lsn});
+    steps.push_back({branch.decided_hlc, branch.node, msg("compensated by %1", by_whom(*branch.closed_by)), branch.decided_lsn});
 }
 
 Text ended_text(const view::Branch& branch) {
-    if (branch.vote == events::Vote::no) return branch.reason.empty() ? msg("said NO") : msg("said NO: %1", branch.reason);
+    if (branch.vote == events::Vote::no) return branch.reason.empty() ? msg("voted NO") : msg("voted NO: %1", branch.reason);
     return branch.phase == view::BranchPhase::committed ? msg("committed") : msg("rolled back");
 }
 
 // In short, with crashes and faults meanwhile; what people did has a table of its own.
 std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
-    std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, msg("began it")}};
+    std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, msg("started the payment")}};
     for (const auto& branch : t.branches) {
-        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("said YES"), branch.prepared_lsn});
+        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("voted YES"), branch.prepared_lsn});
         if (branch.decided_hlc == 0) continue;
         if (branch.heuristic != events::Heuristic::none)
             add_forced(steps, t, branch, known.orders);
@@ -171,7 +171,7 @@ std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, cons
 }
 
 Table evidence_table(const View& view, const Transaction& t, const Reader& reader) {
-    Table table{msg("Evidence"), {{msg("Node")}, {msg("Part")}, {msg("Says")}, {msg("Record"), Of::number}, {msg("Read at")}}, {}};
+    Table table{msg("Evidence"), {{msg("Node")}, {msg("Role")}, {msg("Status")}, {msg("Record"), Of::number}, {msg("Read at")}}, {}};
     for (const auto& reading : advice::readings_of(view, t))
         table.rows.push_back({name_in(view, reading.node), reading.coordinator ? msg("coordinator") : msg("branch"),
                               base::term(commit::word(reading)), verbatim(reading.lsn > 0 ? std::to_string(reading.lsn) : "-"),
@@ -182,19 +182,18 @@ Table evidence_table(const View& view, const Transaction& t, const Reader& reade
 }
 
 Table money_table(const View& view, const Transaction& t, const Reader& reader) {
-    Table table{
-        msg("Money"), {{msg("Account"), Of::as_is}, {msg("Bank")}, {msg("Leg")}, {msg("Amount"), Of::number}, {msg("Booking")}}, {}};
+    Table table{msg("Legs"), {{msg("Account"), Of::as_is}, {msg("Bank")}, {msg("Leg")}, {msg("Amount"), Of::number}, {msg("Posting")}}, {}};
     if (!t.payment) return table;
     for (const events::Leg& leg : t.payment->legs) {
         const auto* branch = t.branch(leg.node);
-        Text is = msg("not booked");
+        Text is = msg("not posted");
         if (branch && view::posted(*branch))
-            is = msg("booked");
+            is = msg("posted");
         else if (branch && branch->in_doubt())
             is = events::takes(leg.kind) ? msg("on hold") : msg("expected");
         table.rows.push_back({verbatim(account_text(leg.account, reader)), name_in(view, leg.node), base::term(events::word(leg.kind)),
                               verbatim(base::text({leg.signed_minor(), leg.amount.currency}, true)),
-                              leg.moves_money() ? is : msg("moves nothing")});
+                              leg.moves_money() ? is : msg("no posting")});
     }
     return table;
 }
@@ -250,13 +249,13 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     known.view = batch::known_of(client, std::move(*events), *info);
     const auto payment = known.view.find(xid);
-    if (!payment) return base::failed_precondition(msg("nothing is known of this payment any more: no node in reach has a record of it"));
+    if (!payment) return base::failed_precondition(msg("no reachable node has a record of this payment"));
     known.broken = batch::broken_around(client, coverage, {payment});
     known.missing = not_reached(coverage, reader.zone);
     if (auto span = client.history_span())
         known.marks = std::move(span->marks);
     else
-        known.missing.push_back(msg("What befell the nodes meanwhile could not be read."));
+        known.missing.push_back(msg("The node events for this time range could not be read."));
     client::OrderQuestion question;
     question.filter = "xid:" + xid.text();
     question.limit = orders_of_payment_most;

@@ -8,6 +8,7 @@
 #include "base/plain_text.h"
 #include "base/shown_text.h"
 #include "client/report/markup.h"
+#include "events/display_text.h"
 
 namespace indoubt::report {
 
@@ -197,7 +198,8 @@ void translate(Report& report, const std::function<std::string(const Text&)>& re
 
 std::string heading(const Report& report) { return report.title.english() + (report.subject.empty() ? "" : " " + report.subject); }
 
-std::string plain_text(const Report& report) {
+std::string plain_text(Report report) {
+    translate(report, events::display_text);
     std::string out = base::shown(heading(report)) + "\n";
     for (const Text& sentence : report.summary) out += base::shown(at_begin(sentence)) + "\n";
     std::size_t width = 0;
@@ -217,7 +219,8 @@ std::string plain_text(const Report& report) {
     return out;
 }
 
-std::string html(const Report& report, Pictures pictures) {
+std::string html(Report report, Pictures pictures) {
+    translate(report, events::display_text);
     // Even if a text got through as a mark, nothing in it would run or be loaded.
     std::string out = "<!DOCTYPE html>\n<html lang=\"" + escaped(report.language) +
                       "\">\n<head>\n<meta charset=\"utf-8\">\n"

@@ -50,12 +50,12 @@ struct Report {
 // Replaces each text that holds messages by its rendering. `reason` gets the other cells of Of::reason.
 void translate(Report& report, const std::function<std::string(const Text&)>& render,
                const std::function<std::string(const std::string&)>& reason = {});
-std::string heading(const Report& report);     // "Payment INV-2042, 120.00 EUR"
-std::string plain_text(const Report& report);  // for a ticket or a mail
+std::string heading(const Report& report);  // "Payment INV-2042, 120.00 EUR"
+std::string plain_text(Report report);      // for a ticket or a mail
 
 // One file that loads nothing, and prints on A4. Who shows it with something that cannot draw SVG gets a picture's place instead:
 // <img src="plot0">, for the first.
 enum class Pictures : unsigned char { drawn, named };
-std::string html(const Report& report, Pictures pictures = Pictures::drawn);
+std::string html(Report report, Pictures pictures = Pictures::drawn);
 
 }  // namespace indoubt::report

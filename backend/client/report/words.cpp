@@ -59,8 +59,8 @@ Text state_text(const view::Transaction& t) { return summary::state_text(t, amou
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
     report.facts.push_back({msg("cluster"), view.shape() ? events::stored_name(view.shape()->name) : Text()});
     report.facts.push_back({msg("as of"), time_text(reader.now_hlc, reader.zone)});
-    report.facts.push_back({msg("made for"), reader.name});
-    if (has_accounts && !reader.unmasked) report.summary.push_back(msg("Account numbers are shortened."));
+    report.facts.push_back({msg("generated for"), reader.name});
+    if (has_accounts && !reader.unmasked) report.summary.push_back(msg("Account numbers are masked."));
 }
 
 void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences) {
@@ -79,9 +79,9 @@ std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone
     std::vector<Text> sentences;
     for (const auto& one : coverage) {
         if (one.reached) continue;
-        sentences.push_back(one.as_of_ns > 0 ? msg("What %1 alone knows since %2 is missing here: it was not reached.", one.node.name(),
+        sentences.push_back(one.as_of_ns > 0 ? msg("%1 was unreachable, so its records since %2 are missing.", one.node.name(),
                                                    time_text(one.as_of_ns, zone))
-                                             : msg("What %1 alone knows is missing here: it was not reached.", one.node.name()));
+                                             : msg("%1 was unreachable, so its records are missing.", one.node.name()));
     }
     return sentences;
 }
@@ -101,7 +101,7 @@ void add_steps_of_nodes(std::vector<Step>& steps, const std::vector<events::Even
 Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t known_ns, const Reader& reader) {
     std::stable_sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.hlc < b.hlc; });
     const bool recorded = std::any_of(steps.begin(), steps.end(), [](const Step& step) { return step.record != 0; });
-    Table table{msg("What happened"), {{msg("Time"), Of::as_is}, {msg("Where")}, {msg("What")}}, {}};
+    Table table{msg("Events"), {{msg("Time"), Of::as_is}, {msg("Node")}, {msg("Description")}}, {}};
     if (recorded) table.columns.push_back({msg("Record"), Of::number});
     for (const Step& step : steps) {
         table.rows.push_back({verbatim(time_beside(step.hlc, known_ns, reader.zone)), name_in(view, step.node), step.text});
@@ -134,11 +134,11 @@ Text results_text(const summary::ActionLine& line) {
 }  // namespace
 
 Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases) {
-    Table table{msg("Who did what"), {{msg("Time"), Of::as_is}, {msg("Who"), Of::as_is}, {msg("What")}}, {}};
+    Table table{msg("Operator actions"), {{msg("Time"), Of::as_is}, {msg("User"), Of::as_is}, {msg("Action")}}, {}};
     if (with_payment) table.columns.push_back({databases ? msg("Transaction") : msg("Payment"), Of::as_is});
-    table.columns.push_back({msg("Why"), Of::reason});
+    table.columns.push_back({msg("Reason"), Of::reason});
     table.columns.push_back({msg("Ticket"), Of::as_is});
-    table.columns.push_back({msg("What became of it")});
+    table.columns.push_back({msg("Result")});
     for (const summary::ActionLine& one : actions.lines) {
         const view::GivenOrder& order = one.order;
         const bool many = with_payment && one.payments > 1;

@@ -104,8 +104,10 @@ std::int64_t flags_for(FilterIs fact) {
         case FilterIs::to_tell:
             return flag::to_tell;
         case FilterIs::look_again:
-        case FilterIs::reminder:
             return flag::reminder;
+        case FilterIs::reminder:
+        case FilterIs::reminder_due:
+            return flag::reminder | flag::to_tell;
         case FilterIs::mine:
             return flag::acted_on;
         case FilterIs::blocked:

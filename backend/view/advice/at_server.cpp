@@ -14,9 +14,9 @@ Text for_so_long(std::int64_t ms, std::int64_t later_ns) {
 }
 
 Text cost_text(const events::AtServer& branch) {
-    if (branch.dead_rows_of == 1) return msg("VACUUM keeps the dead rows of 1 transaction that began since");
-    if (branch.dead_rows_of > 1) return msg("VACUUM keeps the dead rows of %1 transactions that began since", branch.dead_rows_of);
-    return branch.keeps_undo ? msg("the server keeps the undo log of all changes since") : msg("nothing yet");
+    if (branch.dead_rows_of == 1) return msg("VACUUM cannot remove the dead rows of 1 later transaction");
+    if (branch.dead_rows_of > 1) return msg("VACUUM cannot remove the dead rows of %1 later transactions", branch.dead_rows_of);
+    return branch.keeps_undo ? msg("the server cannot purge the undo log of later changes") : msg("none yet");
 }
 
 Text table_text(const events::AtServer::Table& table) {
@@ -26,8 +26,8 @@ Text table_text(const events::AtServer::Table& table) {
 
 // As it was when the server was asked: nobody knows whether the session still waits.
 Text waiter_text(const events::AtServer::Waiter& waiter) {
-    if (!waiter.waits_ms) return msg("session %1 of %2, not known for how long: %3", waiter.session, waiter.user, waiter.query);
-    return msg("session %1 of %2, for %3: %4", waiter.session, waiter.user, for_so_long(*waiter.waits_ms, 0), waiter.query);
+    if (!waiter.waits_ms) return msg("session %1 (%2), wait time unknown: %3", waiter.session, waiter.user, waiter.query);
+    return msg("session %1 (%2), waiting for %3: %4", waiter.session, waiter.user, for_so_long(*waiter.waits_ms, 0), waiter.query);
 }
 
 }  // namespace
@@ -54,14 +54,14 @@ std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome
     };
     if (!branch.database.empty()) add(msg("database"), base::verbatim(branch.database), Kind::data);
     if (!branch.owner.empty()) add(msg("owner"), base::verbatim(branch.owner), Kind::data);
-    add(msg("prepared"), branch.age_ms ? msg("%1 ago", for_so_long(*branch.age_ms, later_ns)) : msg("the server does not keep when"));
-    add(msg("costs"), cost_text(branch));
-    for (const auto& table : branch.tables) add(msg("has locked"), table_text(table));
-    for (const auto& waiter : branch.waiters) add(msg("waits for it"), waiter_text(waiter));
-    if (branch.more_wait > 0) add(msg("waits for it"), msg("and %1 more", branch.more_wait));
-    if (branch.waiters.empty()) add(msg("waits for it"), branch.looked ? msg("nobody") : msg("not known"));
+    add(msg("prepared"), branch.age_ms ? msg("%1 ago", for_so_long(*branch.age_ms, later_ns)) : msg("time not recorded by the server"));
+    add(msg("impact"), cost_text(branch));
+    for (const auto& table : branch.tables) add(msg("locks"), table_text(table));
+    for (const auto& waiter : branch.waiters) add(msg("waiting sessions"), waiter_text(waiter));
+    if (branch.more_wait > 0) add(msg("waiting sessions"), msg("and %1 more", branch.more_wait));
+    if (branch.waiters.empty()) add(msg("waiting sessions"), branch.looked ? msg("none") : msg("unknown"));
     for (const std::string& session : branch.connected) add(msg("still connected"), base::verbatim(session), Kind::data);
-    for (const Text& missing : branch.missing) add(msg("not told"), missing);
+    for (const Text& missing : branch.missing) add(msg("not reported"), missing);
     if (!branch.commit.empty() && decision != events::Outcome::abort) add(msg("to commit"), base::verbatim(branch.commit), Kind::command);
     if (!branch.rollback.empty() && decision != events::Outcome::commit)
         add(msg("to roll back"), base::verbatim(branch.rollback), Kind::command);

@@ -48,21 +48,20 @@ Text not_known_yet(const view::View& view, const view::Transaction& t) {
     switch (forced_at_payer(t)) {
         case events::Heuristic::rollback:
             return msg(
-                "Not completed, not cancelled. The amount is no longer reserved and has not been taken. Please do not pay again until we "
+                "Your payment is pending. The amount is no longer reserved and has not been debited. Please do not pay again until we "
                 "confirm.");
         case events::Heuristic::commit:
-            return msg(
-                "Not completed, not cancelled. The amount has been taken from the account. Please do not pay again until we confirm.");
+            return msg("Your payment is pending. The amount has been debited from your account. Please do not pay again until we confirm.");
         default:
             break;
     }
     switch (hold_at_payer(view, t)) {
         case Hold::none:
-            return msg("Not completed, not cancelled. No amount is reserved. Please do not pay again until we confirm.");
+            return msg("Your payment is pending. No amount is reserved. Please do not pay again until we confirm.");
         case Hold::unknown:
-            return msg("Not completed, not cancelled. The amount may be reserved. Please do not pay again until we confirm.");
+            return msg("Your payment is pending. The amount may be reserved. Please do not pay again until we confirm.");
         default:
-            return msg("Not completed, not cancelled. The amount is reserved. Please do not pay again until we confirm.");
+            return msg("Your payment is pending. The amount is reserved. Please do not pay again until we confirm.");
     }
 }
 
@@ -70,11 +69,11 @@ Text being_settled(const view::View& view, const view::Transaction& t) {
     if (forced_at_payer(t) != events::Heuristic::none) return not_known_yet(view, t);
     switch (hold_at_payer(view, t)) {
         case Hold::none:
-            return msg("Not completed yet. No amount is reserved; we are settling it now. Please do not pay again until we confirm.");
+            return msg("We are processing your payment. No amount is reserved. Please do not pay again until we confirm.");
         case Hold::unknown:
-            return msg("Not completed yet. The amount may be reserved; we are settling it now. Please do not pay again until we confirm.");
+            return msg("We are processing your payment. The amount may be reserved. Please do not pay again until we confirm.");
         default:
-            return msg("Not completed yet. The amount is reserved; we are settling it now. Please do not pay again until we confirm.");
+            return msg("We are processing your payment. The amount is reserved. Please do not pay again until we confirm.");
     }
 }
 
@@ -91,16 +90,17 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
                                 other.payment->refs.reference == failed.refs.reference && view::repeats(t, other);
         if (!same_key && !sent_again) continue;
         if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
-            return msg("Another attempt went through, for %1: please do not pay again.", base::text(other.payment->amount));
+            return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));
         attempt_open = true;
     }
     const auto others = view::open_of_same_payer(view, t);
     if (std::ranges::any_of(others, [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
-        return msg("Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.");
+        return msg("Another payment of the same amount to the same payee is still pending: please do not pay again until we confirm.");
     if (attempt_open) return msg("Another attempt is still in progress: please do not pay again until we confirm.");
     if (const auto scheduled = view.scheduled(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
-        return msg("It is still scheduled and will be tried again: please do not pay again.");
-    if (attempts.unknown) return msg("We cannot yet tell whether another attempt went through: please do not pay again until we confirm.");
+        return msg("It is still scheduled and will be retried: please do not pay again.");
+    if (attempts.unknown)
+        return msg("We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.");
     return {};
 }
 
@@ -135,27 +135,28 @@ Later later_of(const view::View& view, const view::Transaction& t) {
 }
 
 Sentences committed(const view::View& view, const view::Transaction& t) {
-    if (!t.payment) return {msg("Your payment went through.")};
+    if (!t.payment) return {msg("Your payment was successful.")};
     const std::string& type = t.payment->type;
     const Later later = later_of(view, t);
     const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
     const std::int64_t whole = t.payment->amount.minor;
     if (later.expired && later.taken == 0) return {msg("The authorisation has expired, and the amount is no longer reserved.")};
-    if (type == "card-release" || (later.released && later.taken == 0)) return {msg("The shop has given the money back before taking it.")};
+    if (type == "card-release" || (later.released && later.taken == 0))
+        return {msg("The merchant has cancelled the authorisation. You were not charged.")};
     if (type == "refund" || type == "return") {
-        if (later.back <= 0) return {msg("An amount of %1 was sent back.", money(whole))};
-        return {msg("An amount of %1 was sent back.", money(whole)), msg("Of that, %1 was paid once more.", money(later.back))};
+        if (later.back <= 0) return {msg("An amount of %1 was returned.", money(whole))};
+        return {msg("An amount of %1 was returned.", money(whole)), msg("Of that, %1 was paid again.", money(later.back))};
     }
     const bool card = type == "card-authorise";
-    if (card && later.taken == 0) return {msg("Your card was accepted. The shop takes the money when it delivers.")};
-    if (!card && later.back > 0 && later.back >= whole) return {msg("Your payment of %1 was sent back in full.", money(whole))};
-    Sentences words{card ? msg("The shop has taken %1 from your card.", money(later.taken)) : msg("Your payment went through.")};
-    if (later.back > 0) words.push_back(msg("Of that, %1 was sent back.", money(later.back)));
+    if (card && later.taken == 0) return {msg("Your card payment was authorised. You will be charged when the merchant delivers.")};
+    if (!card && later.back > 0 && later.back >= whole) return {msg("Your payment of %1 was returned in full.", money(whole))};
+    Sentences words{card ? msg("The merchant has charged %1 to your card.", money(later.taken)) : msg("Your payment was successful.")};
+    if (later.back > 0) words.push_back(msg("Of that, %1 was returned.", money(later.back)));
     if (!card || later.taken >= whole) return words;
     if (later.released)
-        words.push_back(msg("The other %1 is no longer reserved.", money(whole - later.taken)));
+        words.push_back(msg("The remaining %1 is no longer reserved.", money(whole - later.taken)));
     else
-        words.push_back(msg("Another %1 is still reserved.", money(whole - later.taken)));
+        words.push_back(msg("The remaining %1 is still reserved.", money(whole - later.taken)));
     return words;
 }
 
@@ -172,7 +173,7 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
         case commit::Verdict::safe_once_fenced:
             return {being_settled(view, t)};
         case commit::Verdict::safe_to_commit:
-            return {msg("Your payment is going through; the booking is late."),
+            return {msg("Your payment is confirmed, but its posting is delayed."),
                     hold_at_payer(view, t) == Hold::on ? msg("The amount is reserved: please do not pay again.")
                                                        : msg("Please do not pay again.")};
         case commit::Verdict::safe_to_roll_back:
@@ -199,29 +200,27 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
     const auto advised = advise(view, t);
     const auto verdict = advised.verdict;
     if (advised.ground == commit::Ground::ended_apart)
-        return {msg("This payment went wrong on our side. Please do not pay again until we confirm that it is put right.")};
+        return {msg("We made an error in processing this payment. Please do not pay again until we confirm that it is corrected.")};
     const auto against = forced_against(view, t);
     const auto not_on_record = [&](base::NodeId node) { return !t.branch(node)->damage; };
     const bool wrong = t.damage_open() || std::ranges::any_of(against.branches, not_on_record);
     if (t.damage && !wrong) {
         // Forgotten: whether somebody made it good elsewhere no record here can tell.
         if (!view::compensated(t))
-            return {
-                msg("A booking of this payment was wrong on our side. We will confirm that it has been put right; please do not pay again "
-                    "until then.")};
+            return {msg("We posted part of this payment incorrectly. Please do not pay again until we confirm that it is corrected.")};
         // One booking put right is not the end of the payment: other branches may still have to hear of it.
         Sentences words = by_verdict(verdict, view, t, attempts);
-        words.insert(words.begin(), msg("A booking of this payment was wrong on our side and has been corrected."));
+        words.insert(words.begin(), msg("We posted part of this payment incorrectly and have corrected it."));
         return words;
     }
     if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)
         return by_verdict(verdict, view, t, attempts);
     // Evidence may prove the outcome while whoever decides it has not said so.
     const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
-    return {msg("A booking of this payment is wrong on our side. We are correcting it."),
+    return {msg("We posted part of this payment incorrectly and are correcting it."),
             outcome == events::Outcome::abort
-                ? msg("The payment itself was not carried out: please do not pay again until we confirm that the booking is corrected.")
-                : msg("The payment itself counts: please do not pay again.")};
+                ? msg("The payment itself was not carried out: please do not pay again until we confirm the correction.")
+                : msg("The payment itself is valid: please do not pay again.")};
 }
 
 // With four-eyes approval, the customer was informed at the time of the request, not of the approval.

@@ -41,9 +41,9 @@ Ending ending_of(const view::View& view, const view::Transaction& t) {
 
 std::vector<Text> where_it_stands(const Kept& kept) {
     std::vector<Text> settles;
-    if (!kept.where.empty()) settles.push_back(msg("the decision is kept %1", kept.where));
+    if (!kept.where.empty()) settles.push_back(msg("the decision is stored %1", kept.where));
     if (!kept.absent.empty()) settles.push_back(kept.absent);
-    if (!kept.by_itself.empty()) settles.push_back(msg("the manager may settle it without you: %1", kept.by_itself));
+    if (!kept.by_itself.empty()) settles.push_back(msg("the transaction manager may resolve it automatically: %1", kept.by_itself));
     return settles;
 }
 
@@ -65,34 +65,34 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
     const auto say = [&advice](Text text) {
         if (!text.empty()) advice.reason.push_back(std::move(text));
     };
-    const Text prepared = msg("%1 has prepared it at %2 and does not end it.", made_by(t), waiting);
+    const Text prepared = msg("%1 prepared this transaction at %2 but has not committed or rolled it back.", made_by(t), waiting);
     switch (advice.ending) {
         case Ending::not_known:
-            advice.title = msg("How was it to end?");
+            advice.title = msg("Decision unknown");
             say(prepared);
-            say(msg("Until then its rows stay locked."));
+            say(msg("Its rows stay locked until it is resolved."));
             say(why);
-            if (t.branches.size() > 1) say(msg("It has to end the same way at every server."));
+            if (t.branches.size() > 1) say(msg("It must have the same outcome at every server."));
             advice.settles = where_it_stands(kept);
             break;
         case Ending::likely_roll_back:
-            advice.title = msg("Most likely: roll it back");
+            advice.title = msg("Probably roll back");
             say(prepared);
             say(why);
             break;
         case Ending::leave_alone:
-            advice.title = msg("Leave it alone");
+            advice.title = msg("No action needed");
             say(kept.by_itself);
-            say(msg("If it stays here for long, look whether the publisher answers."));
+            say(msg("If it stays prepared for long, check that the publisher is reachable."));
             break;
         case Ending::commit:
         case Ending::roll_back:
-            advice.title = advice.ending == Ending::commit ? msg("Commit it") : msg("Roll it back");
+            advice.title = advice.ending == Ending::commit ? msg("Safe to commit") : msg("Safe to roll back");
             say(why);
-            say(msg("It cannot end any other way. At %1 it is still prepared.", waiting));
+            say(msg("No other outcome is possible. It is still prepared at %1.", waiting));
             break;
         case Ending::apart:
-            advice.title = msg("Ended both ways");
+            advice.title = msg("Mixed outcome");
             say(t.decision == events::Outcome::commit ? msg("The decision is COMMIT.") : msg("The decision is ROLLBACK."));
             say(why);
             for (const auto& branch : t.branches)
@@ -100,7 +100,7 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
                     say(msg("%1 has committed.", branch.node.name()));
                 else if (branch.heuristic == events::Heuristic::rollback)
                     say(msg("%1 has rolled back.", branch.node.name()));
-            say(msg("No server takes that back: put the data right there by hand."));
+            say(msg("This cannot be undone at the server: correct the data manually."));
             break;
         case Ending::over: {
             const bool commits = t.state == view::PaymentState::committed;
@@ -109,8 +109,8 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
             if (advice.by_word_at.empty())
                 say(commits ? msg("Every server has committed it.") : msg("Every server has rolled it back."));
             else
-                say(msg("%1 does not remember how it ended: a person has looked at the data there and said so.", advice.by_word_at));
-            say(msg("Its locks are gone."));
+                say(msg("%1 has no record of the outcome: an operator confirmed it from the data.", advice.by_word_at));
+            say(msg("Its locks are released."));
             say(why.substr(0, why.size() - events::unconfirmed_suffix(t.unconfirmed_at).size()));
         }
     }

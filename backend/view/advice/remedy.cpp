@@ -23,51 +23,50 @@ Text ground_text(const commit::Advice& advice, bool with_record) {
     const std::string_view outcome = advice.verdict == Verdict::safe_to_commit ? "COMMIT" : "ABORT", toward = events::word(advice.toward);
     switch (advice.ground) {
         case Ground::all_agree:
-            if (advice.toward == events::Outcome::none) return msg("it is over, and no branch waits to hear so; nothing is left to do");
-            return msg("it ended in %1, and no branch waits to hear so; nothing is left to do", toward);
+            if (advice.toward == events::Outcome::none) return msg("the payment has finished at every branch; no action is needed");
+            return msg("the payment has finished with %1 at every branch; no action is needed", toward);
         case Ground::decision_record:
             return msg("%1 has decided %2", node, outcome) + record;
         case Ground::branch_outcome:
-            return msg("%1 has learned the decision: %2", node, outcome) + record;
+            return msg("%1 has received the decision: %2", node, outcome) + record;
         case Ground::presumed_abort:
-            return msg("%1 has read its decision log again and holds no decision: presumed abort", node);
+            return msg("%1 has recovered its log, which contains no decision: presumed abort", node);
         case Ground::forced_refusal:
-            return msg("%1 refused, and its refusal is on disk%2: no commit is possible", node, record);
+            return msg("%1 has a NO vote on disk%2, so the payment cannot commit", node, record);
         case Ground::quorum_chose:
-            return msg("%1 hold %2 on disk: enough of them, so nobody can choose otherwise", holders, outcome);
+            return msg("%1 have %2 on disk and form a quorum, so the outcome is final", holders, outcome);
         case Ground::abort_at_coordinator:
-            return msg("%1 still collects votes: an abort there is its own decision, and every branch follows it", node);
+            return msg("%1 is still collecting votes, so it can decide to abort, and every branch will follow", node);
         case Ground::ask_to_refuse:
-            return msg("%1 has not voted: once its refusal is on disk, no commit is possible", node);
+            return msg("%1 has not voted: once it has a NO vote on disk, the payment cannot commit", node);
         case Ground::quorum_in_reach:
-            return msg("%1 can end it without anybody else: what enough of them accept together is final", holders);
+            return msg("a quorum is reachable (%1) and can decide without the other nodes", holders);
         case Ground::one_way_left:
             if (advice.rests_on.size() == 1)
-                return msg("%1 stands for %2, and nobody can choose otherwise any more; it is final once enough others stand there too",
-                           holders, toward);
-            return msg("%1 stand for %2, and nobody can choose otherwise any more; it is final once enough others stand there too", holders,
-                       toward);
+                return msg("%1 has accepted %2, and no other outcome is possible; it becomes final once a quorum accepts it", holders,
+                           toward);
+            return msg("%1 have accepted %2, and no other outcome is possible; it becomes final once a quorum accepts it", holders, toward);
         case Ground::only_coordinator_knows:
-            return msg("every branch that answers said YES, and only the coordinator may have decided");
+            return msg("every reachable branch voted YES, and only the coordinator knows whether it has decided");
         case Ground::records_lost:
             return msg(
-                "%1 has lost its records of that time, and no branch that answers knows the decision. Unless one that is away does, a "
-                "person has to decide, the same way at every branch",
+                "%1 has lost its records of this payment, and no reachable branch knows the decision. Unless an unreachable branch does, "
+                "an operator must force the same outcome at every branch",
                 node);
         case Ground::forced_for_good:
-            return msg("%1 has lost its records of that time, and every branch was forced: nobody will ever know how it was decided", node);
+            return msg("%1 has lost its records of this payment, and every branch was forced: the decision cannot be recovered", node);
         case Ground::forced_apart:
             return msg(
-                "%1 has lost its records of that time, and the branches were forced both ways: nobody will ever know how it was decided, "
-                "and money is wrong until all say the same",
+                "%1 has lost its records of this payment, and the branches were forced to different outcomes: the decision cannot be "
+                "recovered, and balances are wrong until all branches agree",
                 node);
         case Ground::ended_apart:
             return msg(
-                "%1 committed and others aborted, and nobody was forced: the protocol did not keep its promise, and money is wrong until "
-                "all say the same",
+                "%1 committed and other branches aborted, although none was forced: the protocol violated atomicity, and balances are "
+                "wrong until all branches agree",
                 holders);
         case Ground::quorum_out_of_reach:
-            return msg("nobody in reach knows, and too few of those who decide together are there and hear each other");
+            return msg("no reachable node knows the decision, and too few nodes can communicate to form a quorum");
     }
     return {};
 }
@@ -78,24 +77,24 @@ Text reason_of(const commit::Advice& advice, bool with_record) {
     Text ground = ground_text(advice, with_record);
     if (advice.against.empty()) return ground;
     if (advice.toward == events::Outcome::none)
-        return msg("%1; what was forced at %2 may be damage then", ground, together(advice.against));
-    return msg("%1; what was forced at %2 would be damage then", ground, together(advice.against));
+        return msg("%1; the outcome forced at %2 may then cause heuristic damage", ground, together(advice.against));
+    return msg("%1; the outcome forced at %2 would then cause heuristic damage", ground, together(advice.against));
 }
 
 Text settled_by(const commit::Advice& advice) {
     const auto& nodes = advice.would_settle;
     if (nodes.empty()) return {};
-    Text answer = msg("an answer from %1", nodes.front().name());
+    Text answer = msg("a response from %1", nodes.front().name());
     if (nodes.size() == 1) return answer;
-    if (advice.ground != Ground::only_coordinator_knows) return msg("an answer from any of %1", together(nodes));
+    if (advice.ground != Ground::only_coordinator_knows) return msg("a response from any of %1", together(nodes));
     // The YES of a branch that is away would leave it as open as it is.
     const Text others = together({nodes.begin() + 1, nodes.end()});
-    return nodes.size() == 2 ? msg("%1, or a refusal at %2", answer, others) : msg("%1, or a refusal at any of %2", answer, others);
+    return nodes.size() == 2 ? msg("%1, or a NO vote from %2", answer, others) : msg("%1, or a NO vote from any of %2", answer, others);
 }
 
 Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {
-    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_commit) return msg("commits with damage");
-    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_roll_back) return msg("rolls back with damage");
+    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_commit) return msg("commits with heuristic damage");
+    if (!against.branches.empty() && advice.verdict == Verdict::safe_to_roll_back) return msg("rolls back with heuristic damage");
     return base::term(commit::word(advice.verdict));
 }
 

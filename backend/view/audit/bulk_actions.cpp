@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/wide_sum.h"
+#include "events/display_text.h"
 #include "events/stake.h"
 #include "view/audit/order_result.h"
 
@@ -69,9 +70,10 @@ std::string subject_of(const BulkAction& press) {
 }
 
 std::string result_of(const BulkAction& press) {
-    if (press.results.size() == 1) return press.results.front().first.english();
+    if (press.results.size() == 1) return events::display_text(press.results.front().first);
     std::string text;
-    for (const auto& [result, count] : press.results) text += (text.empty() ? "" : ", ") + counted(count) + " " + result.english();
+    for (const auto& [result, count] : press.results)
+        text += (text.empty() ? "" : ", ") + counted(count) + " " + events::display_text(result);
     return text;
 }
 

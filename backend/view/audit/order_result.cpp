@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "base/text.h"
 #include "events/order.h"
@@ -15,7 +16,7 @@ namespace {
 
 using events::OrderKind;
 
-// The results of an operator action, for base::term().
+// The results of an operator action, as the API, JSON and CSV carry them.
 using Became = std::string_view;
 namespace became {
 constexpr Became done = translatable("done"), refused = translatable("refused"), awaited = translatable("waits for a second person"),
@@ -24,6 +25,21 @@ constexpr Became done = translatable("done"), refused = translatable("refused"),
                  pending = translatable("not settled yet"), paid = translatable("paid"), not_paid = translatable("not paid"),
                  not_known = translatable("not known");
 }  // namespace became
+
+Text result_label(const Text& result) {
+    constexpr std::pair<Became, std::string_view> labels[] = {
+        {became::refused, translatable("rejected")},    {became::awaited, translatable("awaiting approval")},
+        {became::invalidated, translatable("expired")}, {became::no_effect, translatable("no effect")},
+        {became::pending, translatable("in progress")}, {became::paid, translatable("committed")},
+        {became::not_paid, translatable("aborted")},    {became::not_known, translatable("unknown")}};
+    for (const auto& [value, label] : labels)
+        if (result == value) return base::term(label);
+    return result;
+}
+
+Text payment_result(Outcome outcome) {
+    return base::term(outcome == Outcome::none ? became::pending : outcome == Outcome::commit ? became::paid : became::not_paid);
+}
 
 // Whether what was to be forced there was; empty: anywhere.
 bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
@@ -90,8 +106,11 @@ bool needs_payment(const GivenOrder& order) {
 
 }  // namespace
 
-Text submission_result(events::Outcome outcome) {
-    return base::term(outcome == Outcome::none ? became::pending : outcome == Outcome::commit ? became::paid : became::not_paid);
+Text submission_result(events::Outcome outcome) { return result_label(payment_result(outcome)); }
+
+Text shown_result(const GivenOrder& order) {
+    if (order.action == "withdraw parked") return msg("cancelled");
+    return order.result.empty() ? order.outcome : result_label(order.result);
 }
 
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
@@ -100,9 +119,9 @@ Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std
     if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return base::term(became::not_known);
     if (!payment) return order.outcome.empty() ? base::term(became::done) : order.outcome;  // what was set, or until when it is kept
     if (order.facts.action_kind == events::ActionKind::pay)
-        return submission_result(payment->open()                             ? Outcome::none
-                                 : payment->state == PaymentState::committed ? Outcome::commit
-                                                                             : Outcome::abort);
+        return payment_result(payment->open()                             ? Outcome::none
+                              : payment->state == PaymentState::committed ? Outcome::commit
+                                                                          : Outcome::abort);
     if (order.facts.kind == events::NoteKind::request || order.facts.kind == events::NoteKind::approval)
         return base::term(request_result(order, *payment, events));
     return base::term(machine_result(order, *payment));

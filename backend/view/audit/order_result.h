@@ -15,10 +15,10 @@ namespace indoubt::view {
 // not say enough.
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events);
 
-// The result of a submission whose payment has this outcome; none: it is open.
+// The displayed result of a submission whose payment has this outcome; none: it is open.
 Text submission_result(events::Outcome outcome);
 
-// For people: an older service tells only what has become of the payment.
-inline const Text& shown_result(const GivenOrder& order) { return order.result.empty() ? order.outcome : order.result; }
+// The result as users see it. An older service reports only the outcome of the payment.
+Text shown_result(const GivenOrder& order);
 
 }  // namespace indoubt::view

@@ -23,8 +23,8 @@ std::string quoted(const std::string& text) { return text.find(' ') == std::stri
 void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, const std::string& typed, const View* view) {
     for (const FilterChoice& choice : filter_choices(field.field)) suggest(completion, typed, std::string(choice.text), base::term(choice.description));
     if (field.field == FilterField::claimed) {
-        suggest(completion, typed, "me", msg("what you work on"));
-        suggest(completion, typed, "none", msg("what nobody works on"));
+        suggest(completion, typed, "me", msg("claimed by you"));
+        suggest(completion, typed, "none", msg("not claimed"));
     }
     if (field.field == FilterField::cause && view)
         for (const Cause& cause : view->causes(view->last_hlc()))
@@ -36,13 +36,13 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
             break;
         case FilterType::duration:
             for (const char* text : {"1s", "5s", "30s", "1m", "15m", "1h"}) suggest(completion, typed, text);
-            if (field.field == FilterField::since) suggest(completion, typed, "09:15", msg("from that time on; also 2026-11-20T09:15"));
+            if (field.field == FilterField::since) suggest(completion, typed, "09:15", msg("from this time; also 2026-11-20T09:15"));
             break;
         case FilterType::number:
             for (const char* text : {"0", "1", "10"}) suggest(completion, typed, text);
             break;
-        case FilterType::amount: suggest(completion, typed, "100..200EUR", msg("from one to the other, both included")); break;
-        case FilterType::time: suggest(completion, typed, "09:00..09:15", msg("from one to the other")); break;
+        case FilterType::amount: suggest(completion, typed, "100..200EUR", msg("an inclusive range")); break;
+        case FilterType::time: suggest(completion, typed, "09:00..09:15", msg("a time range")); break;
         default: break;
     }
     if ((field.type != FilterType::text && field.type != FilterType::currency) || !view) return;
@@ -130,8 +130,8 @@ FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const
             if (!field) {  // what it may have been meant to be: all there are, in its place
                 completion.from = token.from;
                 completion.to = token.value_at;
-                completion.title = msg("no field is called %1:", token.name);
-                completion.hint = msg("these are");
+                completion.title = msg("unknown field %1:", token.name);
+                completion.hint = msg("available fields");
                 for (const auto& one : filter_fields()) suggest(completion, {}, std::string(one.usual), base::term(one.description));
                 return completion;
             }
@@ -159,13 +159,13 @@ FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const
         }
         if (token.kind == FilterToken::Kind::quoted && cursor < token.to) return completion;
     }
-    completion.title = msg("fields and words");
+    completion.title = msg("fields and operators");
     for (const auto& field : filter_fields()) suggest(completion, typed, std::string(field.usual), base::term(field.description));
     if (view)
         for (const NodeRow& row : view->nodes())
-            if (!row.coordinator) suggest(completion, typed, row.node.name() + ".vote:", msg("how %1 voted", row.title.empty() ? row.node.name() : row.title));
+            if (!row.coordinator) suggest(completion, typed, row.node.name() + ".vote:", msg("the vote of %1", row.title.empty() ? row.node.name() : row.title));
     if (!typed.empty())
-        for (const char* one : {"and", "or", "not"}) suggest(completion, typed, one, msg("joins terms"));
+        for (const char* one : {"and", "or", "not"}) suggest(completion, typed, one, msg("logical operator"));
     return completion;
 }
 

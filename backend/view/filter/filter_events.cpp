@@ -2,6 +2,7 @@
 // A parsed filter against rows of the event store: raw fields first, the payment's verdict remembered, text decoded last.
 #include <algorithm>
 
+#include "events/display_text.h"
 #include "events/notes.h"
 #include "view/filter/filter_node.h"
 
@@ -10,6 +11,11 @@ namespace indoubt::view {
 using events::EventKind;
 
 namespace {
+
+bool title_matches(const Needle& needle, const events::Event& event) {
+    const Text title = events::title(event);
+    return needle.within(title.english()) || needle.within(events::display_text(title));
+}
 
 // Kinds whose words are in their payload; of all others the row knows what the line says.
 bool speaks(EventKind kind) {
@@ -90,11 +96,11 @@ bool EventMatcher::evaluate(const FilterNode& node, RowId id, const EventRow& ro
             if (row.is(EventRow::is_message)) return needle.within(events::word(static_cast<events::MessageKind>(row.what)));
             if (row.is(EventRow::is_record)) {
                 const auto kind = static_cast<events::RecordKind>(row.what);
-                if (kind == events::RecordKind::order) return needle.within(events::title(m_rows.event(id)).english());
+                if (kind == events::RecordKind::order) return title_matches(needle, m_rows.event(id));
                 if (kind == events::RecordKind::decision) return needle.within(events::word(static_cast<events::Outcome>(row.outcome)));
                 return needle.within(events::word(kind));
             }
-            return speaks(row.kind) && needle.within(events::title(m_rows.event(id)).english());
+            return speaks(row.kind) && title_matches(needle, m_rows.event(id));
         }
         default: return payment_verdict(node, row.xid);
     }

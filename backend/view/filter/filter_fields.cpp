@@ -14,39 +14,39 @@ const std::vector<FilterFieldInfo>& filter_fields() {
     using F = FilterField;
     using T = FilterType;
     static const std::vector<FilterFieldInfo> fields = {
-        {F::state, "state", T::choice, "state:", translatable("where the payment stands")},
-        {F::age, "age", T::duration, "age>", translatable("since its begin; what it took, once finished")},
-        {F::node, "node", T::node, "node:", translatable("has a branch there; an event: happened there")},
-        {F::kind, "kind", T::choice, "kind:", translatable("what an event is")},
-        {F::vote, "vote", T::choice, "vote:", translatable("some branch voted so")},
-        {F::amount, "amount", T::amount, "amount:", translatable("what the debtor pays: 100..200EUR")},
-        {F::currency, "currency", T::currency, "currency:", translatable("what it is paid in: EUR")},
-        {F::due, "due", T::duration, "due<", translatable("due within, or past due")},
+        {F::state, "state", T::choice, "state:", translatable("state of the payment")},
+        {F::age, "age", T::duration, "age>", translatable("time since it began; once finished, its duration")},
+        {F::node, "node", T::node, "node:", translatable("node of a branch or an event")},
+        {F::kind, "kind", T::choice, "kind:", translatable("kind of event")},
+        {F::vote, "vote", T::choice, "vote:", translatable("vote of any branch")},
+        {F::amount, "amount", T::amount, "amount:", translatable("amount debited: 100..200EUR")},
+        {F::currency, "currency", T::currency, "currency:", translatable("currency code: EUR")},
+        {F::due, "due", T::duration, "due<", translatable("due within this time, or overdue")},
         {F::ref, "ref", T::text, "ref:", translatable("any reference")},
         {F::e2e, "e2e", T::text, "e2e:", translatable("end-to-end id")},
         {F::uetr, "uetr", T::text, "uetr:", translatable("unique end-to-end transaction reference")},
-        {F::file, "file", T::text, "file:", translatable("the file it came in")},
-        {F::account, "account", T::text, "account:", translatable("account number or its tail")},
+        {F::file, "file", T::text, "file:", translatable("name of the imported file")},
+        {F::account, "account", T::text, "account:", translatable("account number or its last digits")},
         {F::party, "party", T::text, "party:", translatable("name of debtor or creditor")},
         {F::bic, "bic", T::text, "bic:", translatable("bank of debtor or creditor")},
-        {F::reason, "reason", T::text, "reason:", translatable("why it was refused or aborted, in words or as a report's code: AM04")},
-        {F::is, "is", T::choice, "is:", translatable("stuck, heuristic, damaged and the like")},
-        {F::waiting, "waiting", T::number, "waiting>", translatable("payments that wait behind its locks")},
-        {F::held, "held", T::amount, "held>", translatable("money on hold")},
-        {F::by, "by", T::text, "by:", translatable("operator who ordered something")},
-        {F::claimed, "claimed", T::text, "claimed:", translatable("who works on it: me, none or a name")},
-        {F::at, "at", T::time, "at:", translatable("begun at 09:00..09:15; an event: happened then")},
-        {F::since, "since", T::duration, "since:", translatable("begun within the last 15m, or since 09:15")},
-        {F::ended, "ended", T::time, "ended:", translatable("over at 09:00..09:15")},
-        {F::cause, "cause", T::text, "cause:", translatable("what it waits for, as Watch and alerts name it: node-down.T")},
-        {F::xid, "xid", T::text, "xid:", translatable("global transaction id, or how it begins")},
-        {F::took, "took", T::duration, "took>", translatable("from begin until settled everywhere")},
-        {F::message, "message", T::choice, "message:", translatable("an event about such a message")},
-        {F::record, "record", T::choice, "record:", translatable("an event about such a record")},
+        {F::reason, "reason", T::text, "reason:", translatable("abort reason, as text or ISO code: AM04")},
+        {F::is, "is", T::choice, "is:", translatable("condition, such as stuck, heuristic or damaged")},
+        {F::waiting, "waiting", T::number, "waiting>", translatable("number of payments waiting for its locks")},
+        {F::held, "held", T::amount, "held>", translatable("amount on hold")},
+        {F::by, "by", T::text, "by:", translatable("operator who acted on it")},
+        {F::claimed, "claimed", T::text, "claimed:", translatable("who claimed it: me, none or a name")},
+        {F::at, "at", T::time, "at:", translatable("start time, or time of an event: 09:00..09:15")},
+        {F::since, "since", T::duration, "since:", translatable("started within the last 15m, or since 09:15")},
+        {F::ended, "ended", T::time, "ended:", translatable("finish time: 09:00..09:15")},
+        {F::cause, "cause", T::text, "cause:", translatable("cause of its wait, as shown in Watch and alerts: node-down.T")},
+        {F::xid, "xid", T::text, "xid:", translatable("global transaction id or its prefix")},
+        {F::took, "took", T::duration, "took>", translatable("duration until finished at every branch")},
+        {F::message, "message", T::choice, "message:", translatable("events with this message type")},
+        {F::record, "record", T::choice, "record:", translatable("events with this record type")},
         {F::protocol, "protocol", T::text, "protocol:", translatable("commit protocol")},
-        {F::manager, "manager", T::text, "manager:", translatable("who decides: a node, or narayana and the like at a database")},
-        {F::type, "type", T::text, "type:", translatable("transfer, card-capture, refund and the like")},
-        {F::follows, "follows", T::text, "follows:", translatable("the payment that it continues, by its idempotency key; *: any")},
+        {F::manager, "manager", T::text, "manager:", translatable("coordinator, or XA transaction manager such as narayana")},
+        {F::type, "type", T::text, "type:", translatable("payment type, such as transfer or refund")},
+        {F::follows, "follows", T::text, "follows:", translatable("idempotency key of the original payment; * for any")},
     };
     return fields;
 }
@@ -61,7 +61,7 @@ constexpr OtherName other_names[] = {
     {"status", "state", true},  {"server", "node", true},  {"reference", "ref", true}, {"iban", "account", true},   {"swift", "bic", true},      {"ccy", "currency", true}, {"endtoend", "e2e", true},
     {"end-to-end", "e2e", true}, {"operator", "by", true},   {"name", "party"},           {"customer", "party"},       {"debtor", "party"},       {"creditor", "party"},
     {"payer", "party"},         {"payee", "party"},         {"bank", "bic"},             {"date", "at"},              {"time", "at"},            {"day", "at"},
-    {"begun", "at"},            {"started", "at"},          {"from", "since"},           {"after", "since"},          {"duration", "took"},      {"older", "age"},
+    {"started", "at"},            {"started", "at"},          {"from", "since"},           {"after", "since"},          {"duration", "took"},      {"older", "age"},
     {"sum", "amount"},          {"value", "amount"},        {"money", "amount"},         {"id", "ref"},               {"invoice", "ref"},        {"error", "reason"},
     {"claim", "claimed", true},  {"claimed-by", "claimed", true}, {"claimed_by", "claimed", true}, {"owner", "claimed"},        {"assignee", "claimed"},
     {"why", "reason"},          {"event", "kind"},           {"user", "by"},              {"transaction", "xid"},    {"locked", "held"},
@@ -77,7 +77,7 @@ const OtherName* other_name(std::string_view name) {
 }  // namespace
 
 const FilterFieldInfo* find_filter_field(std::string_view written) {
-    static const FilterFieldInfo branch_vote{FilterField::branch_vote, "vote", FilterType::choice, "", translatable("how this branch voted")};
+    static const FilterFieldInfo branch_vote{FilterField::branch_vote, "vote", FilterType::choice, "", translatable("vote of this branch")};
     std::string name = lower(written);
     if (const OtherName* other = other_name(name); other && other->same) name = other->field;
     for (const auto& field : filter_fields())
@@ -116,22 +116,24 @@ const std::vector<FilterChoice>& choices_of() {
 
 const std::vector<FilterChoice>& filter_choices(FilterField field) {
     static const std::vector<FilterChoice> states = {
-        {"active", translatable("submitted, nothing asked yet")},     {"preparing", translatable("votes are being collected")},
-        {"in-doubt", translatable("a branch said YES and knows no outcome")}, {"blocked", translatable("in doubt, and nobody can be asked")},
-        {"committing", translatable("decided, not everywhere yet")},  {"committed", translatable("all branches committed")},
-        {"aborting", translatable("abort decided, not everywhere yet")}, {"aborted", translatable("nothing was paid")}};
-    static const std::vector<FilterChoice> votes = {{"none", translatable("no vote yet")}, {"yes", translatable("prepared, on disk")}, {"no", translatable("refused")}, {"read-only", translatable("changes nothing")}};
+        {"active", translatable("submitted, no votes requested yet")},     {"preparing", translatable("votes are being collected")},
+        {"in-doubt", translatable("a branch voted YES and awaits the decision")}, {"blocked", translatable("in doubt, and the decision cannot be obtained")},
+        {"committing", translatable("COMMIT decided, not yet applied everywhere")},  {"committed", translatable("all branches committed")},
+        {"aborting", translatable("ABORT decided, not yet applied everywhere")}, {"aborted", translatable("aborted, no money moved")}};
+    static const std::vector<FilterChoice> votes = {{"none", translatable("no vote yet")}, {"yes", translatable("prepared, on disk")}, {"no", translatable("cannot commit")}, {"read-only", translatable("made no changes")}};
     static const std::vector<FilterChoice> facts = {
-        {"stuck", translatable("in doubt longer than two seconds")}, {"blocked", translatable("in doubt, and nobody can be asked")}, {"heuristic", translatable("an operator forced a branch")},
-        {"damaged", translatable("a forced branch contradicts the decision")}, {"compensated", translatable("and what it did wrong is booked right")}, {"waiting", translatable("waits behind a lock")}, {"open", translatable("not finished")}, {"finished", translatable("committed or aborted")},
-        {"overdue", translatable("past its due time and open")},
-        {"undelivered", translatable("COMMIT is decided, and a branch has not heard it")}, {"unheard", translatable("COMMIT or ABORT is decided, and a branch in doubt has not heard it")}, {"uncompared", translatable("a forced outcome that still has to be compared and forgotten")}, {"uncorrected", translatable("damage neither put right nor forgotten")},
-        {"to-approve", translatable("somebody asks a second person to approve a forced outcome")},
-        {"to-tell", translatable("over, and its customer waits to hear how it ended")},
-        {"look-again", translatable("to be looked at again: its time has come, or it ended before a colleague took it")},
+        {"stuck", translatable("in doubt longer than two seconds")}, {"blocked", translatable("in doubt, and the decision cannot be "
+                                                                                              "obtained")}, {"heuristic", translatable("an operator forced an outcome")},
+        {"damaged", translatable("a forced outcome contradicts the decision")}, {"compensated", translatable("heuristic damage was compensated")}, {"waiting", translatable("waiting for a lock")}, {"open", translatable("not finished")}, {"finished", translatable("committed or aborted")},
+        {"overdue", translatable("open and past its due time")},
+        {"undelivered", translatable("COMMIT not yet delivered to a branch")}, {"unheard", translatable("decision not yet delivered to an in-doubt branch")}, {"uncompared", translatable("a forced outcome is not yet verified and forgotten")}, {"uncorrected", translatable("heuristic damage, neither compensated nor forgotten")},
+        {"to-approve", translatable("a forced outcome awaits approval")},
+        {"to-tell", translatable("reminder due: finished, customer not yet informed")},
+        {"look-again", translatable("reminder due: its time has passed")},
         {"reminder", translatable("has a reminder, due or not")},
-        {"refused", translatable("nothing was paid; in the Audit: an order that was refused")},
-        {"faulted", translatable("an injected fault touched it")}, {"drill", translatable("belongs to a drill")}, {"watched", translatable("watched by you")}, {"mine", translatable("you ordered something")}};
+        {"reminder-due", translatable("has a reminder that is due")},
+        {"refused", translatable("aborted; in the audit, a rejected action")},
+        {"faulted", translatable("affected by an injected fault")}, {"drill", translatable("part of a practice exercise")}, {"watched", translatable("watched by you")}, {"mine", translatable("you acted on it")}};
     static const std::vector<FilterChoice> none;
     switch (field) {
         case FilterField::state: return states;

@@ -2,6 +2,7 @@
 // A parsed filter against a payment.
 #include <algorithm>
 
+#include "events/display_text.h"
 #include "events/references.h"
 #include "view/fold/damage.h"
 #include "view/filter/filter_node.h"
@@ -34,6 +35,12 @@ bool within(const FilterNode& term, std::int64_t number) {
 template <class... Texts>
 bool any_text(const FilterNode& term, const Texts&... texts) {
     return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (filter_text_matches(value, texts) || ...); });
+}
+
+// The displayed wording counts only as a whole, so that existing filters match no more than before.
+bool names_displayed_refusal(const FilterNode& term, Refusal refusal) {
+    const auto shown = events::display_pattern(base::message_id(events::word(refusal)));
+    return shown && std::ranges::any_of(term.values, [&](const FilterValue& value) { return value.needle.equals(*shown); });
 }
 
 bool account_matches(const FilterValue& value, const Transaction& tx) {
@@ -100,7 +107,8 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::to_approve: return tx.to_approve();
         case FilterIs::to_tell: return tx.to_tell();
         case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;
-        case FilterIs::reminder: return tx.look_again_ns != 0;
+        case FilterIs::reminder: return tx.look_again_ns != 0 || tx.to_tell();
+        case FilterIs::reminder_due: return tx.to_tell() || is_matches(FilterIs::look_again, tx, context);
         case FilterIs::refused: return tx.state == PaymentState::aborted && !tx.duplicates_another();
         case FilterIs::faulted: return tx.faulted;
         case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
@@ -173,6 +181,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::party: return payment && any_text(term, payment->debtor.name, payment->creditor.name);
         case FilterField::bic: return payment && any_text(term, payment->debtor.bic, payment->creditor.bic);
         case FilterField::reason:
+            if (names_displayed_refusal(term, tx.refusal)) return true;
             if (any_text(term, tx.reason.english(), tx.refusal == Refusal::none ? std::string_view() : events::word(tx.refusal), tx.decision == Outcome::abort ? iso_reason(tx) : std::string_view()))
                 return true;
             return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {

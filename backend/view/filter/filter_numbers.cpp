@@ -220,7 +220,7 @@ Currency read_filter_currency(std::string_view text, Text* why) {
     const std::string wanted = lower(text);
     for (const auto& [spellings, currency] : currency_words)
         if (is_one_of(spellings, wanted)) return Currency::of(currency);
-    if ((wanted == "\u00a5" || wanted == "\uffe5") && why) *why = msg("¥ is JPY or CNY: write which");
+    if ((wanted == "\u00a5" || wanted == "\uffe5") && why) *why = msg("¥ is ambiguous: write JPY or CNY");
     std::string code;
     for (const char c : wanted) code += static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
     const auto parsed = Currency::parse_any(code);

@@ -27,7 +27,7 @@ class Parser {
         if (m_tokens.empty()) return nullptr;
         auto root = alternatives(0);
         if (m_failed) return nullptr;
-        if (m_next < m_tokens.size()) return fail(m_tokens[m_next], msg("this ')' closes nothing"));
+        if (m_next < m_tokens.size()) return fail(m_tokens[m_next], msg("unmatched ')'"));
         return root;
     }
     bool failed() const { return m_failed; }
@@ -86,10 +86,10 @@ class Parser {
         }
         if (at(Kind::open)) {
             const FilterToken open = m_tokens[m_next++];
-            if (at(Kind::close)) return fail(open.from, m_tokens[m_next].to, msg("nothing stands between these parentheses"));
+            if (at(Kind::close)) return fail(open.from, m_tokens[m_next].to, msg("empty parentheses"));
             auto inner = alternatives(depth + 1);
             if (m_failed) return nullptr;
-            if (!at(Kind::close)) return fail(open, msg("this '(' is not closed"));
+            if (!at(Kind::close)) return fail(open, msg("unmatched '('"));
             ++m_next;
             return inner;
         }
@@ -105,11 +105,11 @@ class Parser {
             case Kind::star: node->op = FilterNode::Op::everything; return node;
             case Kind::quoted:
             case Kind::bare: {
-                if (!token.closed) return fail(token, msg("this quotation is not closed"));
+                if (!token.closed) return fail(token, msg("missing closing quote"));
                 const auto pieces = token.kind == Kind::quoted ? filter_pieces(m_text, token) : std::vector<FilterPiece>{};
                 FilterValue value;
                 value.text = token.kind == Kind::quoted ? pieces.front().text : std::string(m_text.substr(token.from, token.to - token.from));
-                if (value.text.empty()) return fail(token, msg("an empty quotation finds nothing"));
+                if (value.text.empty()) return fail(token, msg("empty quotes"));
                 if (token.kind == Kind::bare && is_operator(value.text)) return fail(token, msg("a field is missing before \"%1\", as in amount>100", value.text));
                 value.needle = Needle(value.text);
                 value.search = std::make_shared<const SearchWord>(value.text, false);
@@ -127,26 +127,26 @@ class Parser {
     Text no_field(const FilterToken& token) const {
         const std::string written(token.name), near = near_filter_field(written);
         if (!written.empty() && is_digit(written.front()) && read_time(m_text.substr(token.from, token.to - token.from)))
-            return msg("a time needs its field: %1", "at:" + std::string(m_text.substr(token.from, token.to - token.from)));
-        if (near.empty()) return msg("no field is called \"%1\"; the fields are %2", written, all_fields());
-        return msg("no field is called \"%1\"; did you mean %2? The fields are %3", written, near, all_fields());
+            return msg("a time needs a field: %1", "at:" + std::string(m_text.substr(token.from, token.to - token.from)));
+        if (near.empty()) return msg("unknown field \"%1\"; the fields are %2", written, all_fields());
+        return msg("unknown field \"%1\"; did you mean %2? The fields are %3", written, near, all_fields());
     }
 
     FilterNodePtr field_term(const FilterToken& token, const std::shared_ptr<FilterNode>& node) {
         if (const auto dot = token.name.find('.'); dot != std::string_view::npos && (!token.field || token.field->field == FilterField::branch_vote)) {
             const auto branch = NodeId::parse(token.name.substr(0, dot));
             if (!branch) return fail(token.from, token.from + dot, branch.error().message);
-            if (!token.field) return fail(token.from + dot + 1, token.op_at, msg("of a branch, only its vote can be asked: %1", branch->name() + ".vote:no"));
+            if (!token.field) return fail(token.from + dot + 1, token.op_at, msg("the only field of a branch is vote, as in %1", branch->name() + ".vote:no"));
             node->branch = *branch;
         }
         if (!token.field) return fail(token.from, token.op_at, no_field(token));
-        if (!token.closed) return fail(token.value_at, token.to, msg("this quotation is not closed"));
+        if (!token.closed) return fail(token.value_at, token.to, msg("missing closing quote"));
         node->field = token.field->field;
         node->compare = token.compare;
         const auto pieces = filter_pieces(m_text, token);
         for (const FilterPiece& piece : pieces) {
             if (piece.text.empty() && token.to < m_text.size() && m_text[token.to] == '(')
-                return fail(token.to, token.to + 1, msg("several values are separated by commas, without parentheses"));
+                return fail(token.to, token.to + 1, msg("separate multiple values with commas, without parentheses"));
             if (piece.text.empty()) return fail(piece.from, piece.to, msg("a value is missing after %1", m_text.substr(token.from, token.value_at - token.from)));
             FilterValue value;
             Text why;
@@ -262,7 +262,7 @@ base::Result<Filter> Filter::parse(std::string_view text) {
 
 bool Filter::needs_events() const { return m_root && asks_for_events(*m_root); }
 std::string Filter::to_text() const { return m_root ? text_of(*m_root, 0) : std::string(); }
-Text Filter::hint() const { return m_root && without_currency(*m_root) ? msg("amount without a currency means any") : Text(); }
+Text Filter::hint() const { return m_root && without_currency(*m_root) ? msg("an amount without a currency matches any currency") : Text(); }
 
 std::vector<Filter> Filter::conjuncts() const {
     std::vector<Filter> all;

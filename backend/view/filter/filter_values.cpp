@@ -71,7 +71,7 @@ struct ValueReader {
     }
 
     bool read_words() {
-        if (compare != Compare::has) return wrong(msg("%1 is a text; use %2", name, name + ":"));
+        if (compare != Compare::has) return wrong(msg("%1 is a text field; use %2", name, name + ":"));
         if (field.field == FilterField::claimed && !meant_person()) return false;
         if (field.field == FilterField::cause && !meant_cause()) return false;
         bool open_start = false, open_end = false;
@@ -87,15 +87,15 @@ struct ValueReader {
     // Words for "me" and "none" that would pass for a name, and find nothing.
     bool meant_person() {
         const std::string word = lower(text);
-        if (word == "mine" || word == "myself") return wrong(msg("what you have claimed is claimed:me"));
-        if (word == "nobody" || word == "unclaimed") return wrong(msg("what nobody has claimed is claimed:none"));
+        if (word == "mine" || word == "myself") return wrong(msg("use claimed:me for payments that you have claimed"));
+        if (word == "none" || word == "unclaimed") return wrong(msg("use claimed:none for unclaimed payments"));
         return true;
     }
 
     // An id that no cause can have would find nothing, as if all were well: "no-answer.Aamount>5".
     bool meant_cause() {
         const auto wrong_name = [this] {
-            return wrong(msg("no cause is called \"%1\"; it is written as Watch and alerts name it, such as node-down.T", value.text));
+            return wrong(msg("unknown cause \"%1\"; use the name shown in Watch and alerts, such as node-down.T", value.text));
         };
         if (auto ended = ended_cause(text)) {
             value.ended = std::make_shared<const EndedCause>(std::move(*ended));
@@ -105,7 +105,7 @@ struct ValueReader {
         const auto kind = cause_kind(pieces.front());
         if (!kind) return wrong_name();
         if (kind == Cause::Kind::rule)
-            return wrong(msg("a rule counts payments by a filter of its own: write that one, as Watch and \"alert-rule list\" show it"));
+            return wrong(msg("an alert rule is not a cause; use the rule's own filter, which \"alert-rule list\" shows"));
         for (const std::string_view& piece : std::span(pieces).subspan(1)) {
             const bool since = &piece == &pieces.back() && std::ranges::all_of(piece, is_digit);
             if (!since && !NodeId::parse(piece)) return wrong_name();
@@ -123,17 +123,17 @@ struct ValueReader {
         for (std::size_t i = 0; i < choices.size(); ++i)
             if (choices[i].text == wanted) value.bits = std::uint64_t{1} << i;
         value.text = wanted;
-        if (compare != Compare::has) return wrong(msg("%1 takes ':'", name));
+        if (compare != Compare::has) return wrong(msg("%1 supports only ':'", name));
         if (value.bits == 0 && field.field == FilterField::state)  // a fact of a payment in any state, such as heuristic
             for (const auto& fact : filter_choices(FilterField::is))
-                if (fact.text == wanted)
-                    return wrong(msg("\"%1\" is no state, for it goes with several: write %2", written, "is:" + wanted));
-        if (value.bits == 0) return wrong(msg("\"%1\" is no %2; it is one of %3", written, name, choices_text(choices)));
+                if (fact.text == wanted) return wrong(msg("\"%1\" is not a state; use %2", written, "is:" + wanted));
+        if (value.bits == 0)
+            return wrong(msg("\"%1\" is not a valid value for %2; expected one of %3", written, name, choices_text(choices)));
         return true;
     }
 
     bool read_node() {
-        if (compare != Compare::has) return wrong(msg("%1 takes ':'", name));
+        if (compare != Compare::has) return wrong(msg("%1 supports only ':'", name));
         const auto node = NodeId::parse(text);
         if (!node) return wrong(node.error().message);
         value.node = *node;
@@ -141,9 +141,9 @@ struct ValueReader {
     }
 
     bool read_currency() {
-        if (compare != Compare::has) return wrong(msg("%1 takes ':'", name));
+        if (compare != Compare::has) return wrong(msg("%1 supports only ':'", name));
         value.currency = read_filter_currency(text, &error);
-        if (value.currency.empty()) return error.empty() ? wrong(msg("no currency is called \"%1\"", value.text)) : false;
+        if (value.currency.empty()) return error.empty() ? wrong(msg("unknown currency \"%1\"", value.text)) : false;
         value.text = value.currency.code();
         return true;
     }
@@ -157,14 +157,14 @@ struct ValueReader {
             if (!first.empty() && is_digit(first.back()))
                 first += ends.second->substr(ends.second->find_last_of("0123456789 ") + 1);  // 1..30s
             const auto low = read_filter_duration(first);
-            if (!low || !high || *low > *high) return wrong(msg("a range of time is written 1s..30s, the shorter first"));
+            if (!low || !high || *low > *high) return wrong(msg("invalid range; write the shorter duration first, as in 1s..30s"));
             value.low = low;
             value.high = high;
             value.text = span_text(first, *low) + ".." + span_text(*ends.second, *high);
             return true;
         }
         const auto span = read_filter_duration(text);
-        if (!span) return wrong(msg("a time is a number with a unit (ms, s, m, h, d), such as 30s"));
+        if (!span) return wrong(msg("a duration is a number with a unit (ms, s, m, h, d), such as 30s"));
         if (compare == Compare::has && field.field != FilterField::since)
             return wrong(msg("%1 needs < or > or a range, as in %2", name, name + ">30s"));
         if (compare == Compare::has || compare == Compare::most) value.high = span;
@@ -184,10 +184,9 @@ struct ValueReader {
             return value.clock = true;
         }
         const bool clocks = text.find(':') != text.npos;
-        if (clocks && text.find("..") != text.npos)
-            return wrong(msg("since: has no end; a stretch of the clock is %1", "at:" + value.text));
+        if (clocks && text.find("..") != text.npos) return wrong(msg("since: does not take a range; use %1", "at:" + value.text));
         if (clocks || !read_filter_duration(text))
-            return wrong(msg("since: takes how long ago (30s, 15m) or a time (09:15, 09:15:30, 2026-11-20T09:15)"));
+            return wrong(msg("since: takes a duration (30s, 15m) or a time (09:15, 09:15:30, 2026-11-20T09:15)"));
         return read_span();
     }
 
@@ -214,7 +213,7 @@ struct ValueReader {
         if (ends.second && compare != Compare::has) return refuse_range();
         if (ends.second && ends.second->empty()) return half_a_range("1..10");
         const auto low = whole(ends.first), high = ends.second ? whole(*ends.second) : low;
-        if (!low || !high || *low > *high) return wrong(msg("%1 is a whole number", name));
+        if (!low || !high || *low > *high) return wrong(msg("%1 must be a whole number", name));
         value.text = std::to_string(*low) + (ends.second ? ".." + std::to_string(*high) : "");
         if (compare == Compare::has || compare == Compare::most) value.high = high;
         if (compare == Compare::has || compare == Compare::least) value.low = low;
@@ -231,17 +230,17 @@ struct ValueReader {
         if (!read_written_amount(range ? ends.first : text, low, error) || (range && !read_written_amount(*ends.second, high, error)))
             return false;
         if (!low.currency.empty() && !high.currency.empty() && low.currency != high.currency)
-            return wrong(msg("one range has one currency"));
+            return wrong(msg("both ends of a range must have the same currency"));
         value.currency = low.currency.empty() ? high.currency : low.currency;
         // Few currencies have three decimals, and who means one of them can name it.
         for (const WrittenAmount* one : {&low, &high})
             if (may_be_thousands(one->decimal) && (value.currency.empty() || value.currency.minor_digits() < 3)) {
                 const std::string digits = std::to_string(one->decimal.digits);
-                return wrong(msg("%1 can be read in two ways: write %2 or %3", decimal_text(one->decimal), digits,
+                return wrong(msg("%1 is ambiguous: write %2 or %3", decimal_text(one->decimal), digits,
                                  digits.substr(0, digits.size() - 3) + "." + digits.substr(digits.size() - 3, 2)));
             }
         if (range && decimal_value(low.decimal) > decimal_value(high.decimal))
-            return wrong(msg("a range of amounts is written 100..200, the smaller first"));
+            return wrong(msg("invalid range; write the smaller amount first, as in 100..200"));
         value.text = decimal_text(low.decimal) + (range ? ".." + decimal_text(high.decimal) : "") + value.currency.code();
         if (range || (compare != Compare::less && compare != Compare::most)) value.low_decimal = low.decimal;
         if (range)
@@ -276,7 +275,7 @@ struct ValueReader {
         if (second.empty() && range_or_zone()) {
             const std::string from(text.substr(0, text.find('-'))), to(text.substr(text.find('-') + 1));
             if (read_time(text))
-                return wrong(msg("%1 is a stretch of time or a time in another zone: write %2 or %3", value.text, from + ".." + to,
+                return wrong(msg("%1 could be a time range or a time with a UTC offset: write %2 or %3", value.text, from + ".." + to,
                                  "\"" + from + " -" + to + "\""));
             first = text.substr(0, from.size());
             second = text.substr(from.size() + 1);
@@ -285,7 +284,7 @@ struct ValueReader {
         if (range && compare != Compare::has) return refuse_range();
         const auto begin = read_time(first), end = range ? read_time(second) : begin;
         if (!begin || !end || begin->of_day != end->of_day || begin->of_year != end->of_year)
-            return wrong(msg("a time is written 09:00, 09:00:30 or 2026-11-20T09:00, a range 09:00..09:15"));
+            return wrong(msg("invalid time; write 09:00, 09:00:30, 2026-11-20T09:00 or a range such as 09:00..09:15"));
         take(*begin, *end, range);
         if (range) value.text = std::string(first) + ".." + std::string(second);
         const std::int64_t from = *value.low, last = *value.high;
@@ -301,12 +300,12 @@ struct ValueReader {
 
 bool read_written_amount(std::string_view text, WrittenAmount& amount, Text& error) {
     const auto none = [&] {
-        error = msg("an amount is digits with an optional point and currency, such as 120.00EUR");
+        error = msg("invalid amount; write a number with an optional currency, such as 120.00EUR");
         return false;
     };
     text = without_blanks(text);
     if (text.starts_with("-")) {
-        error = msg("an amount has no minus: it is what the debtor pays");
+        error = msg("an amount cannot be negative");
         return false;
     }
     if (text.starts_with("+")) text = without_blanks(text.substr(1));
@@ -327,7 +326,7 @@ bool read_written_amount(std::string_view text, WrittenAmount& amount, Text& err
     if (named.empty()) return true;
     amount.currency = read_filter_currency(named, &error);
     if (!amount.currency.empty()) return true;
-    if (error.empty()) error = msg("no currency is called \"%1\"", named);
+    if (error.empty()) error = msg("unknown currency \"%1\"", named);
     return false;
 }
 

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "base/text.h"
+#include "events/display_text.h"
 #include "events/notes.h"
 #include "events/order_record.h"
 #include "view/filter/filter_node.h"
@@ -17,9 +18,10 @@ namespace {
 bool order_says(const FilterNode& term, const GivenOrder& order) {
     return std::ranges::any_of(term.values, [&](const FilterValue& value) {
         const std::string xid = order.xid.empty() ? std::string() : order.xid.short_text();
-        for (const std::string* text : {&order.action.english(), &order.actor, &order.reason.english(), &order.ticket, &order.payment,
-                                        &order.account, &order.outcome.english(), &xid})
+        for (const std::string* text : {&order.actor, &order.ticket, &order.payment, &order.account, &xid})
             if (value.needle.within(*text)) return true;
+        for (const Text* text : {&order.action, &order.reason, &order.outcome})
+            if (value.needle.within(text->english()) || value.needle.within(events::display_text(*text))) return true;
         return false;
     });
 }

@@ -22,14 +22,14 @@ RowFields row_fields(RowsOf rows) {
     switch (rows) {
         case RowsOf::accounts:
             return {{F::node, F::account, F::party, F::currency, F::amount, F::held, F::state, F::kind},
-                    msg("accounts are filtered by words and by node, account, party, currency, amount, held, state and kind")};
+                    msg("accounts can be filtered by text and by node, account, party, currency, amount, held, state and kind")};
         case RowsOf::positions:
             return {{F::node, F::party, F::currency, F::amount, F::is},
-                    msg("positions are filtered by words and by node, party, currency, amount, is:open and is:stuck")};
+                    msg("positions can be filtered by text and by node, party, currency, amount, is:open and is:stuck")};
         case RowsOf::types:
             break;
     }
-    return {{F::type, F::follows, F::account}, msg("types are filtered by words and by type, follows and account")};
+    return {{F::type, F::follows, F::account}, msg("types can be filtered by text and by type, follows and account")};
 }
 
 // Of the values of `is:` a row knows two.

@@ -18,7 +18,8 @@ base::Result<ScheduledFilter> ScheduledFilter::parse(std::string text) {
                 if (events::word(static_cast<events::ParkedEnd>(i)) == state) named.push_back(static_cast<events::ParkedEnd>(i));
         const bool alone = at == 0 || text[at - 1] == ' ';
         if (named.empty() || !alone)
-            return base::invalid_argument(msg("filter: the state of a parked payment is waiting, started, refused, withdrawn or expired"));
+            return base::invalid_argument(
+                msg("filter: the state of a scheduled payment is waiting, started, refused, withdrawn or expired"));
         filter.m_states = std::move(named);
         text.erase(at, end - at);
     }

@@ -48,7 +48,7 @@ base::Result<std::int64_t> read_due(std::string_view written, std::int64_t now_n
     auto time = read_time(tomorrow ? std::string_view(text) : std::string_view(given));
     if (!time || (tomorrow && !time->of_day))
         return base::invalid_argument(
-            msg("\"%1\" is no time to look again; write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none", given));
+            msg("invalid reminder time \"%1\": write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none", given));
     const Zone in = time->offset_s ? nullptr : zone;
     if (time->offset_s) time = time->at_offset(*time->offset_s);
     std::int64_t shown = time->covers.from;
@@ -59,7 +59,7 @@ base::Result<std::int64_t> read_due(std::string_view written, std::int64_t now_n
         for (int years = 0; at <= now_ns && years <= 9; ++years)
             at = first_shown(in_last_year(shown, shown_ns(now_ns, in) + years * due_year_ns), in);
     }
-    if (at <= now_ns) return base::invalid_argument(msg("\"%1\" is over; write a time that is ahead, such as tomorrow 9:00", given));
+    if (at <= now_ns) return base::invalid_argument(msg("\"%1\" is in the past; write a future time, such as tomorrow 9:00", given));
     return at;
 }
 

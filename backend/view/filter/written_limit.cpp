@@ -15,8 +15,8 @@ namespace {
 // For how long an answer about a payment, or about one of its events, is right.
 enum class Holds { always, until_it_gets_on, briefly };
 
-constexpr FilterIs brief[] = {FilterIs::stuck, FilterIs::overdue, FilterIs::undelivered, FilterIs::unheard,
-                              FilterIs::drill, FilterIs::watched, FilterIs::mine,        FilterIs::look_again};
+constexpr FilterIs brief[] = {FilterIs::stuck,   FilterIs::overdue, FilterIs::undelivered, FilterIs::unheard,     FilterIs::drill,
+                              FilterIs::watched, FilterIs::mine,    FilterIs::look_again,  FilterIs::reminder_due};
 
 bool means_who_asks(const FilterValue& value) { return lower(value.text) == "me"; }
 
@@ -95,7 +95,8 @@ base::Result<base::Amount> written_money(std::string_view text) {
     WrittenAmount written;
     Text error;
     if (!read_written_amount(text, written, error)) return base::invalid_argument(error);
-    if (written.currency.empty()) return base::invalid_argument(msg("an amount needs its currency: %1 EUR", decimal_text(written.decimal)));
+    if (written.currency.empty())
+        return base::invalid_argument(msg("an amount needs a currency, as in %1 EUR", decimal_text(written.decimal)));
     return base::parse_amount(decimal_text(written.decimal), written.currency);
 }
 

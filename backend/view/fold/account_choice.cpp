@@ -49,8 +49,8 @@ ChosenAccount choose_account(const std::vector<AccountRow>& of_number, std::stri
         for (const AccountRow& row : of_number) all.push_back(msg("%1 at %2", full_name(row), row.node.name()));
         const std::string number = base::parts_of(of_number.front().account).number;
         chosen.unclear = number == base::parts_of(of_number.back().account).number
-                             ? msg("several accounts have the number %1 (%2); name the bank", number, base::join(all))
-                             : msg("BE23: several accounts have this other name (%1); name one of them by its number", base::join(all));
+                             ? msg("several accounts have the number %1 (%2); specify the bank", number, base::join(all))
+                             : msg("BE23: several accounts have this alias (%1); use the account number", base::join(all));
         return chosen;
     }
     for (const AccountRow& row : of_number) {

@@ -40,13 +40,13 @@ bool waits_for_node(const Transaction& tx, NodeId node, bool votes_count) {
 Text over_text(const Text& name, const Cause& cause) {
     switch (cause.kind) {
         case Cause::Kind::lock_wait:
-            return msg("nothing waits behind a lock at %1 any more", name);
+            return msg("no more payments are waiting for locks at %1", name);
         case Cause::Kind::lost_records:
-            return msg("nothing is in doubt any more for the records that %1 has lost", name);
+            return msg("no more payments are in doubt because of the records that %1 lost", name);
         case Cause::Kind::not_known:
-            return msg("nothing waits any more; for what payments waited then is not known");
+            return msg("no more payments are waiting; the cause is unknown");
         default:
-            return cause.in_time ? msg("%1 answers in time again", name) : msg("nothing waits for %1 any more", name);
+            return cause.in_time ? msg("%1 is responding normally again", name) : msg("no more payments are waiting for %1", name);
     }
 }
 
@@ -58,46 +58,46 @@ Text text(const View& view, const Cause& cause) {
     const Text name = foreign ? program_name(view, cause) : name_in(view, cause.node);
     if (cause.over()) return over_text(name, cause);
     const bool repaired = cause.repaired_hlc != 0;
-    if (cause.node == own_node) return msg("a decision has yet to be carried out by a server");
+    if (cause.node == own_node) return msg("a server has not yet applied a decision");
     if (foreign && settles_itself(cause.node))
-        return msg("a PostgreSQL subscription has prepared transactions: leave them alone, it ends them by itself");
-    if (foreign) return msg("%1 has prepared transactions and does not end them", name);
+        return msg("a PostgreSQL subscription has prepared transactions, which it will resolve automatically");
+    if (foreign) return msg("%1 has unresolved prepared transactions", name);
     if (cause.kind == Kind::damage && view.shape() && has_databases(*view.shape()))
-        return msg("%1 has ended a transaction against the decision", name);
+        return msg("the outcome of a transaction at %1 contradicts the decision", name);
     switch (cause.kind) {
         case Kind::node_down:
-            return repaired ? msg("%1 is back, and what waited for it has yet to be tried again", name) : msg("%1 does not answer", name);
+            return repaired ? msg("%1 is up again; waiting payments have not been retried yet", name) : msg("%1 is not responding", name);
         case Kind::node_suspended:
-            return repaired ? msg("%1 goes on, and what waited for it has yet to be tried again", name) : msg("%1 is suspended", name);
+            return repaired ? msg("%1 has resumed; waiting payments have not been retried yet", name) : msg("%1 is suspended", name);
         case Kind::no_answer:
             if (!cause.said.empty()) return msg("%1 is slow: %2", name, cause.said);
-            return cause.late ? msg("%1 answers late", name) : msg("%1 is up but does not answer", name);
+            return cause.late ? msg("%1 is responding slowly", name) : msg("%1 is up but not responding", name);
         case Kind::held_message:
             return msg("a message to %1 is held back", name);
         case Kind::cut_link: {
             const std::string from = cause.node.name(), to = cause.peer.name();
-            if (repaired) return msg("the link between %1 and %2 is whole again, and what waited for it is not over yet", from, to);
+            if (repaired) return msg("the link between %1 and %2 is restored; waiting payments have not finished yet", from, to);
             // cut_text() adds that both nodes are up.
             if (!view.is_away(cause.node) && !view.is_away(cause.peer)) return cut_text({cause.node, cause.peer, cause.bidirectional});
             return cause.bidirectional ? msg("the link between %1 and %2 is cut", from, to)
                                        : msg("the link from %1 to %2 is cut", from, to);
         }
         case Kind::lock_wait:
-            return msg("payments wait behind a lock at %1", name);
+            return msg("payments are waiting for locks at %1", name);
         case Kind::not_delivered:
-            if (cause.late) return msg("%1 answers late", name);
-            if (!lacks_votes(view, cause)) return msg("a decision does not reach %1", name);
+            if (cause.late) return msg("%1 is responding slowly", name);
+            if (!lacks_votes(view, cause)) return msg("a decision has not reached %1", name);
             if (view.find(cause.payments.front())->xid.coordinator == cause.node) return msg("a vote has not reached %1", name);
-            return msg("a vote of %1 was lost: it answers other payments", name);
+            return msg("a vote from %1 was lost; it is responding to other payments", name);
         case Kind::heuristic:
             return msg("outcomes were forced at %1", name);
         case Kind::damage:
             return msg("an outcome forced at %1 contradicts the decision", name);
         case Kind::lost_records:
-            return msg("%1 has lost its records of that time, and no branch that answers knows the outcome", name);
+            return msg("%1 has lost its records, and no reachable branch knows the outcome", name);
         case Kind::not_known:
-            if (!cause.said.empty()) return msg("not known who is slow: %1", cause.said);
-            return msg("not known: no record tells what payments waited for then");
+            if (!cause.said.empty()) return msg("slow node not identified: %1", cause.said);
+            return msg("unknown cause: the logs do not show why payments waited");
         case Kind::rule:
             return msg("%1: %2", cause.rule, cause.said);
     }
@@ -202,8 +202,8 @@ std::string cause_id(std::string_view written) {
 
 Text cut_text(const CutLink& cut) {
     const std::string from = cut.from.name(), to = cut.to.name();
-    return cut.bidirectional ? msg("the link between %1 and %2 is cut: both are up and cannot talk", from, to)
-                             : msg("the link from %1 to %2 is cut: %2 does not hear %1", from, to);
+    return cut.bidirectional ? msg("the link between %1 and %2 is cut: both are up but cannot communicate", from, to)
+                             : msg("the link from %1 to %2 is cut: %2 receives no messages from %1", from, to);
 }
 
 std::string text(const CutLink& cut) { return cut.from.name() + (cut.bidirectional ? " - " : " -> ") + cut.to.name(); }

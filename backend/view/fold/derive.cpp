@@ -154,8 +154,8 @@ void PaymentLifecycle::never_began(Transaction& tx, std::int64_t hlc) {
     tx.decision_durable = true;
     tx.decided_at = tx.xid.coordinator;
     tx.refusal = Refusal::coordinator_restart;
-    tx.reason = msg("the coordinator crashed before it had anything of this payment on disk");
-    tx.last_event = msg("lost with %1", tx.xid.coordinator.name());
+    tx.reason = msg("the coordinator crashed before it logged this payment");
+    tx.last_event = msg("lost when %1 crashed", tx.xid.coordinator.name());
     decided(tx, Outcome::abort, hlc);
 }
 

@@ -25,7 +25,7 @@ std::size_t acks(const Transaction& tx) {
     return static_cast<std::size_t>(std::count_if(tx.branches.begin(), tx.branches.end(), [](const Branch& b) { return b.acked; }));
 }
 
-const Text& said(NodeId node, Vote vote) { return recurring(translatable("%1 said %2"), node, events::word(vote)); }
+const Text& said(NodeId node, Vote vote) { return recurring(translatable("%1 voted %2"), node, events::word(vote)); }
 const Text& syncing(NodeId node, std::string_view record) { return recurring(translatable("%1 syncing %2"), node, record); }
 const Text& commit_sent(const Transaction& tx) { return recurring(translatable("COMMIT sent, %1 ACK"), acks(tx)); }
 
@@ -271,7 +271,7 @@ bool TraceFold::fold_vote(const Event& event, const events::Note& note, Transact
 void say_no(Transaction& tx, const Branch& branch) {
     const Text why = branch.refusal == Refusal::none ? branch.reason : base::term(events::word(branch.refusal));
     const std::string node = branch.node.name();
-    tx.last_event = branch.vote == Vote::no ? msg("%1 NO, %2", node, why) : msg("%1 turned the PREPARE away: %2", node, why);
+    tx.last_event = branch.vote == Vote::no ? msg("%1 NO, %2", node, why) : msg("%1 rejected the PREPARE: %2", node, why);
 }
 
 // Who refused and why, or what else ended it: that a branch asked in between is not what the list should keep. Of several that
@@ -310,7 +310,7 @@ bool TraceFold::fold_refuse(const Event& event, const events::Note& note, Transa
     tx.decided_at = event.node;
     tx.refusal = note.refusal;
     tx.reason = reason_or(note.text, note.refusal);
-    tx.last_event = msg("refused, %1", tx.reason);
+    tx.last_event = msg("rejected, %1", tx.reason);
     m_lifecycle.decided(tx, Outcome::abort, event.hlc);
     return true;
 }

@@ -85,7 +85,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
         learn_payment(tx, record.payment, true);
         tx.protocol = record.protocol;
         enrol(tx, record.enrolled);
-        tx.last_event = recurring(translatable("begun"));
+        tx.last_event = recurring(translatable("started"));
         m_flow.count_begin(hlc);
         return;
     }
@@ -148,7 +148,7 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
 static void compensate_by(Transaction& tx, Branch& branch, const events::Record& record, AccountTable& accounts, std::uint64_t lsn, std::int64_t hlc) {
     const auto done = record.outcome == Outcome::commit ? BranchPhase::committed : BranchPhase::aborted;
     order_given(tx, record.order, hlc);
-    tx.last_event = msg("damage at %1 compensated", branch.node.name());
+    tx.last_event = msg("heuristic damage at %1 compensated", branch.node.name());
     if (branch.phase == done) return;
     branch.phase = done;
     branch.closed_by = record.order;
@@ -165,7 +165,7 @@ void RecordFold::book_again(Transaction& tx, Branch& branch, const events::Recor
         tx.decision = record.outcome;
         tx.decision_durable = true;
     }
-    tx.last_event = msg("%1 has booked it again", branch.node.name());
+    tx.last_event = msg("%1 reposted it", branch.node.name());
     branch.enrolled = true;
     branch.vote = Vote::yes;
     set_phase(tx, branch, BranchPhase::committed, hlc);
@@ -257,7 +257,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             branch.damage = branch.heard = true;
             if (tx.payment) branch.damage_minor = events::in(events::stake_of(*tx.payment, node), tx.payment->amount.currency);
             if (record.outcome != Outcome::none) learn_decision();
-            tx.last_event = msg("damage at %1", node.name());
+            tx.last_event = msg("heuristic damage at %1", node.name());
             return;
         case RecordKind::forget:
             branch.phase = BranchPhase::forgotten;

@@ -20,7 +20,7 @@ bool turns_payments_away(const View& view, const Cause& cause) {
 }
 
 Text text_at_the_door(const View& view, const Cause& cause) {
-    return turns_payments_away(view, cause) ? msg("%1; new payments are turned away", text(view, cause)) : text(view, cause);
+    return turns_payments_away(view, cause) ? msg("%1; new payments are rejected", text(view, cause)) : text(view, cause);
 }
 
 events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc) {

@@ -105,9 +105,9 @@ Text gap_label(const Event& gap) {
     if (!note) return msg("events missing");
     if (tried_again(gap).empty()) return note->count == 1 ? msg("1 event missing") : msg("%1 events missing", note->count);
     const Text what = note->detail();
-    if (gap.peer.empty()) return note->count == 1 ? msg("once more: %1", what) : msg("%1 times more: %2", note->count, what);
-    return note->count == 1 ? msg("once more: %1 to %2", what, gap.peer.name())
-                            : msg("%1 times more: %2 to %3", note->count, what, gap.peer.name());
+    if (gap.peer.empty()) return note->count == 1 ? msg("1 more attempt: %1", what) : msg("%1 more attempts: %2", note->count, what);
+    return note->count == 1 ? msg("1 more attempt: %1 to %2", what, gap.peer.name())
+                            : msg("%1 more attempts: %2 to %3", note->count, what, gap.peer.name());
 }
 
 void leave_out_tries(std::vector<Event>& events) {

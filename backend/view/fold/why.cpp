@@ -58,14 +58,14 @@ Text kept_from(const Transaction& tx, const Branch& branch, const Broken& broken
     for (const CutLink& cut : broken.cuts)
         if ((cut.from == branch.node || cut.to == branch.node) && keeps_apart(cut, tx, broken.life_of(tx.xid.coordinator))) return cut_text(cut);
     if (tx.decision != Outcome::none && tx.decision_durable) {
-        if (tx.decided_at.empty()) return msg("%1 has not reached it", events::word(tx.decision));
-        return msg("%1 of %2 has not reached it", events::word(tx.decision), tx.decided_at.name());
+        if (tx.decided_at.empty()) return msg("%1 not yet delivered", events::word(tx.decision));
+        return msg("%1 from %2 not yet delivered", events::word(tx.decision), tx.decided_at.name());
     }
-    if (tx.orphaned) return msg("%1 has lost its records of that time", coordinator);
-    if (branch.asked_hlc != 0 && branch.asks > 1) return msg("no answer from %1, asked %2 times", coordinator, branch.asks);
-    if (branch.asked_hlc != 0) return branch.asks == 1 ? msg("no answer from %1, asked once", coordinator) : msg("no answer from %1", coordinator);
+    if (tx.orphaned) return msg("%1 has lost its records", coordinator);
+    if (branch.asked_hlc != 0 && branch.asks > 1) return msg("no response from %1 after %2 inquiries", coordinator, branch.asks);
+    if (branch.asked_hlc != 0) return branch.asks == 1 ? msg("no response from %1 after 1 inquiry", coordinator) : msg("no response from %1", coordinator);
     const auto missing = branches_where(tx, [](const Branch& other) { return other.vote == Vote::none; });
-    return missing.empty() ? msg("waits for the decision of %1", coordinator) : msg("no vote from %1", base::join(names_of(missing)));
+    return missing.empty() ? msg("waiting for the decision from %1", coordinator) : msg("no vote from %1", base::join(names_of(missing)));
 }
 
 }  // namespace
@@ -74,7 +74,7 @@ LostNode lost(NodeId node, std::string_view state) {
     const std::string name = node.name();
     if (state == word(NodeState::down)) return {node, msg("%1 is down", name)};
     if (state == word(NodeState::suspended)) return {node, msg("%1 is suspended", name)};
-    return {node, msg("%1 is not reached", name)};
+    return {node, msg("%1 is unreachable", name)};
 }
 
 Incarnation Broken::life_of(NodeId node) const {
@@ -95,7 +95,7 @@ bool blocked(const Transaction& tx, const Branch& branch) {
 }
 
 Text refusal_text(events::Refusal refusal) {
-    return refusal == events::Refusal::wrong_incarnation ? msg("a participant had restarted") : base::term(events::word(refusal));
+    return refusal == events::Refusal::wrong_incarnation ? msg("a participant restarted") : base::term(events::word(refusal));
 }
 
 Text why_aborted(const Transaction& tx) {
@@ -103,37 +103,37 @@ Text why_aborted(const Transaction& tx) {
     const bool voted = std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
         return branch.vote != Vote::none && std::find(late.begin(), late.end(), branch.node.name()) != late.end();
     });
-    return voted ? msg("%1 heard %2", tx.xid.coordinator.name(), tx.reason) : tx.reason;  // it was cast, and came too late or never
+    return voted ? msg("%1 received %2", tx.xid.coordinator.name(), tx.reason) : tx.reason;  // it was cast, and came too late or never
 }
 
 Text why(const Transaction& tx, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
-    if (compensated(tx)) return msg("a forced outcome contradicted the decision; the damage is compensated");
+    if (compensated(tx)) return msg("a forced outcome contradicted the decision and was compensated");
     if (tx.damage) return msg("a forced outcome contradicts the decision");
     if (!tx.open()) return forced_text(tx);
     if (Text so = lock_blockers(tx, broken); !so.empty()) return so;
-    if (tx.orphaned) return msg("%1 has lost its records of that time, and no branch that answers knows the outcome", coordinator);
+    if (tx.orphaned) return msg("%1 has lost its records, and no reachable branch knows the outcome", coordinator);
     for (const Branch& branch : tx.branches)
-        if (blocked(tx, branch)) return msg("blocked at %1: no answer from %2", branch.node.name(), coordinator);
+        if (blocked(tx, branch)) return msg("blocked at %1: no response from %2", branch.node.name(), coordinator);
     for (const Branch& branch : tx.branches) {
         if (!branch.waiting) continue;
-        const Text waits = msg("waits at %1 for the lock of %2", branch.node.name(), events::mask_account(branch.waits_at));
+        const Text waits = msg("waiting at %1 for the lock on %2", branch.node.name(), events::mask_account(branch.waits_at));
         return branch.waits_for.empty() ? waits : msg("%1 held by %2", waits, events::text(branch.waits_for));
     }
     for (const Branch& branch : tx.branches)
-        if (branch.in_doubt() && branch.asked_hlc != 0) return msg("no answer from %1 at %2", coordinator, branch.node.name());
+        if (branch.in_doubt() && branch.asked_hlc != 0) return msg("%2 has no response from %1", coordinator, branch.node.name());
     if (tx.decision != Outcome::none) {
         const auto missing = branches_where(tx, [&](const Branch& branch) { return tx.decision == Outcome::commit ? owes_an_ack(branch) : branch.in_doubt(); });
-        return missing.empty() ? msg("decided; not confirmed by all") : msg("decided; not confirmed by %1", base::join(names_of(missing)));
+        return missing.empty() ? msg("decided; not yet acknowledged by all branches") : msg("decided; not yet acknowledged by %1", base::join(names_of(missing)));
     }
     for (const Branch& branch : tx.branches)
         if (branch.vote == Vote::none) return msg("no vote from %1", branch.node.name());
-    return msg("waits for the decision of %1", coordinator);
+    return msg("waiting for the decision from %1", coordinator);
 }
 
 Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
     using base::term;
-    if (compensated(tx, branch)) return msg("what was forced contradicted the decision; it is compensated");
+    if (compensated(tx, branch)) return msg("the forced outcome contradicted the decision and was compensated");
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};
         return stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at stake", term(meaning::contradicts), amounts(stake));
@@ -143,9 +143,9 @@ Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
         if (branch.phase == BranchPhase::forgotten) return msg("%1; %2", forced, term(meaning::forgotten));
         if (tx.decision == Outcome::none || !tx.decision_durable) return tx.open() ? msg("%1; %2", forced, term(meaning::no_evidence)) : forced;
         const bool agrees = (tx.decision == Outcome::commit) == (branch.heuristic == Heuristic::commit);
-        return agrees ? msg("%1; the decision agrees", forced) : msg("%1: %2", forced, term(meaning::contradicts));
+        return agrees ? msg("%1, which matches the decision", forced) : msg("%1: %2", forced, term(meaning::contradicts));
     }
-    if (branch.waiting) return branch.waits_for.empty() ? msg("waits for %1", branch.waits_at) : msg("waits for %1, held by %2", branch.waits_at, events::text(branch.waits_for));
+    if (branch.waiting) return branch.waits_for.empty() ? msg("waiting for %1", branch.waits_at) : msg("waiting for %1, held by %2", branch.waits_at, events::text(branch.waits_for));
     if (branch.in_doubt()) return msg("%1: %2", kept_from(tx, branch, broken), term(meaning::prepared));
     if (!branch.reason.empty()) return branch.reason;
     if (branch.refusal != Refusal::none) return term(events::word(branch.refusal));
@@ -154,11 +154,11 @@ Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
         if (const LostNode* gone = lost_of(broken, branch.node)) {
             if (branch.vote != Vote::none) return gone->text;
             const bool never_asked = gone->since_hlc != 0 && gone->since_hlc < tx.begun_hlc;
-            return never_asked ? msg("%1, and has not voted: %2", gone->text, term(meaning::not_voted)) : msg("%1: %2", gone->text, term(meaning::out_of_reach));
+            return never_asked ? msg("%1 and has not voted: %2", gone->text, term(meaning::not_voted)) : msg("%1: %2", gone->text, term(meaning::out_of_reach));
         }
         if (branch.vote == Vote::none) return msg("has not voted: %1", term(meaning::not_voted));
     }
-    if (branch.phase == BranchPhase::committed && owes_an_ack(branch)) return msg("has committed; %1 has not heard so", tx.xid.coordinator.name());
+    if (branch.phase == BranchPhase::committed && owes_an_ack(branch)) return msg("committed; %1 has not received the ACK", tx.xid.coordinator.name());
     return {};
 }
 

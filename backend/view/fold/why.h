@@ -12,9 +12,9 @@ namespace indoubt::view {
 
 // What a branch's reading means; also the last column of the Desk's evidence.
 namespace meaning {
-inline constexpr const char* prepared = translatable("may not decide alone");
-inline constexpr const char* not_voted = translatable("may still refuse");
-inline constexpr const char* out_of_reach = translatable("may have voted, not known");
+inline constexpr const char* prepared = translatable("cannot decide alone");
+inline constexpr const char* not_voted = translatable("can still vote NO");
+inline constexpr const char* out_of_reach = translatable("vote unknown");
 inline constexpr const char* contradicts = translatable("contradicts the decision");
 inline constexpr const char* no_evidence = translatable("no evidence of the decision");
 inline constexpr const char* forgotten = translatable("forgotten");

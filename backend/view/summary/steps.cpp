@@ -42,11 +42,11 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
                 break;
             case events::EventKind::fault_on:
                 if (note) faults[note->count] = mark.node;
-                text = more.empty() ? msg("fault begins") : msg("fault begins: %1", more);
+                text = more.empty() ? msg("fault injected") : msg("fault injected: %1", more);
                 break;
             case events::EventKind::fault_off:
                 if (const auto begun = note ? faults.find(note->count) : faults.end(); begun != faults.end()) where = begun->second;
-                text = more.empty() ? msg("fault ends") : msg("fault ends: %1", more);
+                text = more.empty() ? msg("fault removed") : msg("fault removed: %1", more);
                 break;
             default:
                 break;

@@ -265,11 +265,11 @@ base::Result<RangeSummary> summarise(Source& source, const Cluster& cluster, Spa
 }
 
 Text state_text(const view::Transaction& payment, const std::string& damage) {
-    const Text state = payment.contradictory()                         ? msg("ended both ways")
+    const Text state = payment.contradictory()                         ? msg("mixed outcome")
                        : payment.state == view::PaymentState::in_doubt ? msg("in doubt")
                                                                        : base::term(view::word(payment.state));
-    const Text harm = view::compensated(payment) ? msg("damage compensated")
-                      : payment.damage           ? msg("damage of %1", damage)
+    const Text harm = view::compensated(payment) ? msg("heuristic damage compensated")
+                      : payment.damage           ? msg("heuristic damage of %1", damage)
                                                  : view::forced_text(payment);
     return harm.empty() ? state : msg("%1, %2", state, harm);
 }
