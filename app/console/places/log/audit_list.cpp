@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "events/display_text.h"
 #include "events/event.h"
 #include "feed/text/localized.h"
 #include "feed/text/reasons.h"
@@ -37,15 +38,15 @@ const std::string& auditKey(const view::GivenOrder& order, AuditColumn column) {
         case AuditColumn::Person:
             return order.actor;
         case AuditColumn::Action:
-            return order.action.english();
+            return events::display_text(order.action);
         case AuditColumn::Payment:
             return order.payment.empty() ? order.account : order.payment;
         case AuditColumn::Reason:
-            return order.reason.english();
+            return events::display_text(order.reason);
         case AuditColumn::Ticket:
             return order.ticket;
         default:
-            return view::shown_result(order).english();
+            return events::display_text(view::shown_result(order));
     }
 }
 
@@ -57,10 +58,9 @@ view::GivenOrder headOf(const view::BulkAction& press, const view::GivenOrder& f
     std::map<base::Currency, std::int64_t> money;
     for (const base::Amount& amount : press.money) money[amount.currency] = amount.minor;
     const QString listed = feed::countText(press.payments), sum = feed::amountsText(money);
-    head.payment =
-        (press.all > press.payments ? Audit::tr("%1 payments, %2 of them listed: %3").arg(feed::countText(press.all), listed, sum)
-                                    : Audit::tr("%1 payments, %2").arg(listed, sum))
-            .toStdString();
+    head.payment = (press.all > press.payments ? Audit::tr("%1 payments, %2 listed: %3").arg(feed::countText(press.all), listed, sum)
+                                               : Audit::tr("%1 payments, %2").arg(listed, sum))
+                       .toStdString();
     if (press.results.size() == 1) return head;
     QStringList results;
     for (const auto& [result, count] : press.results) results << Audit::tr("%1: %2").arg(feed::localized(result), feed::countText(count));
@@ -180,29 +180,30 @@ AuditColumns auditColumns() {
         if (!order.xid.empty()) return qs(order.xid.short_text());
         return look.unmasked ? qs(order.account) : qs(events::mask_account(order.account));
     };
-    return {{{"time", Audit::tr("time"), 146, left, Tone::Muted},
-             [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
-            {{"person", Audit::tr("person"), 136},
-             [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
-            {{"action", Audit::tr("action"), 210, left, Tone::Text, false, true},
-             [](const Order& order, const AuditLook&) { return feed::localized(order.action); }},
-            {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
-            {{"reason", Audit::tr("reason"), -1},
-             [](const Order& order, const AuditLook& look) {
-                 QString reason = feed::reasonText(order.facts, order.reason);
-                 if (order.look_again_ns <= 0) return reason;
-                 const QString again = Audit::tr("look again %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
-                 return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);
-             }},
-            {{"ticket", Audit::tr("ticket"), 88}, [](const Order& order, const AuditLook&) { return qs(order.ticket); }},
-            {{"node", Audit::tr("node"), 52}, [](const Order& order, const AuditLook&) { return qs(view::node_of(order).name()); }},
-            {{"outcome", Audit::tr("outcome"), 120, left, Tone::Muted, false, true},
-             [](const Order& order, const AuditLook&) { return feed::localized(view::shown_result(order)); }}};
+    return {
+        {{"time", Audit::tr("time"), 146, left, Tone::Muted},
+         [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
+        {{"user", Audit::tr("user"), 136}, [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
+        {{"action", Audit::tr("action"), 210, left, Tone::Text, false, true},
+         [](const Order& order, const AuditLook&) { return feed::localized(order.action); }},
+        {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
+        {{"reason", Audit::tr("reason"), -1},
+         [](const Order& order, const AuditLook& look) {
+             QString reason = feed::reasonText(order.facts, order.reason);
+             if (order.look_again_ns <= 0) return reason;
+             const QString again = Audit::tr("reminder %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
+             return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);
+         }},
+        {{"ticket", Audit::tr("ticket"), 88}, [](const Order& order, const AuditLook&) { return qs(order.ticket); }},
+        {{"node", Audit::tr("node"), 52}, [](const Order& order, const AuditLook&) { return qs(view::node_of(order).name()); }},
+        {{"outcome", Audit::tr("outcome"), 120, left, Tone::Muted, false, true},
+         [](const Order& order, const AuditLook&) { return feed::localized(view::shown_result(order)); }}};
 }
 
 view::CsvCells auditHeads() {
     view::CsvCells cells;
     for (const auto& column : auditColumns()) cells.push_back(column.title.toStdString());
+    cells.at(1) = Audit::tr("person").toStdString();  // the name that earlier versions export
     cells.emplace_back("xid");
     return cells;
 }

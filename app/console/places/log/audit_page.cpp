@@ -50,7 +50,7 @@ QWidget* AuditPage::makeFilterRow() {
     m_language = feed::paymentFilterLanguage(m_context);
     m_field = new widgets::FilterField(this);
     m_field->setObjectName(QStringLiteral("auditFilter"));
-    m_field->setAccessibleName(tr("Filter of the audit"));
+    m_field->setAccessibleName(tr("Audit filter"));
     m_field->setResults([this] { return m_table; });
     m_field->setFieldHint(QStringLiteral("by: at: since: ref: node: is:refused"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
@@ -61,9 +61,9 @@ QWidget* AuditPage::makeFilterRow() {
     m_counts->setObjectName(QStringLiteral("audit.counts"));
     m_export = widgets::secondaryButton(tr("Export..."), this, true);
     m_export->setObjectName(QStringLiteral("audit.export"));
-    m_export->setToolTip(tr("All orders that match, over the whole history, as a table for spreadsheets"));
+    m_export->setToolTip(tr("Export all matching actions from the whole history as CSV"));
     connect(m_export, &QPushButton::clicked, this, &AuditPage::exportDialog);
-    m_open = widgets::secondaryButton(tr("Open the payment"), this, true);
+    m_open = widgets::secondaryButton(tr("Open payment"), this, true);
     m_open->setObjectName(QStringLiteral("audit.open"));
     m_open->setEnabled(false);
     connect(m_open, &QPushButton::clicked, this, [this] { open(m_table->currentIndex().row()); });
@@ -89,7 +89,7 @@ QWidget* AuditPage::makeFilterRow() {
 }
 
 void AuditPage::makeTable() {
-    m_table = new widgets::DataTable("auditTable", tr("Orders"), m_rows, this);
+    m_table = new widgets::DataTable("auditTable", tr("Operator actions"), m_rows, this);
     m_table->setStretchMinimum(140);
     m_table->setGivingWay(
         {static_cast<int>(AuditColumn::Ticket), static_cast<int>(AuditColumn::Node), static_cast<int>(AuditColumn::Outcome)});
@@ -121,9 +121,9 @@ void AuditPage::showButton() {
     const auto* order = m_rows->orderAt(row);
     const bool head = m_rows->isHead(row);
     m_open->setEnabled(head || (order && !order->xid.empty()));
-    m_open->setText(!head ? tr("Open the payment") : m_rows->isOpen(row) ? tr("Hide its payments") : tr("Show its payments"));
-    m_open->setToolTip(head ? tr("One press ordered this for all of them; so do Enter and a double click")
-                            : tr("Its timeline; so do Enter and a double click"));
+    m_open->setText(!head ? tr("Open payment") : m_rows->isOpen(row) ? tr("Hide payments") : tr("Show payments"));
+    m_open->setToolTip(head ? tr("Expand or collapse this bulk action (Enter or double-click)")
+                            : tr("Open the payment's timeline (Enter or double-click)"));
 }
 
 void AuditPage::open(int row) {
@@ -143,7 +143,7 @@ void AuditPage::showList() {
             break;
         }
     showButton();
-    const QString count = feed::counted(list.orders.size(), tr("1 order"), tr("%1 orders"));
+    const QString count = feed::counted(list.orders.size(), tr("1 action"), tr("%1 actions"));
     const QString shown = feed::countText(list.orders.size());
     const QString part = m_rows->isNewestPage() ? tr("the newest %1").arg(shown) : tr("%1 older actions").arg(shown);
     m_counts->setText(list.orders.empty() ? QString() : list.more || !m_rows->isNewestPage() ? part : count);
@@ -154,19 +154,18 @@ void AuditPage::showList() {
     m_export->setEnabled(!list.orders.empty());
     m_empty->setVisible(list.orders.empty());
     if (!m_rows->problem().isEmpty())
-        m_empty->setText(tr("The orders cannot be listed now."), m_rows->problem(), theme::Glyph::Undetermined);
+        m_empty->setText(tr("Cannot list operator actions."), m_rows->problem(), theme::Glyph::Undetermined);
     else if (!list.completeUntil.exact())
-        m_empty->setText(tr("No order is found in what can be read now."), {}, theme::Glyph::Undetermined);
+        m_empty->setText(tr("No actions found in the available logs."), {}, theme::Glyph::Undetermined);
     else if (!m_rows->filter().isEmpty())
-        m_empty->setText(tr("0 match."));
+        m_empty->setText(tr("No results."));
     else
-        m_empty->setText(tr("Nobody has ordered anything yet."), tr("Whoever pays by hand or with a file, notes something on a "
-                                                                    "payment, claims or settles it, restarts a node or sets a "
-                                                                    "fault is listed here, with the time and the reason, for good."));
+        m_empty->setText(tr("No operator actions yet."), tr("Manual payments, imports, notes, claims, resolutions, node restarts and "
+                                                            "injected faults are recorded here permanently, with user, time and reason."));
 }
 
 void AuditPage::exportDialog() {
-    feed::askToSaveCsv(m_context, this, tr("Export the audit, newest first"), QStringLiteral("audit"), [this] { return asTable(); });
+    feed::askToSaveCsv(m_context, this, tr("Export the audit log, newest first"), QStringLiteral("audit"), [this] { return asTable(); });
 }
 
 void AuditPage::exportTo(const QString& path) { feed::saveCsv(m_context, this, path, asTable()); }
@@ -181,7 +180,7 @@ feed::CsvTable AuditPage::asTable() const {
     const view::Zone zone = feed::clockOf(m_context.session->zone());
     const auto rows = [question, zone, look = m_rows->look()](client::OperatorClient* client, const std::stop_token& stop,
                                                               const feed::CsvTable::Add& add) -> base::Result<QString> {
-        if (!client) return base::unavailable(msg("no cluster is connected"));
+        if (!client) return base::unavailable(msg("not connected to a cluster"));
         const AuditColumns columns = auditColumns();
         const auto write = [&](const view::GivenOrder& order) { add(auditCells(columns, order, look)); };
         const auto all = client::each_order(*client, question, write, stop);
@@ -219,7 +218,7 @@ void AuditPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool small = width() < 1060;
     m_table->setColumnHidden(static_cast<int>(AuditColumn::Node), small);
-    m_table->setWidths(small ? widgets::Widths{{"time", 120}, {"person", 110}, {"action", 150}, {"payment", 130}} : widgets::Widths());
+    m_table->setWidths(small ? widgets::Widths{{"time", 120}, {"user", 110}, {"action", 150}, {"payment", 130}} : widgets::Widths());
 }
 
 }  // namespace indoubt::console::log

@@ -86,7 +86,7 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     }
     m_form = new widgets::SegmentedControl({tr("Hex"), tr("Text"), tr("Both")}, this);
     m_form->setObjectName(QStringLiteral("bytesForm"));
-    m_form->setAccessibleName(tr("How the bytes are shown"));
+    m_form->setAccessibleName(tr("Display format"));
     m_form->setCurrentIndex(2);
     m_head->addRight(m_form);
     auto* copy = widgets::secondaryButton(tr("Copy"), this, true);

@@ -44,7 +44,7 @@ FactView::FactView(QWidget* parent) : QTreeView(parent), m_model(new FactModel(t
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     header()->setStretchLastSection(true);
     header()->resizeSection(0, valueX);
-    setAccessibleName(tr("Detail of the event"));
+    setAccessibleName(tr("Event details"));
     connect(this, &QTreeView::doubleClicked, this, &FactView::jump);
     connect(this, &QTreeView::collapsed, this, [this](const QModelIndex& i) {
         if (const Fact* fact = m_model->factAt(i); fact && !m_quiet) m_closed.insert(fact->name);
@@ -144,7 +144,7 @@ void FactView::paintEvent(QPaintEvent* event) {
     painter.setFont(theme::font(theme::TextRole::Small));
     painter.setPen(theme::tokensOf(this).muted);
     painter.drawText(viewport()->rect().adjusted(12, 12, -12, -12), Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
-                     tr("Choose an event: who, when, what it carried, what caused it and what it led to."));
+                     tr("Select an event to see its details, causes and effects."));
 }
 
 void FactView::jump(const QModelIndex& index) {

@@ -98,7 +98,7 @@ class Lines {
             QStringLiteral("node:") + id(e.node));
         QString order = Words::tr("seq %1").arg(countText(e.seq));
         if (e.lsn) order += Words::tr(", record %1").arg(countText(e.lsn));
-        row(Words::tr("order"), order, QStringLiteral("seq"));
+        row(Words::tr("position"), order, QStringLiteral("seq"));
         const QString time = feed::timeText(e.at_ns, zoneOf(c.session));
         row(Words::tr("time"),
             Words::tr("%1 %2 %3, %4's clock")
@@ -125,7 +125,7 @@ class Lines {
                        : Words::tr("%1, at its coordinator").arg(qs(e.xid.short_text())),
                 QStringLiteral("xid"), QStringLiteral("xid:") + qs(e.xid.text()));
         }
-        if (e.fault != 0) row(Words::tr("fault"), Words::tr("rule %1 struck here").arg(e.fault), QStringLiteral("fault"));
+        if (e.fault != 0) row(Words::tr("fault"), Words::tr("rule %1 triggered").arg(e.fault), QStringLiteral("fault"));
         if (!e.peer.empty()) row(Words::tr("peer"), nodeText(e.peer), QStringLiteral("peer"));
     }
 
@@ -140,7 +140,7 @@ class Lines {
         QStringList names;
         for (const events::Enrolled& one : list)
             names << Words::tr("%1 %2").arg(id(one.node), one.updater ? Words::tr("updater") : Words::tr("reader"));
-        rowIf(Words::tr("enrolled"), feed::listed(names), path);
+        rowIf(Words::tr("participants"), feed::listed(names), path);
     }
 
     void payment(const events::PaymentPtr& p, const QString& path) {
@@ -167,8 +167,8 @@ class Lines {
 
     void order(const events::OperatorNote& written, const QString& path) {
         const events::OperatorNote o = events::as_given(written);
-        row(Words::tr("ordered by"), feed::actorText(o.facts, o.actor), path, feed::filterTerm("by", o.actor));
-        rowIf(Words::tr("order", "an operator's"), localized(o.action), path + QStringLiteral(".action"));
+        row(Words::tr("operator"), feed::actorText(o.facts, o.actor), path, feed::filterTerm("by", o.actor));
+        rowIf(Words::tr("action"), localized(o.action), path + QStringLiteral(".action"));
         rowIf(Words::tr("reason"), feed::reasonText(o.facts, o.reason), path + QStringLiteral(".reason"));
         rowIf(Words::tr("ticket"), qs(o.ticket), path + QStringLiteral(".ticket"));
     }
@@ -176,13 +176,13 @@ class Lines {
     void record(const events::Record& r) {
         const QString at = QStringLiteral("record");
         heading(Words::tr("Record"),
-                Words::tr("%1, %2").arg(qs(events::word(r)), r.forced ? Words::tr("forced") : Words::tr("lazy: with the next group")));
+                Words::tr("%1, %2").arg(qs(events::word(r)), r.forced ? Words::tr("forced") : Words::tr("lazy: written with the next batch")));
         if (e.lsn) row(Words::tr("number"), Words::tr("%1 in %2's log").arg(countText(e.lsn), id(e.node)), QStringLiteral("lsn"));
         payment(r.payment, at + QStringLiteral(".payment"));
         enrolled(r.enrolled, at + QStringLiteral(".enrolled"));
         if (r.outcome != events::Outcome::none) row(Words::tr("outcome"), qs(events::word(r.outcome)), at + QStringLiteral(".outcome"));
         refusal(r.refusal, at);
-        rowIf(Words::tr("in words"), localized(r.text), at + QStringLiteral(".text"));
+        rowIf(Words::tr("description"), localized(r.text), at + QStringLiteral(".text"));
         heuristic(r.heuristic, at);
         rowIf(Words::tr("key"), qs(r.idempotency_key), at + QStringLiteral(".idempotency_key"));
         if (r.proof_lsn)
@@ -202,7 +202,7 @@ class Lines {
                 const events::AccountLine& line = r.accounts[i];
                 if (r.kind == events::RecordKind::account_set) {  // it has no balance
                     row({}, account(line.name(), c.session), at + QStringLiteral(".accounts[%1]").arg(i));
-                    row(Words::tr("debits"), line.alone ? Words::tr("one at a time") : Words::tr("wait only where money is short"), at + QStringLiteral(".accounts[%1].alone").arg(i));
+                    row(Words::tr("debits"), line.alone ? Words::tr("one at a time") : Words::tr("concurrent while funds suffice"), at + QStringLiteral(".accounts[%1].alone").arg(i));
                     continue;
                 }
                 row({},
@@ -219,34 +219,34 @@ class Lines {
         const QString at = QStringLiteral("message");
         heading(Words::tr("Message"),
                 Words::tr("%1, %2 to %3%4")
-                    .arg(qs(events::word(m.kind)), id(m.from), id(m.to), m.repeat ? Words::tr(", sent before") : QString()));
+                    .arg(qs(events::word(m.kind)), id(m.from), id(m.to), m.repeat ? Words::tr(", resent") : QString()));
         payment(m.payment, at + QStringLiteral(".payment"));
         enrolled(m.enrolled, at + QStringLiteral(".enrolled"));
         if (m.kind == events::MessageKind::prepare)
             row(Words::tr("protocol"), qs(m.protocol.name) + (m.protocol.cooperative ? Words::tr(", cooperative termination") : QString()),
                 at + QStringLiteral(".protocol"));
         refusal(m.refusal, at);
-        rowIf(Words::tr("in words"), localized(m.text), at + QStringLiteral(".text"));
+        rowIf(Words::tr("description"), localized(m.text), at + QStringLiteral(".text"));
         if (m.proof_lsn)
             row(Words::tr("proves"), Words::tr("record %1 of %2").arg(countText(m.proof_lsn), id(m.from)),
                 at + QStringLiteral(".proof_lsn"));
         if (m.presumed)
-            row(Words::tr("presumed"), Words::tr("answered from no information: unknown means abort"), at + QStringLiteral(".presumed"));
+            row(Words::tr("presumed"), Words::tr("no record of the transaction: presumed abort"), at + QStringLiteral(".presumed"));
         if (m.knowledge != events::Knowledge::unknown)
-            row(Words::tr("knows"), termText(m.knowledge), at + QStringLiteral(".knowledge"));
+            row(Words::tr("known state"), termText(m.knowledge), at + QStringLiteral(".knowledge"));
         heuristic(m.heuristic, at);
         if (m.to_incarnation)
-            row(Words::tr("for"), Words::tr("incarnation %1 of %2").arg(m.to_incarnation).arg(id(m.to)),
+            row(Words::tr("recipient"), Words::tr("incarnation %1 of %2").arg(m.to_incarnation).arg(id(m.to)),
                 at + QStringLiteral(".to_incarnation"));
         if (e.kind == EventKind::drop || e.kind == EventKind::hold)
-            row(Words::tr("model"), e.kind == EventKind::drop ? Words::tr("within the model: loss") : Words::tr("within the model: delay"));
+            row(Words::tr("failure model"), e.kind == EventKind::drop ? Words::tr("message loss, tolerated") : Words::tr("message delay, tolerated"));
     }
 
     void note(const events::Note& n) {
         const QString at = QStringLiteral("note");
         const qsizetype before = out.size();
         heading(Words::tr("Note"), {});
-        rowIf(Words::tr("in words"), forPeople(e), at + QStringLiteral(".text"));
+        rowIf(Words::tr("description"), forPeople(e), at + QStringLiteral(".text"));
         if (!n.account.empty())
             row(Words::tr("account"), account(n.account, c.session), at + QStringLiteral(".account"),
                 feed::filterTerm("account", n.account));
@@ -270,7 +270,7 @@ class Lines {
                 : e.kind == EventKind::sync  ? Words::tr("records")
                                              : Words::tr("count"),
                 countText(n.count), at + QStringLiteral(".count"));
-        if (n.duration_ns) row(Words::tr("took"), feed::ageText(n.duration_ns), at + QStringLiteral(".duration_ns"));
+        if (n.duration_ns) row(Words::tr("duration"), feed::ageText(n.duration_ns), at + QStringLiteral(".duration_ns"));
         payment(n.payment, at + QStringLiteral(".payment"));
         enrolled(n.enrolled, at + QStringLiteral(".enrolled"));
         if (n.order) order(*n.order, at + QStringLiteral(".order"));
@@ -279,7 +279,7 @@ class Lines {
 
     void leadsTo() {
         if (c.effects.empty()) return;
-        heading(Words::tr("Leads to"), c.effects.size() == 1 ? Words::tr("1 event") : Words::tr("%1 events").arg(c.effects.size()),
+        heading(Words::tr("Effects"), c.effects.size() == 1 ? Words::tr("1 event") : Words::tr("%1 events").arg(c.effects.size()),
                 !c.short_identity && c.effects.size() > 6);
         for (const events::EventRef& effect : c.effects) row(id(effect.node), eventText(effect)).link = effect;
     }
@@ -303,7 +303,7 @@ QString kindText(const events::Event& event) {
     return events::of_group(event) ? title.remove(QStringLiteral("RAFT-")) : title;  // the column is narrow
 }
 
-QString causalOrderText() { return Words::tr("Not sorted by columns: events stand in causal order, each below what led to it."); }
+QString causalOrderText() { return Words::tr("Events are in causal order: each follows its causes."); }
 
 QString hybridText(std::int64_t hlc, feed::Zone zone) {
     return feed::timeText(hlc, zone) + QStringLiteral(".%1").arg(hlc / 1000 % 1000, 3, 10, QLatin1Char('0'));
@@ -335,7 +335,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
     if (events::of_group(e))
         if (const Text says = events::raft_detail(e); !says.empty()) parts << QStringLiteral("Raft: ") + localized(says);
     const auto ofRecord = [&](const events::Record& r) {
-        if (e.kind == EventKind::append && !r.forced) parts << Words::tr("with the next group");
+        if (e.kind == EventKind::append && !r.forced) parts << Words::tr("with the next batch");
         if (!r.text.empty())
             parts << localized(r.text);
         else if (r.refusal != events::Refusal::none)
@@ -351,7 +351,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
         else if (m.refusal != events::Refusal::none)
             parts << Words::tr("reason \"%1\"").arg(termText(m.refusal));
         if (m.kind == events::MessageKind::prepare && m.to_incarnation) parts << Words::tr("for incarnation %1").arg(m.to_incarnation);
-        if (m.repeat) parts << Words::tr("sent before");
+        if (m.repeat) parts << Words::tr("resent");
     };
     const auto ofNote = [&](const events::Note& n) {
         // Titles of ledger events name the account already, masked.
@@ -368,7 +368,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
             parts << Words::tr("reason \"%1\"").arg(termText(n.refusal));
         if (e.kind == EventKind::restart && (n.text.empty() || n.count == 0)) parts << feed::counted(n.count, Words::tr("1 record replayed"), Words::tr("%1 records replayed"));
         if (e.kind == EventKind::gap) parts << (n.topic == events::NoteTopic::folded || !view::tried_again(e).empty() ? feed::counted(n.count, Words::tr("1 event"), Words::tr("%1 events")) : feed::counted(n.count, Words::tr("1 event missing"), Words::tr("%1 events missing")));
-        if (e.kind == EventKind::vote && n.vote == events::Vote::yes) parts << Words::tr("in doubt from the durable record on");
+        if (e.kind == EventKind::vote && n.vote == events::Vote::yes) parts << Words::tr("in doubt once the record is on disk");
         if (n.order) parts << byText(*n.order);
     };
     events::visit_payload(e, base::Overloaded{ofRecord, ofMessage, ofNote, [](std::monostate) {}});

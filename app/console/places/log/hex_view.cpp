@@ -96,7 +96,7 @@ void HexView::paintEvent(QPaintEvent* event) {
     if (m_bytes.isEmpty()) {
         painter.setFont(theme::font(theme::TextRole::Body));
         painter.setPen(t.muted);
-        painter.drawText(viewport()->rect().adjusted(pad, 8, -pad, 0), Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, tr("The chosen event's bytes, as recorded."));
+        painter.drawText(viewport()->rect().adjusted(pad, 8, -pad, 0), Qt::AlignTop | Qt::AlignLeft | Qt::TextWordWrap, tr("Select an event to see its recorded bytes."));
         return;
     }
     painter.setFont(theme::font(theme::TextRole::Mono));

@@ -23,7 +23,7 @@ LogActions::LogActions(const feed::Context& context, LogTable* table, const LogQ
 
 void LogActions::openTimeline(const QModelIndex& index) {
     const events::Event e = m_model->eventAt(index.row());
-    if (e.xid.empty()) return m_context.navigator->say(tr("This event belongs to no payment: there is no timeline to open."), true);
+    if (e.xid.empty()) return m_context.navigator->say(tr("This event has no timeline because it is not part of a payment."), true);
     m_context.selection->selectEvent(e.ref(), e.xid);
     m_context.navigator->open(QStringLiteral("timeline"));
 }
@@ -39,21 +39,21 @@ void LogActions::registerCommands() {
             this, {QStringLiteral("log.") + QLatin1String(id), text, tr("Log"), key, theme::Glyph::Log, openAndRun, std::move(whyNot)});
     };
     add("follow", tr("Follow the newest event"), {}, [this] { m_table->setMode(LogMode::Follow); });
-    add("causal", tr("Stand still, in causal order"), {}, [this] { m_table->setMode(LogMode::Causal); });
+    add("causal", tr("Stop following, keep causal order"), {}, [this] { m_table->setMode(LogMode::Causal); });
     add(
-        "payment", tr("Only the chosen payment's events"), {}, [this] { m_table->setMode(LogMode::OnePayment); },
-        [this] { return m_context.selection->xid().empty() ? tr("no payment is chosen") : QString(); });
-    add("trouble", tr("Next trouble in the log"), QStringLiteral("e"), [this] { m_table->nextTrouble(1); });
-    add("trouble.back", tr("Previous trouble in the log"), QStringLiteral("E"), [this] { m_table->nextTrouble(-1); });
+        "payment", tr("Show only the selected payment's events"), {}, [this] { m_table->setMode(LogMode::OnePayment); },
+        [this] { return m_context.selection->xid().empty() ? tr("no payment is selected") : QString(); });
+    add("trouble", tr("Next problem in the log"), QStringLiteral("e"), [this] { m_table->nextTrouble(1); });
+    add("trouble.back", tr("Previous problem in the log"), QStringLiteral("E"), [this] { m_table->nextTrouble(-1); });
     add(
-        "copy", tr("Copy this event with its detail"), QStringLiteral("Ctrl+C"), [this] { copyEvent(); },
-        [this] { return m_table->currentIndex().isValid() ? QString() : tr("no event is chosen"); });
-    add("export", tr("Export the events that match"), {}, [this] {
+        "copy", tr("Copy this event with its details"), QStringLiteral("Ctrl+C"), [this] { copyEvent(); },
+        [this] { return m_table->currentIndex().isValid() ? QString() : tr("no event is selected"); });
+    add("export", tr("Export matching events"), {}, [this] {
         feed::askToSaveCsv(m_context, m_table, tr("Export events"), tr("events", "a file's name"), [this] { return asTable(); });
     });
     add(
-        "clear", tr("Clear the log's filter"), {}, [this] { m_filterBar->setFilter({}); },
-        [this] { return m_query.text().trimmed().isEmpty() ? tr("it has none") : QString(); });
+        "clear", tr("Clear the log filter"), {}, [this] { m_filterBar->setFilter({}); },
+        [this] { return m_query.text().trimmed().isEmpty() ? tr("no filter is set") : QString(); });
 }
 
 // The list holds only events in memory, but an export has all matches. They are the same without a cluster, and for one payment.
@@ -106,7 +106,7 @@ void LogActions::goTo(const events::EventRef& event) {
     if (id == view::no_row) return m_context.navigator->say(tr("This event was not traced."), true);
     const int row = m_model->rowOf(id);
     if (row < 0) {
-        m_context.navigator->say(tr("The filter hides this event; shown without it."));
+        m_context.navigator->say(tr("The filter was cleared to show this event."));
         if (m_table->mode() == LogMode::OnePayment) m_table->setMode(LogMode::Causal);  // that mode hides the nodes' own events
         m_filterBar->setFilter({});
     }
@@ -119,7 +119,7 @@ void LogActions::cellMenu(const QModelIndex& index, QPoint at) {
     const QString term = m_model->filterTerm(index);
     if (!term.isEmpty()) {
         menu.addAction(widgets::buttonText(tr("Apply as filter: %1").arg(term)), this, [this, term] { m_filterBar->addTerm(term); });
-        menu.addAction(widgets::buttonText(tr("Leave out: not %1").arg(term)), this, [this, term] { m_filterBar->addTerm(term, true); });
+        menu.addAction(widgets::buttonText(tr("Exclude: %1").arg(term)), this, [this, term] { m_filterBar->addTerm(term, true); });
         menu.addSeparator();
     }
     const events::Event e = m_model->eventAt(index.row());
@@ -131,7 +131,7 @@ void LogActions::cellMenu(const QModelIndex& index, QPoint at) {
             m_table->setMode(LogMode::OnePayment);
         });
     }
-    menu.addAction(tr("Set the time bar to just after this event"), this,
+    menu.addAction(tr("Move the time bar to this event"), this,
                    [this, ref = e.ref(), hlc = e.hlc] { m_context.feed->scrubToEvent(ref, hlc); });
     menu.addSeparator();
     menu.addAction(tr("Copy this event"), this, [this] { copyEvent(); });
@@ -159,7 +159,7 @@ void LogActions::copyListed() {
 }
 
 void LogActions::copyEvent() {
-    if (!m_table->currentIndex().isValid()) return m_context.navigator->say(tr("Choose an event first."), true);
+    if (!m_table->currentIndex().isValid()) return m_context.navigator->say(tr("Select an event first."), true);
     widgets::copyText(m_table->rowText(m_table->currentIndex().row()) + QLatin1Char('\n') + m_detail->asText());
     m_context.navigator->say(tr("Event copied"));
 }

@@ -29,7 +29,7 @@ LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widget
     layout->setContentsMargins(12, 8, 12, 8);
     layout->setSpacing(8);
     m_field->setObjectName(QStringLiteral("logFilter"));
-    m_field->setAccessibleName(tr("Filter of the log"));
+    m_field->setAccessibleName(tr("Log filter"));
     m_field->setFieldHint(tr("kind: node: ref: xid: vote: reason: since: amount:"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     m_language = std::make_unique<LogLanguage>(context, [this] { m_field->refreshCompletion(); });
@@ -38,8 +38,8 @@ LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widget
     m_field->setMinimumWidth(240);
     m_field->setMaximumWidth(622);
     layout->addWidget(m_field, 3);
-    m_pin = widgets::secondaryButton(tr("Name and pin"), this);
-    m_pin->setAccessibleName(tr("Keep this filter under a name"));
+    m_pin = widgets::secondaryButton(tr("Pin filter"), this);
+    m_pin->setAccessibleName(tr("Name and pin this filter"));
     layout->addWidget(m_pin);
     connect(m_pin, &QPushButton::clicked, this, &LogFilterBar::pinFilter);
     m_clear = widgets::quietButton(tr("Clear"), this);
@@ -60,7 +60,8 @@ LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widget
     });
     // The field marks the mistake; the label says which filter the rows still belong to.
     connect(m_field, &widgets::FilterField::filterInvalid, &query, [this](const QString& message) {
-        m_counts->setText(m_query.text().trimmed().isEmpty() ? tr("not filtered: all events") : tr("still of %1").arg(m_query.text()));
+        m_counts->setText(m_query.text().trimmed().isEmpty() ? tr("not filtered: all events")
+                                                             : tr("still filtered by %1").arg(m_query.text()));
         m_counts->setToolTip(message);
     });
 }
@@ -94,7 +95,7 @@ void LogFilterBar::pinFilter() {
     const QString filter = m_query.text().trimmed();
     if (filter.isEmpty()) return;
     bool ok = false;
-    const QString name = QInputDialog::getText(this, tr("Name and pin"), widgets::buttonText(tr("Name for \"%1\"").arg(filter)),
+    const QString name = QInputDialog::getText(this, tr("Pin filter"), widgets::buttonText(tr("Name for \"%1\"").arg(filter)),
                                                QLineEdit::Normal, filter.left(24), &ok)
                              .trimmed();
     if (ok && !name.isEmpty()) keepFilter(name, filter);

@@ -29,7 +29,7 @@ widgets::CompletionList LogLanguage::complete(const QString& text, int cursor) c
     int to = list.replaces.from + list.replaces.length;
     while (to < text.size() && !text[to].isSpace() && text[to] != QLatin1Char(')')) ++to;
     const QString rest = (text.left(from) + text.mid(to)).trimmed(), key = field + QLatin1Char('\n') + rest;
-    list.right = QCoreApplication::translate("log", "matches with the rest of the filter");
+    list.right = QCoreApplication::translate("log", "matches with the current filter");
     const bool known = m_counts.key == key;
     if (known)
         for (widgets::Completion& item : list.items) item.count = m_counts.of.value(item.text, 0);

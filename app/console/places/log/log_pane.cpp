@@ -48,14 +48,15 @@ LogPane::~LogPane() = default;
 void LogPane::buildHead() {
     m_head = new widgets::PaneHead(tr("Log"), this);
     const auto remark = [this] {
-        m_head->setRemark(feed().isPast() ? tr("events of every node up to %1").arg(feed::momentText(feed().nowHlc(), feed().liveHlc(), this->context().session->zone())) : tr("events of every node"));
+        m_head->setRemark(feed().isPast() ? tr("events from all nodes up to %1").arg(feed::momentText(feed().nowHlc(), feed().liveHlc(), this->context().session->zone())) : tr("events from all nodes"));
     };
     remark();
     connect(&feed(), &feed::Feed::timeChanged, this, remark);
     m_modes = new widgets::SegmentedControl({tr("Follow"), tr("Causal order"), tr("One payment")}, this);
     m_modes->setObjectName(QStringLiteral("logModes"));
-    m_modes->setAccessibleName(tr("What the log shows"));
-    m_modes->setToolTip(tr("Follow: stays at the newest event. Causal order: stands still. One payment: only the selected one's events."));
+    m_modes->setAccessibleName(tr("Log mode"));
+    m_modes->setToolTip(tr("Follow: scroll to new events. Causal order: do not scroll. One payment: show only the selected payment's "
+                           "events."));
     m_head->addRight(m_modes);
     connect(m_modes, &widgets::SegmentedControl::currentChanged, this, [this](int mode) { setMode(static_cast<LogMode>(mode)); });
     addRangeButtons();
@@ -119,7 +120,7 @@ QWidget* LogPane::buildDetail() {
     auto* detail = new widgets::Pane(tr("Detail"), m_inspector->facts(), this);
     m_detailHead = detail->head();
     auto* byThis = widgets::secondaryButton(tr("Filter by this"), this, true);
-    byThis->setAccessibleName(tr("Filter by the chosen detail"));
+    byThis->setAccessibleName(tr("Filter by the selected field"));
     m_detailHead->addRight(byThis);
     connect(byThis, &QPushButton::clicked, this, [this] {
         const Fact* fact = m_inspector->facts()->facts()->factAt(m_inspector->facts()->currentIndex());
@@ -215,17 +216,17 @@ void LogPane::showCounts() {
     Markup text;
     if (m_query->filter().empty()) text = all == 1 ? Markup::of(tr("%1 event"), bold(all)) : Markup::of(tr("%1 events"), bold(all));
     else if (m_past->asked() && feed().hasOlder() && !m_past->whole() && matching > 0)  // nobody has looked at the older ones yet
-        text = matching == 1 ? Markup::of(tr("the newest event that matches")) : Markup::of(tr("the newest %1 events that match"), bold(matching));
+        text = matching == 1 ? Markup::of(tr("the newest matching event")) : Markup::of(tr("the newest %1 matching events"), bold(matching));
     else if (m_past->asked() && feed().hasOlder()) text = matching == 1 ? Markup::of(tr("%1 event matches"), bold(matching)) : Markup::of(tr("%1 events match"), bold(matching));
     else if (matching == 1) text = Markup::of(tr("%1 of %2 events matches"), bold(matching), countText(all));
     else text = Markup::of(tr("%1 of %2 events match"), bold(matching), countText(all));
     if (m_filter->running()) text += tr(", counting");
     if (const QString looked = m_past->words(); !looked.isEmpty()) text += QStringLiteral(", ") + looked;
     else if (const QString range = m_past->asked() && feed().hasOlder() ? QString() : m_history->rangeText(); !range.isEmpty()) text += range;
-    else if (feed().foldedAway() > 0) text += Markup::of(tr(", %1 older ones folded away"), bold(feed().foldedAway()));
+    else if (feed().foldedAway() > 0) text += Markup::of(tr(", %1 older ones not loaded"), bold(feed().foldedAway()));
     // In the past nobody knows yet what will be kept; of what was before, the disks have more.
     const std::uint64_t unseen = feed().isLive() && !feed().hasOlder() ? feed().rows().unseen() : 0, known = feed().foldedAway() + feed().view().gaps();
-    if (unseen > known) text += Markup::of(tr(", a further %1 of %2 were sampled out"), bold(unseen - known), countText(unseen - known + all + feed().foldedAway()));
+    if (unseen > known) text += Markup::of(tr(", a further %1 of %2 were not sampled"), bold(unseen - known), countText(unseen - known + all + feed().foldedAway()));
     if (feed().view().gaps() > 0) text += Markup::of(tr(", a further %1 are missing"), bold(feed().view().gaps()));
     m_filterBar->showCounts(text);
     const bool none = m_model->rowCount() == 0 && !m_filter->running();
@@ -235,9 +236,9 @@ void LogPane::showCounts() {
         if (m_query->filter().empty() && feed().partly())
             m_empty->setText(feed().notKnown(), {}, theme::Glyph::Undetermined);
         else if (m_query->filter().empty())
-            m_empty->setText(tr("No event yet."), feed().connected() ? tr("They come as payments flow.") : feed().connection());
+            m_empty->setText(tr("No events yet."), feed().connected() ? tr("Events appear when payments are submitted.") : feed().connection());
         else if (m_past->searching())
-            m_empty->setText(tr("None found yet."), m_past->words());
+            m_empty->setText(tr("No results yet."), m_past->words());
         else
             m_empty->setText(tr("0 of %1 events match.").arg(countText(all)), m_hint->of(m_query->text()));
     }

@@ -42,7 +42,7 @@ LogPlace::LogPlace(const feed::Context& context, QWidget* parent) : Place(contex
     });
     feed::Command command;
     command.id = QStringLiteral("log.audit");
-    command.text = tr("Audit: who did what, when and why");
+    command.text = tr("Audit log of operator actions");
     command.detail = tr("Log");
     command.glyph = theme::Glyph::Person;
     command.run = [this] {
@@ -55,7 +55,7 @@ LogPlace::LogPlace(const feed::Context& context, QWidget* parent) : Place(contex
 void LogPlace::addPages(widgets::PaneHead* head) {
     auto* pages = new widgets::SegmentedControl({tr("Events"), tr("Audit")}, head);
     pages->setObjectName(QStringLiteral("logPages"));
-    pages->setAccessibleName(tr("Page of the Log"));
+    pages->setAccessibleName(tr("Log pages"));
     head->addLeft(pages);
     m_pages << pages;
     connect(pages, &widgets::SegmentedControl::currentChanged, this, [this](int chosen) { openPage(static_cast<Page>(chosen)); });

@@ -122,7 +122,7 @@ bool LogTable::nextTrouble(int direction) {
             chooseRow(row);
             return true;
         }
-    m_context.navigator->say(direction > 0 ? tr("No trouble further on.") : tr("No trouble before this."));
+    m_context.navigator->say(direction > 0 ? tr("No later problems.") : tr("No earlier problems."));
     return false;
 }
 

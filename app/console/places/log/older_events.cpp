@@ -173,12 +173,12 @@ QString OlderEvents::words() const {
     if (!m_asked) return {};
     QStringList words;
     if (!m_trouble.isEmpty())
-        words << tr("the logs could not be searched: %1").arg(m_trouble);
+        words << tr("cannot search the logs: %1").arg(m_trouble);
     else if (searching())
-        words
-            << tr("looked back to %1; still searching").arg(feed::timeText(m_before, m_context.session->zone(), feed::Precision::Minutes));
+        words << tr("searched back to %1; still searching")
+                     .arg(feed::timeText(m_before, m_context.session->zone(), feed::Precision::Minutes));
     else if (count() >= found_most)
-        words << tr("the newest %1 older ones are listed").arg(feed::countText(count()));
+        words << tr("showing the %1 most recent older events").arg(feed::countText(count()));
     if (!m_missing.isEmpty()) words << m_missing;
     return words.join(QStringLiteral("; "));
 }
