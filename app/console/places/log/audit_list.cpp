@@ -33,7 +33,7 @@ bool newerOrder(const view::GivenOrder& a, const view::GivenOrder& b) {
     return a.hlc != b.hlc ? a.hlc > b.hlc : a.node != b.node ? b.node < a.node : a.lsn > b.lsn;
 }
 
-const std::string& auditKey(const view::GivenOrder& order, AuditColumn column) {
+std::string auditKey(const view::GivenOrder& order, AuditColumn column) {
     switch (column) {
         case AuditColumn::Person:
             return order.actor;
