@@ -166,9 +166,11 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     painter.setPen(tokens.text);
     const QRectF nameBox(plate.right() + 5, box.top() + 5, box.right() - plate.right() - 8, 18);
-    // Where a sign stands in the plate the letter goes before the name, which is shortened as ever.
-    const QString letter = down || suspended ? node.id + u' ' : QString();
-    painter.drawText(nameBox, Qt::AlignLeft | Qt::AlignVCenter, letter + fitted(node.name, painter.fontMetrics(), static_cast<int>(nameBox.width()) - painter.fontMetrics().horizontalAdvance(letter)));
+    // When a status icon replaces the plate, the node's letter precedes the name. An initial after it would read as a second letter.
+    const int nameWidth = static_cast<int>(nameBox.width());
+    painter.drawText(nameBox, Qt::AlignLeft | Qt::AlignVCenter,
+                     down || suspended ? painter.fontMetrics().elidedText(node.id + u' ' + node.name, Qt::ElideRight, nameWidth)
+                                       : fitted(node.name, painter.fontMetrics(), nameWidth));
     if (box.height() < 50) return;
     painter.setFont(theme::font(theme::TextRole::Axis));
     painter.setPen(tokens.muted);

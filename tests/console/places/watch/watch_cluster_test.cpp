@@ -4,6 +4,7 @@
 #include <QTableView>
 
 #include "console/places/timeline/timeline_scenes.h"
+#include "console/support/painted_text.h"
 #include "feed/text/cause_words.h"
 #include "places/lab/nodes_pane.h"
 #include "support/test_main.h"
@@ -113,6 +114,20 @@ class WatchClusterTest : public QObject {
         QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: 0 started/s")), qPrintable(map(later)[0]));
         QVERIFY2(list(later)[0].startsWith(QStringLiteral("T | Coordinator | up | 2 |")), qPrintable(list(later)[0]));
         QVERIFY2(list(later)[2].startsWith(QStringLiteral("B | Banque du Lac | up | 1 |")), qPrintable(list(later)[2]));
+    }
+
+    void the_letter_of_a_crashed_node_is_not_followed_by_an_initial() {
+        auto script = traffic();
+        script.crash(script.B);
+        tests::Surroundings s;
+        showAt(s, script);
+        watch::ClusterPane pane(s.context());
+        pane.resize(300, 300);
+        pane.show();
+        pane.refresh();
+        QStringList painted;
+        for (const auto& one : tests::paintedTexts(pane)) painted << one.text;
+        QVERIFY2(!painted.filter(QStringLiteral("B Banq")).isEmpty(), qPrintable(painted.join(u'|')));
     }
 
     // One replica leads, and that is news to whoever looks: which one, and from when on another.
