@@ -247,6 +247,9 @@ class FeedInvariantsTest : public QObject {
         feed::InvariantsBadge badge(around.context(), &told, &window);
         const QString summary = QStringLiteral("No violations (7 checks apply, 3 of them partly traced)");
         QCOMPARE(badge.text(), QStringLiteral("No violations"));
+        const int withCount = badge.sizeHint().width();
+        badge.setShort(true);
+        QVERIFY(badge.sizeHint().width() < withCount);
         QCOMPARE(badge.accessibleName(), summary);
         QCOMPARE(feed::noViolationsText({}), QStringLiteral("Invariants not checked"));
         badge.openSheet();

@@ -157,7 +157,7 @@ class ShellSettledWordsTest : public QObject {
                  qPrintable(reason));
         QVERIFY(tests::passSeconds(m_console->context(), 1));
         // The outcome at the other server may still be in transit.
-        QTRY_VERIFY2(!painted().contains(QStringLiteral("has it prepared")), qPrintable(painted()));
+        QTRY_VERIFY2(!painted().split(u'\n').contains(QStringLiteral("prepared")), qPrintable(painted()));
         m_console->shoot(QStringLiteral("databases-put-right"));
     }
 };

@@ -127,13 +127,13 @@ class ScreensAgreeTest : public QObject {
         QVERIFY(card);
         Desk desk(all);
         all.context().navigator->openCause(key);
-        QTRY_COMPARE(groups(desk.place), (QMap<QString, int>{{QStringLiteral("Undetermined"), 2}, {QStringLiteral("Out of reach"), 1}}));
+        QTRY_COMPARE(groups(desk.place), (QMap<QString, int>{{QStringLiteral("Undetermined"), 2}, {QStringLiteral("Unreachable"), 1}}));
         const QString words = wordsOn(card);
         QVERIFY2(words.contains(QStringLiteral("2 undetermined")), qPrintable(words));
-        QVERIFY2(words.contains(QStringLiteral("1 out of reach")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("1 unreachable")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("safe")), qPrintable(words));
         const QString advice = desk.place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text();
-        QVERIFY2(advice.endsWith(QStringLiteral("bring C, T back.")), qPrintable(advice));
+        QVERIFY2(advice.endsWith(QStringLiteral("bring C, T back up.")), qPrintable(advice));
     }
 
     // Drawing takes its time, and meanwhile more payments are stuck: the badge said 95, the alert 92 and the card 91.
@@ -170,7 +170,7 @@ class ScreensAgreeTest : public QObject {
         QVERIFY(card);
         const QString words = wordsOn(card);
         QVERIFY2(words.contains(QStringLiteral("2 are undetermined")), qPrintable(words));
-        QVERIFY2(!words.contains(QStringLiteral("Nothing needs forcing")), qPrintable(words));
+        QVERIFY2(!words.contains(QStringLiteral("No forced outcome is needed")), qPrintable(words));
     }
 
     // The card keeps its place under the hand; the line below it went on to say that C is down.
@@ -267,7 +267,7 @@ class ScreensAgreeTest : public QObject {
         Surroundings all;
         all.show(Trace{s.log, {}, 0});
         const auto said = [&] { return feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session); };
-        QVERIFY2(said().remark.endsWith(QStringLiteral("2 also wait for C.")), qPrintable(said().remark));
+        QVERIFY2(said().remark.endsWith(QStringLiteral("2 also depend on C.")), qPrintable(said().remark));
         QVERIFY(!said().spare);
     }
 
@@ -282,8 +282,8 @@ class ScreensAgreeTest : public QObject {
         all.feed->setWallClock([now = s.now] { return now; });
         all.show(Trace{s.log, {}, 0});
         const auto words = feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session);
-        QCOMPARE(words.best, QStringLiteral("3 are aborted when T's time for votes runs out."));
-        QCOMPARE(words.remark, QStringLiteral("1 is decided, and told again within seconds."));
+        QCOMPARE(words.best, QStringLiteral("3 will abort when the vote timeout expires at T."));
+        QCOMPARE(words.remark, QStringLiteral("1 is decided; delivery is retried within seconds."));
     }
 
     // To deliver helps one of four: the link comes first, and then the selection, which has a button for each group.
@@ -397,7 +397,7 @@ class ScreensAgreeTest : public QObject {
         pane.setPayments({ids.xid(2), ids.xid(3)});
         QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("240.00 EUR"));
         pane.setPayments({ids.xid(2), ids.xid(77)});
-        QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("120.00 EUR without 1 older"));
+        QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("120.00 EUR, excluding 1 older"));
     }
 
     void each_node_that_is_down_is_named() {
@@ -452,7 +452,7 @@ class ScreensAgreeTest : public QObject {
         if (abort && abort->isVisible()) abort->click();
         QVERIFY(!place.findChild<widgets::DialogFrame*>(QStringLiteral("manyWhy")));
         QTRY_VERIFY(!abort || !abort->isVisible());
-        QCOMPARE(groups(place), (QMap<QString, int>{{QStringLiteral("Over"), 3}}));
+        QCOMPARE(groups(place), (QMap<QString, int>{{QStringLiteral("Finished"), 3}}));
     }
 
     void what_was_done_is_reported_without_the_dots_of_its_button() {

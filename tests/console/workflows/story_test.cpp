@@ -37,7 +37,7 @@ class StoryTest : public QObject {
         return true;
     }
     static bool books(tests::ConsoleUnderTest& console, const char* mara, const char* sum) {
-        return console.row(QStringLiteral("storyMoney"), QStringLiteral("Mara Lindholm |")).endsWith(QString::fromUtf8(mara)) && console.row(QStringLiteral("storyMoney"), QStringLiteral("Sum of the legs |")).endsWith(QLatin1String(sum));
+        return console.row(QStringLiteral("storyMoney"), QStringLiteral("Mara Lindholm |")).endsWith(QString::fromUtf8(mara)) && console.row(QStringLiteral("storyMoney"), QStringLiteral("Sum of legs |")).endsWith(QLatin1String(sum));
     }
     // Money, in front: three locks of that payment with the amounts of its legs, Mara's 120.00 on hold, and the sums agree.
     static bool holds(tests::ConsoleUnderTest& console, const QString& reference, const QString& posted = QStringLiteral("2,480.00"), const QString& available = QStringLiteral("2,360.00")) {
@@ -45,7 +45,7 @@ class StoryTest : public QObject {
         const auto all = [&] {
             return console.rows(QStringLiteral("holdsTable")).size() == 3 && leg("A | DE37", "120.00 EUR") && leg("B | LU28", "119.40 EUR") && leg("C | NL36", "0.60 EUR") &&
                    console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 120.00 EUR | %2 EUR").arg(posted, available)) &&
-                   console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 120.00 EUR | 0.00 EUR | 0.00 EUR | sums agree");
+                   console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 120.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };
         if (QTest::qWaitFor(all, 4000)) return true;
         for (const char* table : {"holdsTable", "accountsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
@@ -54,7 +54,7 @@ class StoryTest : public QObject {
     static bool nothingHeld(tests::ConsoleUnderTest& console, const QString& posted = QStringLiteral("2,480.00")) {
         const auto none = [&] {
             return console.rows(QStringLiteral("holdsTable")).isEmpty() && console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 0.00 EUR | %1 EUR").arg(posted)) &&
-                   console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 0.00 EUR | 0.00 EUR | 0.00 EUR | sums agree");
+                   console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 0.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };
         if (QTest::qWaitFor(none, 6000)) return true;
         for (const char* table : {"holdsTable", "accountsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
@@ -83,7 +83,7 @@ class StoryTest : public QObject {
         QCOMPARE(paid->state, view::PaymentState::committed);
         QCOMPARE(paid->branches.size(), std::size_t(3));
         for (const auto& branch : paid->branches) QCOMPARE(branch.vote, events::Vote::yes);
-        QTRY_VERIFY2(onDisk(console, "PREPARED") && onDisk(console, "COMMIT") && books(console, "2,480.00 EUR | −120.00 EUR | 2,360.00 EUR", "sums agree"), qPrintable(tables(console)));
+        QTRY_VERIFY2(onDisk(console, "PREPARED") && onDisk(console, "COMMIT") && books(console, "2,480.00 EUR | −120.00 EUR | 2,360.00 EUR", "balanced"), qPrintable(tables(console)));
         console.shoot(QStringLiteral("story-2-three-yes"));
 
         QVERIFY(console.press(QStringLiteral("story.act")));
@@ -131,7 +131,7 @@ class StoryTest : public QObject {
         QCOMPARE(settled->state, view::PaymentState::committed);
         QCOMPARE(inPhase(*settled, view::BranchPhase::committed), std::size_t(3));
         QVERIFY(console.feed().newest().locks().empty());
-        QTRY_VERIFY2(onDisk(console, "COMMIT") && books(console, "2,360.00 EUR | −120.00 EUR | 2,240.00 EUR", "sums agree"), qPrintable(tables(console)));
+        QTRY_VERIFY2(onDisk(console, "COMMIT") && books(console, "2,360.00 EUR | −120.00 EUR | 2,240.00 EUR", "balanced"), qPrintable(tables(console)));
         console.shoot(QStringLiteral("story-5-settled"));
         // In the smaller window too, no time runs into its neighbour: T's COMMIT came seconds before the others'.
         const QSize size = console.window().size();
@@ -215,7 +215,7 @@ class StoryTest : public QObject {
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2043"));
-        QTRY_VERIFY2(says(console, {{"T", "collects votes"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}), qPrintable(evidence(console)));
+        QTRY_VERIFY2(says(console, {{"T", "collecting votes"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}), qPrintable(evidence(console)));
         const auto xid = console.context().selection->xid();
         console.shoot(QStringLiteral("abort-1-held-back"));
         console.go(5);
@@ -226,21 +226,21 @@ class StoryTest : public QObject {
         QVERIFY(!console.find<QWidget>(QStringLiteral("abortConfirm"))->isEnabled());  // not without a reason
         QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
         QVERIFY(console.press(QStringLiteral("abortConfirm")));
-        QTRY_COMPARE_WITH_TIMEOUT(console.text(QStringLiteral("adviceResult")), QStringLiteral("Done and checked: 3 of 3 branches say rolled back, hold released, sums agree."), 10000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.text(QStringLiteral("adviceResult")), QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, balanced."), 10000);
         QVERIFY2(says(console, {{"T", "ABORT"}, {"A", "rolled back"}, {"B", "rolled back"}, {"C", "rolled back"}}), qPrintable(evidence(console)));
         console.shoot(QStringLiteral("abort-2-aborted"));
         console.go(5);
         QVERIFY(nothingHeld(console));
         console.go(6);
         console.keys(Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
-        QTRY_COMPARE(console.said(), QStringLiteral("1 fault taken away."));
+        QTRY_COMPARE(console.said(), QStringLiteral("1 fault removed."));
         QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList());
         QCOMPARE(console.feed().newest().find(xid)->heuristic, events::Heuristic::none);
 
         // A participant is crashed and brought back by hand: it goes on with its second life.
         QVERIFY(console.click(QStringLiteral("labNodesTable"), QStringLiteral("B |")));
         QVERIFY(console.press(QStringLiteral("lab.crash")));
-        QTRY_COMPARE(console.said(), QStringLiteral("B has crashed: what it had not synced is gone."));
+        QTRY_COMPARE(console.said(), QStringLiteral("B crashed. Writes that were not on disk are lost."));
         QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |")).startsWith(QStringLiteral("B | Banque du Lac | down | 1 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |"))));
         QVERIFY(console.press(QStringLiteral("lab.restart")));
         QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |")).startsWith(QStringLiteral("B | Banque du Lac | up | 2 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("B |"))));
@@ -259,7 +259,7 @@ class StoryTest : public QObject {
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2044"));
-        QTRY_VERIFY2(says(console, {{"T", "no answer"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}), qPrintable(evidence(console)));
+        QTRY_VERIFY2(says(console, {{"T", "not responding"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}), qPrintable(evidence(console)));
         QCOMPARE(console.text(QStringLiteral("adviceTitle")), QStringLiteral("Undetermined"));
         // In the queue once it is stuck, with what is on hold.
         QTRY_COMPARE_WITH_TIMEOUT(console.rows(QStringLiteral("queueTable")), QStringList{QStringLiteral("– | blocked | INV-2044 | 120.00 EUR")}, 8000);
@@ -276,9 +276,10 @@ class StoryTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("abortDialog")) != nullptr);
         QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
         QVERIFY(console.press(QStringLiteral("abortConfirm")));
-        QTRY_COMPARE(console.said(), QStringLiteral("Node T (Coordinator) is down; start it first: only the coordinator may abort, and only while it still collects votes; it may have decided "
-                                                    "already. If it stays away, each branch in doubt can be resolved on its own, with a reason."));
-        QVERIFY(says(console, {{"T", "no answer"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}));
+        QTRY_COMPARE(console.said(), QStringLiteral("Node T (Coordinator) is down; start it first: only the coordinator can abort, and "
+                                                    "only while it is collecting votes; it may already have decided. If it stays "
+                                                    "unavailable, resolve each in-doubt branch separately, with a reason."));
+        QVERIFY(says(console, {{"T", "not responding"}, {"A", "prepared"}, {"B", "prepared"}, {"C", "prepared"}}));
         console.shoot(QStringLiteral("force-1-undetermined"));
 
         for (const char* node : {"A", "B", "C"}) {
@@ -324,7 +325,7 @@ class StoryTest : public QObject {
         console.go(6);
         QVERIFY(console.click(QStringLiteral("labNodesTable"), QStringLiteral("T |")));
         QVERIFY(console.press(QStringLiteral("lab.restart")));
-        QTRY_COMPARE(console.said(), QStringLiteral("T is back and has read its log."));
+        QTRY_COMPARE(console.said(), QStringLiteral("T restarted and recovered from its log."));
         QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("T |")).contains(QStringLiteral("| up | 2 |")), qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("T |"))));
         console.go(2);
         QTRY_VERIFY2(says(console, {{"T", "ABORT"}, {"A", "forced ROLLBACK"}, {"B", "forced ROLLBACK"}, {"C", "forced ROLLBACK"}}), qPrintable(evidence(console)));

@@ -50,7 +50,7 @@ class WorkingDayTest : public QObject {
     bool runsShort() {
         if (!ordered(Action::agent, "C") || paid("INV-1").empty() || !ordered(Action::close_window)) return false;
         m_console->context().navigator->run("money.positions");
-        return QTest::qWaitFor([&] { return state().contains("Hafenbank lacks 120.00 EUR"); }, 10'000);
+        return QTest::qWaitFor([&] { return state().contains("Hafenbank is short of 120.00 EUR"); }, 10'000);
     }
 
   private slots:
@@ -65,10 +65,10 @@ class WorkingDayTest : public QObject {
         QTRY_VERIFY(m_console->find<QComboBox>("newPayment.type") && m_console->find<QComboBox>("newPayment.type")->count() > 1);
         QVERIFY(m_console->choose("newPayment.type", "Withdraw") && m_console->choose("newPayment.from", "Mara") &&
                 m_console->choose("newPayment.to", "Velo") && m_console->type("newPayment.amount", "50.00"));
-        QTRY_COMPARE(legs(), QString("Mara Lindholm | pays | 50.00 EUR\n"
-                                     "Hafenbank | gets as a fee | 0.50 EUR\n"
-                                     "Velo Atelier | gets | 49.50 EUR"));
-        QCOMPARE(m_console->text("newPayment.sum"), QString("Fees in all: 0.50 EUR."));
+        QTRY_COMPARE(legs(), QString("Mara Lindholm | debit | 50.00 EUR\n"
+                                     "Hafenbank | fee | 0.50 EUR\n"
+                                     "Velo Atelier | credit | 49.50 EUR"));
+        QCOMPARE(m_console->text("newPayment.sum"), QString("Total fees: 0.50 EUR."));
         QVERIFY(!m_console->find<QAbstractButton>("newPayment.pay")->isEnabled());  // the reference is missing
     }
 
@@ -79,9 +79,9 @@ class WorkingDayTest : public QObject {
         QVERIFY(m_console->find<QAbstractButton>("follow.card-release")->text() != "Release");  // that gives up a claim here
         QVERIFY(!m_console->find<QLineEdit>("follow.code"));                                    // nothing goes back
         QVERIFY(m_console->type("follow.amount", "80.00"));
-        QTRY_VERIFY2(legs().contains("Mara Lindholm | gets | 40.00 EUR") && legs().endsWith("Velo Atelier | gets | 79.20 EUR"),
+        QTRY_VERIFY2(legs().contains("Mara Lindholm | credit | 40.00 EUR") && legs().endsWith("Velo Atelier | credit | 79.20 EUR"),
                      qPrintable(legs()));
-        QCOMPARE(m_console->text("follow.fees"), QString("Fees in all: 0.80 EUR."));
+        QCOMPARE(m_console->text("follow.fees"), QString("Total fees: 0.80 EUR."));
         const QStringList shown = m_console->rows("legsPreview");
         QVERIFY(acts("followDialog"));
         QTRY_VERIFY2(chain().contains("captured 80.00 EUR"), qPrintable(chain()));
@@ -108,7 +108,7 @@ class WorkingDayTest : public QObject {
         QVERIFY(opens("follow.return", "followDialog"));
         QVERIFY(m_console->type("follow.code", "AC4"));
         QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());
-        for (const char* meant : {"AC04, the account is closed", "closed"}) {  // as the list offers it, and as the hint does
+        for (const char* meant : {"AC04, account closed", "closed"}) {  // as the list offers it, and as the hint does
             m_console->find<QLineEdit>("follow.code")->setText(meant);
             QVERIFY2(m_console->find<QAbstractButton>("dialog.act")->isEnabled(), meant);
         }
@@ -126,7 +126,7 @@ class WorkingDayTest : public QObject {
                     all << table->model()->index(row, 1).data().toString();
             return all;
         };
-        QTRY_VERIFY(references().contains("AC04, the account is closed"));
+        QTRY_VERIFY(references().contains("AC04, account closed"));
 
         // The chain of one payment does not stay above the next.
         m_console->context().navigator->open("timeline");
@@ -185,7 +185,7 @@ class WorkingDayTest : public QObject {
         m_console->window().resize(1024, 640);
         QTRY_VERIFY(m_console->find<QTableView>("positionsTable")->width() < 700);
         QTRY_COMPARE(m_console->find<QTableView>("positionsTable")->horizontalScrollBar()->maximum(), 0);
-        QCOMPARE(m_console->find<QWidget>("nettingPicture")->accessibleName(), QString("120.00 EUR are left to be paid."));
+        QCOMPARE(m_console->find<QWidget>("nettingPicture")->accessibleName(), QString("120.00 EUR remains to be paid."));
     }
 
     void what_a_cap_does_takes_no_room_from_its_field() {
@@ -197,18 +197,18 @@ class WorkingDayTest : public QObject {
 
     void a_bank_that_is_short_is_stopped_and_pays_with_money_and_credit() {
         QVERIFY(runsShort());
-        QVERIFY2(m_console->find<QWidget>("positionSteps")->accessibleDescription() == "A owed at most 120.00 EUR",
+        QVERIFY2(m_console->find<QWidget>("positionSteps")->accessibleDescription() == "A: peak debt 120.00 EUR",
                  qPrintable(m_console->find<QWidget>("positionSteps")->accessibleDescription()));
         QVERIFY(opens("positions.cap", "settlementCap") && m_console->type("settlementAmount", "0") && acts("settlementCap"));
         QTRY_VERIFY(m_console->text("positions.bank").contains("Hafenbank is stopped"));
         QVERIFY(paid("INV-2").empty());
         QVERIFY(opens("positions.fund", "settlementFund") && m_console->type("settlementAmount", "20,50") && acts("settlementFund"));
-        QTRY_VERIFY2(state().contains("lacks 99.50 EUR"), qPrintable(state()));
+        QTRY_VERIFY2(state().contains("is short of 99.50 EUR"), qPrintable(state()));
         QTRY_COMPARE(cutTexts(m_console->window()), QStringList());
         QVERIFY(opens("positions.credit", "settlementCredit") && m_console->type("settlementReason", "bonds") && acts("settlementCredit"));
-        QTRY_VERIFY2(state().contains("everybody can pay"), qPrintable(state()));
+        QTRY_VERIFY2(state().contains("every bank can pay"), qPrintable(state()));
         QVERIFY(opens("positions.settle", "settlementRun") && acts("settlementRun"));
-        QTRY_COMPARE(state(), QString("All is settled."));
+        QTRY_COMPARE(state(), QString("Everything is settled."));
     }
 
     void the_guarantee_fund_pays_for_it_and_is_repaid() {
@@ -220,11 +220,11 @@ class WorkingDayTest : public QObject {
         m_console->find<QCheckBox>("settlementCover")->click();
         QVERIFY(acts("settlementRun"));
         QTRY_COMPARE(state(),
-                     QString("All is settled. Hafenbank owes the guarantee fund 120.00 EUR. The guarantee fund holds 380.00 EUR."));
+                     QString("Everything is settled. Hafenbank owes the guarantee fund 120.00 EUR. The guarantee fund holds 380.00 EUR."));
         QVERIFY(opens("positions.fund", "settlementFund") && m_console->type("settlementAmount", "200") && acts("settlementFund"));
-        QTRY_VERIFY(m_console->text("positions.bank").contains("stands at 200.00 EUR"));
+        QTRY_VERIFY(m_console->text("positions.bank").contains("has a balance of 200.00 EUR"));
         QVERIFY(opens("positions.repay", "settlementRepay") && acts("settlementRepay"));
-        QTRY_COMPARE(state(), QString("All is settled. The guarantee fund holds 500.00 EUR."));
+        QTRY_COMPARE(state(), QString("Everything is settled. The guarantee fund holds 500.00 EUR."));
     }
 
   private:

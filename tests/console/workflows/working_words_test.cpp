@@ -98,9 +98,9 @@ class WorkingWordsTest : public QObject {
         QVERIFY(m_console->choose("newPayment.type", "Withdraw"));
         QVERIFY(chosen("newPayment.from").contains("Second Wallet") && chosen("newPayment.to").contains("Mara"));
         m_console->find<QComboBox>("newPayment.from")->setCurrentIndex(0);
-        QVERIFY(m_console->text("newPayment.problem").startsWith("A withdrawal comes from a wallet"));
-        QVERIFY(m_console->choose("newPayment.type", "Authorise"));
-        QCOMPARE(m_console->find<QAbstractButton>("newPayment.pay")->text(), QString("Authorise a card"));
+        QVERIFY(m_console->text("newPayment.problem").startsWith("A withdrawal must come from a wallet"));
+        QVERIFY(m_console->choose("newPayment.type", "Card authorisation"));
+        QCOMPARE(m_console->find<QAbstractButton>("newPayment.pay")->text(), QString("Card authorisation"));
     }
 
     void only_an_authorisation_takes_an_expiry() {
@@ -108,7 +108,7 @@ class WorkingWordsTest : public QObject {
         const auto* expires = m_console->find<QWidget>("newPayment")->findChild<QWidget*>("newPayment.expires");
         QVERIFY(m_console->choose("newPayment.type", "Deposit"));
         QVERIFY(expires && !expires->isVisible());
-        QVERIFY(m_console->choose("newPayment.type", "Authorise"));
+        QVERIFY(m_console->choose("newPayment.type", "Card authorisation"));
         QVERIFY(expires->isVisible());
         QVERIFY(m_console->type("newPayment.amount", "5") && m_console->type("newPayment.reference", "CARD-9"));
         QVERIFY(m_console->type("newPayment.expires", "soon"));
@@ -125,13 +125,13 @@ class WorkingWordsTest : public QObject {
     void a_second_refund_begins_at_the_first() {
         const base::Xid captured = followed(paid("CARD-1", "card-authorise"), "card-capture", 8'000);
         m_console->context().navigator->openPayment("timeline", followed(captured, "refund", 3'000));
-        QTRY_VERIFY2(chain().endsWith("50.00 EUR can still be refunded"), qPrintable(chain()));
-        QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Take this refund back"));
+        QTRY_VERIFY2(chain().endsWith("50.00 EUR refundable"), qPrintable(chain()));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Reverse this refund"));
         QVERIFY(m_console->press("follow.refund"));
         QTRY_VERIFY(m_console->find<QDialog>("followDialog"));
         QVERIFY(m_console->type("follow.amount", "60"));
         QCOMPARE(m_console->find<QAbstractButton>("dialog.act")->accessibleDescription(),
-                 QString("60.00 EUR is too much: only 50.00 EUR is left of this payment."));
+                 QString("60.00 EUR exceeds the remaining amount of 50.00 EUR."));
         m_console->find<QDialog>("followDialog")->reject();
 
         QStringList named;
@@ -139,10 +139,10 @@ class WorkingWordsTest : public QObject {
             if (command.text.contains("refund", Qt::CaseInsensitive)) named << command.id;
         QCOMPARE(named, QStringList("timeline.continue.refund"));
         QVERIFY(m_console->context().commands->run("timeline.continue.card-capture"));
-        QTRY_COMPARE(m_console->said(), QString("Capture: that cannot follow this payment now."));
+        QTRY_COMPARE(m_console->said(), QString("Capture is not available for this payment now."));
         QVERIFY(m_console->context().commands->run(named.first()));
         QTRY_VERIFY(m_console->find<QDialog>("followDialog"));
-        QCOMPARE(m_console->rows("legsPreview"), QStringList({"Velo Atelier | pays | 50.00 EUR", "Mara Lindholm | gets | 50.00 EUR"}));
+        QCOMPARE(m_console->rows("legsPreview"), QStringList({"Velo Atelier | debit | 50.00 EUR", "Mara Lindholm | credit | 50.00 EUR"}));
     }
 
     void the_customer_hears_what_happened_later() {
@@ -169,11 +169,11 @@ class WorkingWordsTest : public QObject {
         QVERIFY(!followed(paid("CARD-1", "card-authorise"), "card-capture", 8'000).empty());
         m_console->context().navigator->openFiltered("watch", "CARD-1");
         const auto listed = [&] { return m_console->rows("paymentsTable").join(u'\n'); };
-        QTRY_VERIFY2(listed().contains("Capture: Mara") && listed().contains("Authorise a card: Mara"), qPrintable(listed()));
+        QTRY_VERIFY2(listed().contains("Capture: Mara") && listed().contains("Card authorisation: Mara"), qPrintable(listed()));
         console::shell::PaymentProvider search(m_console->context());
         QTRY_COMPARE(search.search("CARD-1").size(), 2);
         const auto found = search.search("CARD-1");
-        QVERIFY(found.value(0).detail.startsWith("Capture ") && found.value(1).detail.startsWith("Authorise a card "));
+        QVERIFY(found.value(0).detail.startsWith("Capture ") && found.value(1).detail.startsWith("Card authorisation "));
     }
 
     void a_frozen_account_shows_it_wherever_it_stands() {
@@ -201,19 +201,19 @@ class WorkingWordsTest : public QObject {
         m_console->context().navigator->run("money.positions");
         const auto state = [&] { return m_console->text("positions.state"); };
         QTRY_VERIFY2(state().endsWith("If the window closed now, Hafenbank would be short of 120.00 EUR."), qPrintable(state()));
-        QVERIFY(painted("positionsTable").contains("can pay"));
+        QVERIFY(painted("positionsTable").contains("available"));
         QVERIFY(m_console->press("positions.cap"));
         QTRY_VERIFY(m_console->type("settlementAmount", "300"));
         QVERIFY(m_console->press("dialog.act"));
         QTRY_VERIFY(painted("positionsTable").contains("cap"));
         QVERIFY(ordered(client::SettleAction::close_window));
         QTRY_VERIFY(m_console->row("positionsTable", "A").contains("pays 120.00 EUR"));
-        QVERIFY(m_console->row("positionsTable", "B").contains("gets 119.40 EUR"));
+        QVERIFY(m_console->row("positionsTable", "B").contains("receives 119.40 EUR"));
         QVERIFY(!state().contains("If the window closed"));
         const auto banks = [&] { return m_console->find<QTableView>("positionsTable")->model()->rowCount(); };
         QVERIFY(m_console->type("positionsFilter", "is:open -is:stuck amount>100"));
         QTRY_COMPARE(banks(), 1);
-        QVERIFY(m_console->row("positionsTable", "B").contains("gets 119.40 EUR"));
+        QVERIFY(m_console->row("positionsTable", "B").contains("receives 119.40 EUR"));
         auto* field = m_console->find<console::widgets::FilterField>("positionsFilter");
         field->setText("is:open age>3s");
         QVERIFY(field->verdict().message.contains("positions are filtered by") && field->verdict().errorFrom == 8);
@@ -222,7 +222,7 @@ class WorkingWordsTest : public QObject {
         QTRY_COMPARE(banks(), 3);
         m_console->window().resize(1024, 640);
         QTRY_VERIFY(m_console->find<QTableView>("positionsTable")->width() < 700);
-        QVERIFY(painted("positionsTable").contains("can pay"));
+        QVERIFY(painted("positionsTable").contains("available"));
     }
 
   private:

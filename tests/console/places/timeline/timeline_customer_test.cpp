@@ -60,15 +60,14 @@ class TimelineCustomerTest : public QObject {
         pane.activate();
         QCOMPARE(whyNot(), QString());
         s.feed->pause();
-        QCOMPARE(whyNot(), QStringLiteral("This is the past, read only"));
+        QCOMPARE(whyNot(), QStringLiteral("History is read-only"));
         QVERIFY(!s.commands->run(QLatin1String(command)));
         s.feed->setLive();
         s.selection->selectPayment(base::Xid{trace.xid.coordinator, trace.xid.incarnation, 999'999});  // its events are yet to come
         QSignalSpy said(s.navigator.get(), &feed::Navigator::noticeRequested);
         QVERIFY(s.commands->run(QLatin1String(command)));
         QCOMPARE(said.size(), 1);
-        QVERIFY2(said.first().first().toString().startsWith(QStringLiteral("Nothing is copied")),
-                 qPrintable(said.first().first().toString()));
+        QVERIFY2(said.first().first().toString().startsWith(QStringLiteral("Nothing copied")), qPrintable(said.first().first().toString()));
         QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("of another payment"));
         s.selection->selectPayment(trace.xid);
         QVERIFY(s.commands->run(QLatin1String(command)));

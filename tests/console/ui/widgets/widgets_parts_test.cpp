@@ -279,7 +279,7 @@ void WidgetsPartsTest::time_bar_asks_and_never_moves_itself() {
     const QRect times = strip->geometry();
     bar.setPast("12:05:15.004");
     QCOMPARE(strip->geometry(), times);  // a second click there means the same time
-    QVERIFY(bar.accessibleDescription().contains("read only"));
+    QVERIFY(bar.accessibleDescription().contains("read-only"));
     QTest::mouseClick(bar.findChild<QPushButton*>("timebar.pause"), Qt::LeftButton);
     QTest::mouseClick(bar.findChild<QPushButton*>("timebar.live"), Qt::LeftButton);
     QTest::mouseClick(strip, Qt::LeftButton, {}, QPoint(strip->width() / 2, 10));
