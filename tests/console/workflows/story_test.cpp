@@ -226,7 +226,7 @@ class StoryTest : public QObject {
         QVERIFY(!console.find<QWidget>(QStringLiteral("abortConfirm"))->isEnabled());  // not without a reason
         QVERIFY(console.type(QStringLiteral("abortReason"), QStringLiteral("customer asked")));
         QVERIFY(console.press(QStringLiteral("abortConfirm")));
-        QTRY_COMPARE_WITH_TIMEOUT(console.text(QStringLiteral("adviceResult")), QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, balanced."), 10000);
+        QTRY_COMPARE_WITH_TIMEOUT(console.text(QStringLiteral("adviceResult")), QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, legs balanced."), 10000);
         QVERIFY2(says(console, {{"T", "ABORT"}, {"A", "rolled back"}, {"B", "rolled back"}, {"C", "rolled back"}}), qPrintable(evidence(console)));
         console.shoot(QStringLiteral("abort-2-aborted"));
         console.go(5);

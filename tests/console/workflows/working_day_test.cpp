@@ -200,7 +200,7 @@ class WorkingDayTest : public QObject {
         QVERIFY2(m_console->find<QWidget>("positionSteps")->accessibleDescription() == "A: peak debt 120.00 EUR",
                  qPrintable(m_console->find<QWidget>("positionSteps")->accessibleDescription()));
         QVERIFY(opens("positions.cap", "settlementCap") && m_console->type("settlementAmount", "0") && acts("settlementCap"));
-        QTRY_VERIFY(m_console->text("positions.bank").contains("Hafenbank is stopped"));
+        QTRY_VERIFY(m_console->text("positions.bank").contains("Hafenbank has the minimum cap"));
         QVERIFY(paid("INV-2").empty());
         QVERIFY(opens("positions.fund", "settlementFund") && m_console->type("settlementAmount", "20,50") && acts("settlementFund"));
         QTRY_VERIFY2(state().contains("is short of 99.50 EUR"), qPrintable(state()));
