@@ -191,8 +191,9 @@ void check_blocked_label(const Trace& trace, const CheckContext& context, Findin
         const Index at = story->events.back();
         const std::string xid = label.xid.short_text(), branch = label.branch.name();
         const std::int64_t ms = label.hlc % 1'000'000'000'000 / 1'000'000;
-        finding.broken(at, *blocked ? msg("the branch of %1 at %2 is blocked and not shown so, %3 ms after the start", xid, branch, ms)
-                                    : msg("the branch of %1 at %2 is shown as blocked and is not, %3 ms after the start", xid, branch, ms));
+        finding.broken(at, *blocked
+                               ? msg("the branch of %1 at %2 is blocked but not shown as blocked, %3 ms after the start", xid, branch, ms)
+                               : msg("the branch of %1 at %2 is shown as blocked but is not, %3 ms after the start", xid, branch, ms));
     }
 }
 

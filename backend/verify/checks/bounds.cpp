@@ -47,7 +47,7 @@ class BoundsJudge {
             case EventKind::apply:
                 m_balances[{event.node, event.note()->account}] = event.note()->balance_minor;
                 if (m_lines.of(event.node, event.note()->account).state == AccountState::closed)
-                    broken(i, event.note()->account, msg("moves, and is closed"));
+                    broken(i, event.note()->account, msg("has a posting although it is closed"));
                 break;
             default:
                 break;
@@ -78,7 +78,8 @@ class BoundsJudge {
         const AccountLine& line = m_lines.of(event.node, note.account);
         const bool takes = events::takes(note.leg), gives = events::gives(note.leg);
         if (line.state != AccountState::open || line.floor_minor != 0 || line.ceiling_minor != 0) m_finding.exercised();
-        if (line.state == AccountState::closed) broken(i, note.account, msg("has a lock for %1, and is closed", event.xid.short_text()));
+        if (line.state == AccountState::closed)
+            broken(i, note.account, msg("is locked for %1 although it is closed", event.xid.short_text()));
         const auto& payment = m_trace.story(event.xid)->payment;
         const auto is_exempt = [&](const events::Leg& leg) {
             return leg.exempt && leg.kind == note.leg && leg.node == event.node && leg.name() == note.account;
@@ -86,11 +87,11 @@ class BoundsJudge {
         const bool gives_back =
             gives && payment && !payment->follows.empty() && std::any_of(payment->legs.begin(), payment->legs.end(), is_exempt);
         if ((line.state == AccountState::frozen && !gives_back) || (takes && line.state == AccountState::no_payments_out))
-            broken(i, note.account, msg("has a lock for %1, and is frozen", event.xid.short_text()));
+            broken(i, note.account, msg("is locked for %1 although it is frozen", event.xid.short_text()));
         if (line.state == AccountState::closing && !gives_back && !(takes && note.held_minor == note.balance_minor))
-            broken(i, note.account, msg("is closing, and has a lock for something else than all that is left"));
+            broken(i, note.account, msg("is closing, but is locked for something other than paying out its balance"));
         if (takes && note.held_minor > note.balance_minor - m_lines.floor(event.node, note.account))
-            broken(i, note.account, msg("would fall below its floor"));
+            broken(i, note.account, msg("would fall below its minimum balance"));
         if (!gives) return;
         auto& expected = m_expected[{event.node, note.account}];
         expected[event.xid] += note.amount.minor;
@@ -98,7 +99,7 @@ class BoundsJudge {
         for (const auto& [xid, minor] : expected) most += minor;
         // A cap holds against customers' payments. A bank that has spent what it is owed must still be paid.
         if (gives_back || (payment && events::is_of_clearing(*payment))) return;
-        if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, msg("would rise above its ceiling"));
+        if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, msg("would exceed its maximum balance"));
     }
 
     void writes(Index i, const events::Record& record) {
@@ -110,8 +111,7 @@ class BoundsJudge {
                 if (place.first == event.node) spent.clear();
         if (record.kind == RecordKind::account_set && !record.accounts.empty() && record.accounts.front().state == AccountState::closed) {
             m_finding.exercised();
-            if (m_balances[{event.node, record.text.english()}] != 0)
-                broken(i, record.text.english(), msg("is closed, and something is left there"));
+            if (m_balances[{event.node, record.text.english()}] != 0) broken(i, record.text.english(), msg("is closed but not empty"));
         }
         if (record.coordinator) return;
         const bool undone =
@@ -132,7 +132,7 @@ class BoundsJudge {
             std::int64_t sum = 0;
             for (const auto& [xid, one] : spent)
                 if (one.day == record.text.english()) sum += one.minor;
-            if (sum > limit) broken(i, leg.name(), msg("pays more than its limit on %1", record.text.english()));
+            if (sum > limit) broken(i, leg.name(), msg("exceeds its daily limit on %1", record.text.english()));
         }
     }
 

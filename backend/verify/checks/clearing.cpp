@@ -80,11 +80,11 @@ void check_positions(const Trace& trace, const CheckContext&, Finding& finding) 
         for (const Leg& leg : story.payment->legs) sums[{leg.node, leg.amount.currency}] += leg.signed_minor();
         for (const auto& [bank, sum] : sums)
             if (sum != 0)
-                finding.broken(committed_at(story), msg("%1 moves %2 at %3 that its position does not count", named(story),
+                finding.broken(committed_at(story), msg("%1 moves %2 at %3 that is missing from its position", named(story),
                                                         base::text({sum, bank.second}), bank.first.name()));
         Index at = never;
         if (const Leg* leg = left_out(trace, story, at, events::keeps_position))
-            finding.broken(at, msg("%1 has booked %2 without counting what it owes for it", leg->node.name(), named(story)));
+            finding.broken(at, msg("%1 has posted %2 without recording the resulting debt", leg->node.name(), named(story)));
     }
 }
 
@@ -113,7 +113,7 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
             if (!judged) std::erase_if(due, [currency](const auto& one) { return one.first.second == currency; });
             for (const auto& [bank, minor] : due)
                 if (bank.second == currency && minor != 0)
-                    finding.broken(at, msg("%1 is made, and %2 of %3 are due all the same", named(*story), base::text({minor, currency}),
+                    finding.broken(at, msg("%1 is committed, but %2 is still due for %3", named(*story), base::text({minor, currency}),
                                            bank.first.name()));
         } else {
             const std::int64_t until = events::cut_of(*story->payment);
@@ -126,12 +126,12 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
             }
             std::erase_if(owed, [](const auto& one) { return one.second == 0; });
             if (judged && owed != stated)
-                finding.broken(at, msg("%1 is not what the payments up to its cut come to, each counted once", named(*story)));
+                finding.broken(at, msg("%1 does not equal the sum of the payments up to its cut-off, each counted once", named(*story)));
             cut[currency] = until;
         }
         Index booked = never;
         if (const Leg* leg = left_out(trace, *story, booked, [](const Leg& one) { return !events::due_from(one).empty(); }))
-            finding.broken(booked, msg("%1 is booked at %2, and %3 does not say so", named(*story), leg->node.name(), leg->account));
+            finding.broken(booked, msg("%1 is posted at %2, but %3 does not reflect it", named(*story), leg->node.name(), leg->account));
     }
 }
 
@@ -147,11 +147,11 @@ void check_agent(const Trace& trace, const CheckContext&, Finding& finding) {
             if (at_agent(leg)) apart[leg.amount.currency] += leg.signed_minor();
         for (const auto& [currency, minor] : apart)
             if (minor != 0)
-                finding.broken(committed_at(story), msg("%1 changes what banks have at the agent by %2 more than what they believe",
+                finding.broken(committed_at(story), msg("%1 changes the banks' balances at the agent by %2 more than their own records",
                                                         named(story), base::text({minor, currency})));
         Index at = never;
         if (const Leg* leg = left_out(trace, story, at, at_agent))
-            finding.broken(at, msg("%1 has booked %2, and not on %3", leg->node.name(), named(story), leg->account));
+            finding.broken(at, msg("%1 has posted %2, but not to %3", leg->node.name(), named(story), leg->account));
     }
 }
 

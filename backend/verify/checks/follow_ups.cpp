@@ -62,7 +62,7 @@ void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding)
         const auto before = paid.find(payment.follows);
         if (before == paid.end()) {
             if (trace.whole() && !forced)
-                finding.broken(story->events.front(), msg("%1 continues %2, which was not paid", key, payment.follows));
+                finding.broken(story->events.front(), msg("%1 is a follow-up of %2, which was not committed", key, payment.follows));
             else
                 finding.untraced();
             continue;
@@ -74,7 +74,7 @@ void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding)
         if (sum > whole.minor && (forced || !trace.whole()) && payment.type == "refund")
             finding.untraced();  // the return of an earlier refund may be missing here
         else if (sum > whole.minor)
-            finding.broken(story->events.front(), msg("payments that continue %1 take %2, and it was %3", payment.follows,
+            finding.broken(story->events.front(), msg("the follow-ups of %1 total %2, but its amount was %3", payment.follows,
                                                       base::text({sum, whole.currency}), base::text(whole)));
     }
     if (!trace.whole() || forced) return;
@@ -87,7 +87,7 @@ void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding)
         finding.exercised();
         if (left != minor)
             finding.broken(trace.size() - 1,
-                           msg("%1 has %2 minor units, and the open authorisations come to %3", account.second, minor, left));
+                           msg("%1 has %2 minor units, but the open authorisations total %3", account.second, minor, left));
     }
 }
 

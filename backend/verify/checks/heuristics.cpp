@@ -50,16 +50,16 @@ void check_compensations(const Trace& trace, const Story& story, Finding& findin
         if (!events::compensates(*made.record) || made.durable == never) continue;
         finding.exercised();
         const std::string xid = story.xid.short_text(), node = made.node.name();
-        if (!done.insert(made.node).second) finding.broken(made.append, msg("the damage of %1 at %2 is compensated twice", xid, node));
+        if (!done.insert(made.node).second) finding.broken(made.append, msg("the heuristic damage of %1 at %2 is compensated twice", xid, node));
         const auto damage = std::find_if(story.damages.begin(), story.damages.end(), [&](const Written& w) { return w.node == made.node && w.durable != never && w.append < made.append; });
         if (damage == story.damages.end()) {
-            finding.broken(made.append, msg("something is compensated that was no damage: %1 at %2", xid, node));
+            finding.broken(made.append, msg("%1 is compensated at %2 without heuristic damage", xid, node));
             continue;
         }
         if (trace.find_between(story, made.node, damage->append, made.append, [](const Event& e) { return e.kind == EventKind::order; }) == never)
-            finding.broken(made.append, msg("nobody ordered the compensation of %1 at %2", xid, node));
+            finding.broken(made.append, msg("%1 is compensated at %2 without an operator action", xid, node));
         if (story.payment && made.record->payment && made.record->payment->legs != events::compensation_of(*story.payment, made.node, damage->record->outcome).legs)
-            finding.broken(made.append, msg("what was booked to compensate %1 at %2 is not what its legs owed", xid, node));
+            finding.broken(made.append, msg("the compensation of %1 at %2 does not match its legs", xid, node));
     }
 }
 
@@ -74,15 +74,16 @@ void check_heuristics(const Trace& trace, const CheckContext& context, Finding& 
             finding.exercised();
             const bool durable = std::any_of(story.heuristics.begin(), story.heuristics.end(),
                                              [&](const Written& w) { return w.node == event.node && w.durable != never && w.durable < i; });
-            if (!durable) finding.broken(i, msg("%1 carries out a heuristic for %2 before its record is durable", event.node.name(), story.xid.short_text()));
+            if (!durable) finding.broken(i, msg("%1 applies a forced outcome for %2 before its record is durable", event.node.name(), story.xid.short_text()));
             const Index ordered = trace.find_between(story, event.node, 0, i, [](const Event& e) { return e.kind == EventKind::order; });
-            if (ordered == never) finding.broken(i, msg("nobody ordered the heuristic of %1 at %2", story.xid.short_text(), event.node.name()));
+            if (ordered == never) finding.broken(i, msg("%1 has a forced outcome at %2 without an operator action", story.xid.short_text(), event.node.name()));
         }
         for (const Written& heuristic : story.heuristics) {
             const Index freed = trace.find_between(story, heuristic.node, heuristic.append, std::min(heuristic.durable, trace.size()), [&](const Event& e) {
                 return e.kind == EventKind::unlock && e.incarnation == trace[heuristic.append].incarnation;
             });
-            if (freed != never && heuristic.durable != never) finding.broken(freed, msg("%1 frees a lock of %2 before its heuristic is durable", heuristic.node.name(), story.xid.short_text()));
+            if (freed != never && heuristic.durable != never) finding.broken(freed, msg("%1 releases a lock of %2 before its forced "
+                                                                                        "outcome is durable", heuristic.node.name(), story.xid.short_text()));
             if (heuristic.durable == never) continue;
             const auto [at, outcome] = heard(trace, story, heuristic, context.managers.size() / 2 + 1);
             if (at == never) continue;
@@ -93,20 +94,21 @@ void check_heuristics(const Trace& trace, const CheckContext& context, Finding& 
             if (!settled && damage == story.damages.end()) continue;
             finding.exercised();
             if (contradicts != (damage != story.damages.end())) {
-                finding.broken(at, contradicts ? msg("the damage of %1 at %2 is not on record", story.xid.short_text(), heuristic.node.name())
-                                                      : msg("damage is on record for %1, but the decision agrees", story.xid.short_text()));
+                finding.broken(at, contradicts ? msg("the heuristic damage of %1 at %2 is not recorded", story.xid.short_text(), heuristic.node.name())
+                                                      : msg("heuristic damage is recorded for %1, but the forced outcome matches the "
+                                                            "decision", story.xid.short_text()));
                 continue;
             }
             if (!contradicts) continue;
             const Index shown = trace.find_between(story, heuristic.node, damage->append, trace.size(), [](const Event& e) { return e.kind == EventKind::damage; });
             if (shown == never) continue;  // crashed before it could tell; the record tells
             if (story.payment && told(trace, story, heuristic.node, damage->append) != events::stake_of(*story.payment, heuristic.node))
-                finding.broken(shown, msg("the amount at stake is not that of the legs of %1", heuristic.node.name()));
+                finding.broken(shown, msg("the amount at stake does not match the legs of %1", heuristic.node.name()));
         }
         check_compensations(trace, story, finding);
         for (const Written& damage : story.damages) {
             const bool known = std::any_of(story.heuristics.begin(), story.heuristics.end(), [&](const Written& w) { return w.node == damage.node && w.append < damage.append && w.record->outcome != damage.record->outcome; });
-            if (!known) finding.broken(damage.append, msg("damage without a heuristic that contradicts the decision"));
+            if (!known) finding.broken(damage.append, msg("heuristic damage is recorded, but no forced outcome contradicts the decision"));
         }
     }
 }

@@ -109,14 +109,14 @@ void check_locks(const Trace& trace, const CheckContext&, Finding& finding) {
                 const auto others = [&](const auto& list) { return list.size() > (list.contains(event.xid) ? 1u : 0u); };
                 const bool excludes = trace.whole() && lines.of(event.node, note.account).alone;  // else a change of it may be missing
                 if (excludes && ((debit && (others(holders.debits) || others(holders.checks))) || (check && others(holders.debits))))
-                    finding.broken(i, msg("%1 gets a lock %2 had given away", event.xid.short_text(), event.node.name()));
+                    finding.broken(i, msg("%1 acquires a lock that %2 has already granted to another transaction", event.xid.short_text(), event.node.name()));
                 if (debit && trace.whole() && holders.held > note.balance_minor - lines.floor(event.node, note.account))
-                    finding.broken(i, msg("%1 has %2 on hold for %3, and only %4 is there", event.node.name(), base::text({holders.held, note.amount.currency}), note.account, base::text({note.balance_minor, note.amount.currency})));
+                    finding.broken(i, msg("%1 has %2 on hold for %3, but only %4 is available", event.node.name(), base::text({holders.held, note.amount.currency}), note.account, base::text({note.balance_minor, note.amount.currency})));
                 break;
             }
             case EventKind::unlock: {
                 if (locks.bound.contains(event.xid))
-                    finding.broken(i, msg("%1 frees a lock of %2, which is prepared and undecided", event.node.name(), event.xid.short_text()));
+                    finding.broken(i, msg("%1 releases a lock of %2, which is prepared and undecided", event.node.name(), event.xid.short_text()));
                 locks.accounts[event.note()->account].leave(event.xid);
                 break;
             }

@@ -76,7 +76,7 @@ Text unbacked(const Trace& trace, const Story& story, const Event& event, Index 
             [[fallthrough]];
         }
         case MessageKind::peer_answer:
-            if (message.knowledge == events::Knowledge::refused) return durable_before(story.refused, event.node, at, any) ? Text() : msg("a durable refusal");
+            if (message.knowledge == events::Knowledge::refused) return durable_before(story.refused, event.node, at, any) ? Text() : msg("a durable NO vote");
             if (message.knowledge == events::Knowledge::committed) {
                 const bool known = durable_before(story.decisions, event.node, at, branch_commits) || durable_before(story.damages, event.node, at, commits);
                 // Where a branch's own COMMIT is lazy, its word rests on the coordinator's.
@@ -120,12 +120,13 @@ void check_log_before_send(const Trace& trace, const CheckContext&, Finding& fin
             const Event& event = trace[i];
             if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && story.updaters() > 0) {
                 finding.exercised();
-                if (!commits_before(story, event.node, i)) finding.broken(i, msg("the client of %1 hears COMMIT before the decision is durable", story.xid.short_text()));
+                if (!commits_before(story, event.node, i)) finding.broken(i, msg("the client of %1 receives COMMIT before the decision "
+                                                                                 "is durable", story.xid.short_text()));
             }
             if (event.kind != EventKind::send || !event.message() || !claims(story, *event.message())) continue;
             finding.exercised();
             if (const Text missing = unbacked(trace, story, event, i); !missing.empty())
-                finding.broken(i, msg("%1 sends %2 for %3 before %4", event.node.name(), word(event.message()->kind), story.xid.short_text(), missing));
+                finding.broken(i, msg("%1 sends %2 for %3 without %4", event.node.name(), word(event.message()->kind), story.xid.short_text(), missing));
         }
     }
     Finding rules(trace);  // reported by check_raft

@@ -116,7 +116,7 @@ void check_exactly_once(const Trace& trace, const CheckContext&, Finding& findin
             const int most = leg == legs.end() ? 0 : leg->second;
             const auto again = replayed.find({story.xid, {event.node, event.note()->account}, makes_good});
             if (++posted[{{event.node, event.note()->account}, makes_good}] > most || (again != replayed.end() && again->second < i)) {
-                finding.broken(i, most == 0 ? msg("%1 is posted to an account it has no leg at at %2", story.xid.short_text(), event.node.name())
+                finding.broken(i, most == 0 ? msg("%1 is posted at %2 to an account for which it has no leg", story.xid.short_text(), event.node.name())
                                             : msg("%1 is posted twice at %2", story.xid.short_text(), event.node.name()));
             }
         }
@@ -131,7 +131,7 @@ void check_exactly_once(const Trace& trace, const CheckContext&, Finding& findin
             finding.exercised();
             const auto [first, is_new] = paid.try_emplace(story.payment->idempotency_key, story.xid);
             if (!is_new && first->second != story.xid)
-                finding.broken(decision.append, msg("the payment with the key %1 is made twice: %2 and %3", story.payment->idempotency_key, first->second.short_text(), story.xid.short_text()));
+                finding.broken(decision.append, msg("the payment with the key %1 is committed twice: %2 and %3", story.payment->idempotency_key, first->second.short_text(), story.xid.short_text()));
         }
     }
     if (!trace.whole()) return;  // what others posted between is not here
@@ -150,7 +150,7 @@ void check_exactly_once(const Trace& trace, const CheckContext&, Finding& findin
             const auto known = balances.try_emplace({event.node, line.name()}, line.posted_minor).first;
             finding.exercised();
             if (known->second != line.posted_minor)
-                finding.broken(i, msg("%1 recovers %2 for %3, but its postings make %4", event.node.name(), base::text({line.posted_minor, line.currency}), line.name(), base::text({known->second, line.currency})));
+                finding.broken(i, msg("%1 recovers %2 for %3, but its postings add up to %4", event.node.name(), base::text({line.posted_minor, line.currency}), line.name(), base::text({known->second, line.currency})));
         }
     }
 }
@@ -220,7 +220,7 @@ class Books {
             const events::Note& note = *event.note();
             m_finding.exercised();
             if (note.held_minor < 0 || (m_trace.whole() && note.held_minor > note.balance_minor - m_lines.lowest_floor(event.node, note.account)))
-                m_finding.broken(i, msg("the holds of %1 do not lie inside its balance and its credit line", note.account));
+                m_finding.broken(i, msg("the holds on %1 exceed its balance plus its overdraft limit", note.account));
         }
         if (!changed) return;
         m_finding.exercised();
@@ -390,7 +390,7 @@ class Books {
         const Story* story = m_trace.story(event.xid);
         const std::int64_t due = story ? due_minor(due_at(*story, event.node, i), event.node, note) : 0;
         if (story) settle(*story, event.node, currency, due, i);
-        if (moved != due) m_finding.broken(i, msg("%1 moves by %2, the leg is %3", note.account, base::text({moved, currency}), base::text({due, currency})));
+        if (moved != due) m_finding.broken(i, msg("%1 changes by %2, but the leg is %3", note.account, base::text({moved, currency}), base::text({due, currency})));
     }
 
     void force(const Story& story, Currency currency, std::int64_t minor) {
@@ -430,11 +430,12 @@ void check_conservation(const Trace& trace, const CheckContext&, Finding& findin
         for (const Leg& leg : story.payment->legs) sums[leg.amount.currency] += leg.signed_minor();
         finding.exercised();
         for (const auto& [currency, sum] : sums)
-            if (sum != 0) finding.broken(story.submit, msg("the legs of %1 leave %2", story.xid.short_text(), base::text({sum, currency})));
+            if (sum != 0) finding.broken(story.submit, msg("the legs of %1 sum to %2, not zero", story.xid.short_text(), base::text({sum, currency})));
     }
     Books books(trace, finding);
     for (Index i = 0; i < trace.size(); ++i) books.take(i);
-    if (const std::string apart = books.forced_apart(); !apart.empty()) finding.except(msg("an outcome was forced against the decision, and the accounts are off by %1", apart));
+    if (const std::string apart = books.forced_apart(); !apart.empty()) finding.except(msg("a forced outcome contradicts the decision, "
+                                                                                           "so the accounts are out of balance by %1", apart));
 }
 
 }  // namespace indoubt::checks

@@ -92,7 +92,7 @@ void check_commit_validity(const Trace& trace, const CheckContext&, Finding& fin
                     return w.node == enrolled.node && w.record->forced && (through_a_group ? w.durable < commit : trace.before(w.durable, commit));
                 });
                 if (!prepared)
-                    finding.broken(commit, msg("%1 is committed at %2 without a forced PREPARED of %3 in its past", story.xid.short_text(), trace[commit].node.name(), enrolled.node.name()));
+                    finding.broken(commit, msg("%1 is committed at %2 without a preceding forced PREPARED at %3", story.xid.short_text(), trace[commit].node.name(), enrolled.node.name()));
             }
         };
         for (Index i : story.events)
@@ -157,7 +157,7 @@ void check_abort_validity(const Trace& trace, const CheckContext&, Finding& find
             finding.exercised();
             decided.push_back(i);
             if (ground_for_abort(trace, story, i) == never)
-                finding.broken(i, msg("%1 is aborted at %2 with no NO, timeout, crash or order before it", story.xid.short_text(), trace[i].node.name()));
+                finding.broken(i, msg("%1 is aborted at %2 without a preceding NO, timeout, crash or operator action", story.xid.short_text(), trace[i].node.name()));
         }
         for (const Written& abort : story.decisions) {
             if (abort.record->coordinator || abort.record->outcome != Outcome::abort) continue;
@@ -172,7 +172,7 @@ void check_abort_validity(const Trace& trace, const CheckContext&, Finding& find
                 return i < abort.append && (ordered || (heard && trace.before(i, abort.append)));
             });
             if (!told && !refused && !presumed)
-                finding.broken(abort.append, msg("the branch of %1 aborts at %2 and nobody decided so", story.xid.short_text(), trace[abort.append].node.name()));
+                finding.broken(abort.append, msg("the branch of %1 aborts at %2 without a decision", story.xid.short_text(), trace[abort.append].node.name()));
         }
     }
 }
@@ -202,7 +202,7 @@ void check_no_unilateral_exit(const Trace& trace, const CheckContext&, Finding& 
                 return !by_order && (leads || tells(event, exit.record->outcome));
             });
             if (ground == never)
-                finding.broken(exit.append, msg("the prepared branch of %1 leaves with %2 at %3 and nobody told it to", story.xid.short_text(), events::word(*exit.record), trace[exit.append].node.name()));
+                finding.broken(exit.append, msg("the prepared branch of %1 ends with %2 at %3 without having received a decision", story.xid.short_text(), events::word(*exit.record), trace[exit.append].node.name()));
         };
         for (const Written& decision : story.decisions)
             if (!decision.record->coordinator) exits(decision, false);

@@ -34,7 +34,7 @@ class Instances {
         if (m_aborts == never || m_story.enrolled.empty()) return;
         m_finding.exercised();
         const bool all = std::all_of(m_story.enrolled.begin(), m_story.enrolled.end(), [&](const Enrolled& enrolled) { return prepared(enrolled.node); });
-        if (all) m_finding.broken(m_aborts, msg("%1 is aborted, and every instance has chosen prepared", m_story.xid.short_text()));
+        if (all) m_finding.broken(m_aborts, msg("%1 is aborted, but every instance has chosen prepared", m_story.xid.short_text()));
     }
 
   private:
@@ -49,10 +49,10 @@ class Instances {
             const Slot slot{v.node, message.agreement->ballot};
             const auto [known, fresh] = m_proposed.try_emplace(slot, v.vote);
             m_finding.exercised();
-            if (message.agreement->ballot == 0) m_finding.broken(i, msg("%1 proposes in ballot 0 for %2, whose alone it is", message.from.name(), v.node.name()));
+            if (message.agreement->ballot == 0) m_finding.broken(i, msg("%1 proposes in ballot 0, which is reserved for %2", message.from.name(), v.node.name()));
             if (!fresh && ready(known->second) != ready(v.vote)) m_finding.broken(i, msg("two values are proposed for %1 in ballot %2", v.node.name(), slot.second));
             if (fresh && ready(v.vote) && !reported(i, v.node, message.agreement->ballot))
-                m_finding.broken(i, msg("%1 proposes prepared for %2 in ballot %3, and no acceptor had reported so", message.from.name(), v.node.name(), slot.second));
+                m_finding.broken(i, msg("%1 proposes prepared for %2 in ballot %3, but no acceptor reported that value", message.from.name(), v.node.name(), slot.second));
         }
     }
 
@@ -81,7 +81,7 @@ class Instances {
             if (v.vote == Vote::none) continue;
             m_finding.exercised();
             if (v.ballot == 0 && ready(v.vote) && !m_voted_ready.contains(v.node) && !(m_trace[i].node == v.node && ready_here(v.node, i)))
-                m_finding.broken(i, msg("%1 accepts prepared for %2 in ballot 0, which it never said", m_trace[i].node.name(), v.node.name()));
+                m_finding.broken(i, msg("%1 accepts prepared for %2 in ballot 0, but that branch never proposed it", m_trace[i].node.name(), v.node.name()));
             if (!durable) continue;
             auto& holders = m_accepted[{v.node, v.ballot}][ready(v.vote)];
             holders.insert(m_trace[i].node);
@@ -103,7 +103,7 @@ class Instances {
     void commits(Index i) {
         for (const Enrolled& enrolled : m_story.enrolled) {
             m_finding.exercised();
-            if (!prepared(enrolled.node)) m_finding.broken(i, msg("%1 is committed, and the instance of %2 has not chosen prepared", m_story.xid.short_text(), enrolled.node.name()));
+            if (!prepared(enrolled.node)) m_finding.broken(i, msg("%1 is committed, but the instance of %2 has not chosen prepared", m_story.xid.short_text(), enrolled.node.name()));
         }
     }
 

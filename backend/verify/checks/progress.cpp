@@ -47,11 +47,11 @@ void check_non_triviality(const Trace& trace, const CheckContext&, Finding& find
             if (trace[i].kind != EventKind::decide) continue;
             finding.exercised();
             if (trace[i].note()->outcome != Outcome::commit) {
-                finding.broken(i, msg("%1 aborts although all said YES and nothing went wrong", story.xid.short_text()));
+                finding.broken(i, msg("%1 aborts although all branches voted YES and no fault occurred", story.xid.short_text()));
             } else if (rules_of(story.protocol).replicates && !trace.whole()) {
                 continue;  // its decision came through the group, whose messages are not here
             } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid)) {
-                finding.broken(i, msg("the last participant of %1 learns after %2 delays, not %3", story.xid.short_text(), cost.delays, rules_of(story.protocol).delays));
+                finding.broken(i, msg("the last participant of %1 learns the outcome after %2 message delays instead of %3", story.xid.short_text(), cost.delays, rules_of(story.protocol).delays));
             }
         }
     }
@@ -100,7 +100,7 @@ void check_liveness(const Trace& trace, const CheckContext& context, Finding& fi
 void check_determinism(const Trace& trace, const CheckContext& context, Finding& finding) {
     if (!context.trace_hashes) return;
     finding.exercised();
-    if (context.trace_hashes->first != context.trace_hashes->second) finding.broken(trace.size() > 0 ? 0 : never, msg("a second run of the same seed gives another trace"));
+    if (context.trace_hashes->first != context.trace_hashes->second) finding.broken(trace.size() > 0 ? 0 : never, msg("a second run with the same seed produces a different trace"));
 }
 
 }  // namespace indoubt::checks

@@ -179,7 +179,7 @@ class Watch {
                 const events::LogEntry& entry = says.entries[k];
                 const auto [copy, first] = m_copies.try_emplace({says.index + k, entry.term}, Copy{before, entry.xid, entry.end});
                 if (!first && (copy->second.before != before || copy->second.xid != entry.xid || copy->second.end != entry.end))
-                    m_rules.broken(i, msg("log matching: entry %1 of term %2 is another at %3", says.index + k, entry.term, event.node.name()));
+                    m_rules.broken(i, msg("log matching: entry %1 of term %2 differs at %3", says.index + k, entry.term, event.node.name()));
                 const auto committed = m_committed.find(says.index + k);
                 if (committed != m_committed.end() && committed->second != entry.term && committed->second <= says.ballot)
                     m_rules.broken(i, msg("state machine safety: %1 replaces the committed entry %2", event.node.name(), says.index + k));
@@ -202,7 +202,7 @@ class Watch {
                 const auto [known, is_new] = m_committed.try_emplace(index, term);
                 if (is_new) m_rules.exercised();
                 if (known->second != term)
-                    m_rules.broken(i, msg("state machine safety: entry %1 was committed in another form than %2 says", index, event.node.name()));
+                    m_rules.broken(i, msg("state machine safety: the committed entry %1 differs from the one at %2", index, event.node.name()));
             }
         }
         if (message.kind == MessageKind::raft_vote && says.granted && says.attempt == 0) {
@@ -224,8 +224,8 @@ class Watch {
         if (std::find(m_story.managers().begin(), m_story.managers().end(), event.node) == m_story.managers().end()) return;
         m_rules.exercised();
         if (m_story.committed_before(m_trace, event.xid, i)) return;
-        m_rules.broken(i, event.kind == EventKind::answer ? msg("%1 tells a client COMMIT for %2 before its entry is committed", event.node.name(), event.xid.short_text())
-                                                          : msg("%1 tells a branch COMMIT for %2 before its entry is committed", event.node.name(), event.xid.short_text()));
+        m_rules.broken(i, event.kind == EventKind::answer ? msg("%1 sends COMMIT for %2 to a client before its entry is committed", event.node.name(), event.xid.short_text())
+                                                          : msg("%1 sends COMMIT for %2 to a branch before its entry is committed", event.node.name(), event.xid.short_text()));
     }
 
     // Whoever was deposed never speaks again for what it led: it neither asks for votes nor tells an outcome. What left its disk's queue
@@ -239,7 +239,7 @@ class Watch {
         m_rules.exercised();
         const Replica& replica = m_replicas[event.node];
         if (replica.leads == 0 && std::any_of(event.causes.begin(), event.causes.end(), [&](const EventRef& cause) { return m_trace.find(cause) != never && m_trace.find(cause) > replica.deposed; }))
-            m_rules.broken(i, msg("%1 sends %2 for %3 though it does not lead", event.node.name(), events::word(kind), event.xid.short_text()));
+            m_rules.broken(i, msg("%1 sends %2 for %3 although it is not the leader", event.node.name(), events::word(kind), event.xid.short_text()));
     }
 
     const Trace& m_trace;

@@ -65,12 +65,12 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
             if (record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && last_day != 0) {
                 finding.exercised();
                 if (last_day <= one.due)
-                    finding.broken(i, msg("%1 is refused for lack of funds before its day has ended", record->idempotency_key));
+                    finding.broken(i, msg("%1 fails for insufficient funds before the end of its execution date", record->idempotency_key));
             }
             if (record->parking->end != ParkedEnd::started) continue;
             finding.exercised();
             if (!committed(trace, record->parking->xid))
-                finding.broken(i, msg("%1 waits no more, for it was paid as %2; but that was never committed", record->idempotency_key,
+                finding.broken(i, msg("%1 is recorded as executed by %2, which was never committed", record->idempotency_key,
                                       record->parking->xid.short_text()));
         }
         if (record && record->kind == RecordKind::lost && !record->spans.empty())  // whether its own were withdrawn, nobody knows any more
@@ -85,7 +85,7 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
         if (one.over != never || !trace.before(one.scheduled, i) || !today.contains(event.node)) continue;
         finding.exercised();
         if (today[event.node] < one.due)
-            finding.broken(i, msg("%1 begins on %2, before its day, %3", known->first, events::date_text(today[event.node]),
+            finding.broken(i, msg("%1 starts on %2, before its execution date %3", known->first, events::date_text(today[event.node]),
                                   events::date_text(one.due)));
     }
     if (!context.healed_hlc) return;
@@ -98,7 +98,8 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
             if (begun && one.due == last_day && lacked_funds(trace, *begun)) continue;
             finding.exercised();
             if (number == waitings.rbegin()->first)
-                finding.broken(one.scheduled, msg("%1 still waits at %2, though its day has come", key, one.node.name()));
+                finding.broken(one.scheduled,
+                               msg("%1 is still scheduled at %2 although its execution date has been reached", key, one.node.name()));
         }
 }
 

@@ -6,17 +6,6 @@
 
 namespace indoubt::checks {
 
-std::string_view word(Standing standing) {
-    switch (standing) {
-        case Standing::not_exercised: return "not exercised";
-        case Standing::not_traced: return "not traced";
-        case Standing::in_part: return "holds as far as traced";
-        case Standing::holds: return "holds";
-        case Standing::broken: return "BROKEN";
-    }
-    return "?";
-}
-
 Standing standing_of(const CheckResult& result) {
     if (!result.holds) return Standing::broken;
     if (result.untraced > 0) return result.checked > 0 ? Standing::in_part : Standing::not_traced;
@@ -45,16 +34,13 @@ Summary summarize(const std::vector<CheckResult>& results) {
 }
 
 std::string text(const Summary& summary) {
-    if (summary.broken > 0) return "BROKEN: " + summary.first.name + ". " + summary.first.why.english();
-    std::string line;
-    const auto tell = [&](int count, const char* one, const char* many) {
-        if (count > 0) line += (line.empty() ? "" : ", ") + std::to_string(count) + (count == 1 ? one : many);
-    };
-    tell(summary.holds, " invariant holds", " invariants hold");
-    tell(summary.in_part, " as far as traced", " as far as traced");
-    tell(summary.not_traced, " not traced", " not traced");
-    tell(summary.not_exercised, " not exercised", " not exercised");
-    return summary.except.empty() ? line : line + "; but " + summary.except.english();
+    if (summary.broken > 0) return "Violated: " + summary.first.name + ". " + summary.first.why.english();
+    const int applied = summary.holds + summary.in_part;
+    if (applied == 0) return "Invariants not checked";
+    std::string line = "No violations (" + std::to_string(applied) + (applied == 1 ? " check applies" : " checks apply");
+    if (summary.in_part > 0) line += ", " + std::to_string(summary.in_part) + " of them partly traced";
+    if (summary.not_traced > 0) line += ", " + std::to_string(summary.not_traced) + " more not traced";
+    return line + (summary.except.empty() ? ")" : "), but " + summary.except.english());
 }
 
 void add(std::vector<CheckResult>& sum, const std::vector<CheckResult>& more) {

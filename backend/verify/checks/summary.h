@@ -13,7 +13,6 @@ enum class Standing : std::uint8_t {
     holds,
     broken,
 };
-std::string_view word(Standing standing);  // "not exercised", "not traced", "holds as far as traced", "holds", "BROKEN"
 Standing standing_of(const CheckResult& result);
 
 struct Summary {
@@ -22,7 +21,7 @@ struct Summary {
     Text except;                                                                // what one that holds does not speak of; empty: nothing
 };
 Summary summarize(const std::vector<CheckResult>& results);
-std::string text(const Summary& summary);  // "10 invariants hold, 9 not exercised"; "BROKEN: Commit validity. ..."
+std::string text(const Summary& summary);  // "No violations (10 checks apply)"; "Violated: Commit validity. ..."
 
 // Adds what another trace of the same cluster showed. The first break found stays.
 void add(std::vector<CheckResult>& sum, const std::vector<CheckResult>& more);

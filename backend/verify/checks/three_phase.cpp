@@ -82,7 +82,7 @@ class Quorums {
             if (!stood(w)) continue;
             m_finding.exercised();
             if (first.try_emplace(w.node, w.record->kind).first->second != w.record->kind)
-                m_finding.broken(w.append, msg("%1 turns from pre-committed to pre-aborted or back in %2", w.node.name(), m_story.xid.short_text()));
+                m_finding.broken(w.append, msg("%1 switches between pre-committed and pre-aborted in %2", w.node.name(), m_story.xid.short_text()));
         }
     }
 
@@ -95,12 +95,12 @@ class Quorums {
             m_finding.exercised();
             std::uint64_t& elected = last[w.node];
             const bool grows = counters.ballot > elected || (counters.ballot == elected && w.record->kind != RecordKind::elected);
-            if (!grows) m_finding.broken(w.append, msg("LastElected does not grow at %1 in %2", w.node.name(), m_story.xid.short_text()));
+            if (!grows) m_finding.broken(w.append, msg("LastElected does not increase at %1 in %2", w.node.name(), m_story.xid.short_text()));
             elected = std::max(elected, counters.ballot);
-            if (counters.attempt > counters.ballot) m_finding.broken(w.append, msg("LastAttempt passes LastElected at %1 in %2", w.node.name(), m_story.xid.short_text()));
+            if (counters.attempt > counters.ballot) m_finding.broken(w.append, msg("LastAttempt exceeds LastElected at %1 in %2", w.node.name(), m_story.xid.short_text()));
             if (w.record->kind == RecordKind::elected) continue;
             if (direction.try_emplace(counters.attempt, w.record->kind).first->second != w.record->kind)
-                m_finding.broken(w.append, msg("attempt %1 of %2 has two directions", counters.attempt, m_story.xid.short_text()));
+                m_finding.broken(w.append, msg("attempt %1 of %2 moves towards both commit and abort", counters.attempt, m_story.xid.short_text()));
         }
     }
 
@@ -121,7 +121,7 @@ class Quorums {
             if (m_trace.before(w.append, at)) voters.insert(w.node);
         m_finding.exercised();
         if (quorum_before(RecordKind::pre_committed, at) < std::min(voters.size(), m_story.updaters() / 2 + 1))
-            m_finding.broken(at, msg("%1 is committed at %2 and no quorum was pre-committed", m_story.xid.short_text(), m_trace[at].node.name()));
+            m_finding.broken(at, msg("%1 is committed at %2 without a pre-committed quorum", m_story.xid.short_text(), m_trace[at].node.name()));
     }
 
     // An abort needs a quorum unless somebody has refused, the coordinator had not sent PRE-COMMIT, or it is told what was decided so.
@@ -136,7 +136,7 @@ class Quorums {
         const bool decided = std::any_of(m_story.decisions.begin(), m_story.decisions.end(), aborted) || std::any_of(m_story.damages.begin(), m_story.damages.end(), aborted);
         const bool refused = std::any_of(m_story.refused.begin(), m_story.refused.end(), past);
         if (decided || refused || quorum_before(RecordKind::pre_aborted, at) >= m_story.updaters() / 2 + 1) return;
-        m_finding.broken(at, msg("%1 is aborted at %2 and no quorum was pre-aborted", m_story.xid.short_text(), m_trace[at].node.name()));
+        m_finding.broken(at, msg("%1 is aborted at %2 without a pre-aborted quorum", m_story.xid.short_text(), m_trace[at].node.name()));
     }
 
     const Trace& m_trace;

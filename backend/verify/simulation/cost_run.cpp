@@ -66,7 +66,9 @@ base::Result<std::vector<MeasuredCost>> measure_costs(const std::string& protoco
     const auto cases = commit::cost_cases(protocol, participants, faults, colocated);
     if (cases.empty() && colocated)
         return base::invalid_argument(base::verbatim("--colocated: not applicable to " + protocol + " with " + std::to_string(participants) + " participants and F = " + std::to_string(faults) +
-                                      ": each of the " + std::to_string(faults + 1) + " active managers needs a participant's node, and the protocol a row in the table"));
+                                      ": each of the " + std::to_string(faults + 1) + " active acceptors or replicas needs a "
+                                                                                      "participant's node, and the protocol must have a "
+                                                                                      "co-located cost formula"));
     const events::ClusterShape shape = make_shape({{protocol, false}, participants, faults, colocated});
     std::vector<MeasuredCost> results;
     for (const auto& one : cases) results.push_back(measure(one, shape));

@@ -261,7 +261,7 @@ void FaultPlan::plan(std::int64_t from_ns, std::int64_t until_ns) {
 
 void FaultPlan::lose_disk(std::int64_t at_ns, NodeId node) {
     m_world->scheduler().at(at_ns, [this, node] {
-        m_world->crash(node, base::verbatim("its disk is lost"));
+        m_world->crash(node, base::verbatim("disk lost"));
         const std::size_t records = m_world->disk(node).all().size();
         const bool wiped = m_prng->chance(300);
         m_world->put_back_disk(node, wiped ? 0 : m_prng->below(records + 1));

@@ -26,7 +26,7 @@ void World::put_back_disk(NodeId id, std::size_t records) {
     INDOUBT_CHECK(!node.driver && node.disk.keeps_all, "the disk of a node that is down is exchanged, in a world that keeps copies");
     node.disk.put_back(records);
     runtime::Loss loss;
-    loss.what = base::verbatim(records == 0 ? "its disk is new" : "an old copy was put back");
+    loss.what = base::verbatim(records == 0 ? "the disk was replaced" : "an older backup was restored");
     loss.last_life = node.incarnation;
     for (const NodeId manager : m_managers) {  // one that runs gives out more, and those it knows whole
         const Node& other = at(manager);

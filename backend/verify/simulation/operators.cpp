@@ -52,7 +52,7 @@ void Clients::submit(const std::shared_ptr<Client>& client) {
 void Operators::give(NodeId node, const Xid& xid, OrderKind kind, const char* counted) {
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";
-    note->reason = base::verbatim("the customer waits");
+    note->reason = base::verbatim("the customer is waiting");
     note->ticket = "OPS-7";
     runtime::OperatorOrder order;
     order.xid = xid;
@@ -136,7 +136,7 @@ void Operators::forget_at(NodeId node) {
             runtime::OperatorOrder order;
             order.xid = xid;
             order.kind = OrderKind::compensate;
-            order.note = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ben", base::verbatim("the decision was the other way"), "OPS-8", {}, {}, 0});
+            order.note = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ben", base::verbatim("the forced outcome contradicts the decision"), "OPS-8", {}, {}, 0});
             m_world->order(node, std::move(order), [this](const runtime::OutAnswer& answer) {
                 if (answer.code == base::ErrorCode::ok) ++m_coverage->faults["operator compensate"];
             });

@@ -64,7 +64,7 @@ base::Result<Readiness> measure_readiness(const ReadinessSetup& setup) {
             result.committed += answer.outcome == events::Outcome::commit;
         });
         for (int step = 0; step < 10'000 && !over; ++step) world.run_until(world.now_ns() + ms);
-        if (!over) return base::unavailable(base::verbatim("payment " + std::to_string(i + 1) + " did not end within 10 s of virtual time"));
+        if (!over) return base::unavailable(base::verbatim("payment " + std::to_string(i + 1) + " did not finish within 10 s of virtual time"));
         world.take_trace();  // nothing of it is needed, and it would grow
     }
     return result;

@@ -80,7 +80,7 @@ class Play {
         for (const PlannedMove& move : m_plan.moves) {
             if (!m_world.run_until(m_world.now_ns() + ms)) return problem();
             if (take(move)) continue;
-            remark("move " + std::to_string(&move - m_plan.moves.data() + 1) + " cannot be made: " + move.node.name() + " is not in that state");
+            remark("move " + std::to_string(&move - m_plan.moves.data() + 1) + " is not possible: " + move.node.name() + " is not in the required state");
             failed_move = remarks.back();
         }
         if (!m_world.run_until(m_world.now_ns() + ms)) return problem();
@@ -135,10 +135,10 @@ class Play {
         const std::string reference = payment->refs.reference;
         const std::size_t before = m_world.trace().size();
         const bool taken = m_world.submit(payment, std::nullopt, [this, reference](const runtime::OutAnswer& answer) {
-            if (answer.code != base::ErrorCode::ok) remark(reference + " is turned away: " + answer.text.english());
-            else if (answer.duplicate) remark(reference + " was paid before: " + std::string(events::word(answer.outcome)));
+            if (answer.code != base::ErrorCode::ok) remark(reference + " is rejected: " + answer.text.english());
+            else if (answer.duplicate) remark(reference + " is a duplicate: " + std::string(events::word(answer.outcome)));
         });
-        if (!taken) return remark(reference + " finds " + m_world.coordinator().name() + " down");
+        if (!taken) return remark(reference + " cannot be submitted: " + m_world.coordinator().name() + " is down");
         for (std::size_t i = before; i < m_world.trace().size(); ++i)
             if (m_world.trace()[i].kind == events::EventKind::submit) payments[reference] = m_world.trace()[i].xid;
     }
@@ -157,21 +157,21 @@ class Play {
         const bool up = m_world.up(act.node);
         switch (act.kind) {
             case NodeAct::Kind::crash:
-                if (!up) return remark(act.node.name() + " is down already");
+                if (!up) return remark(act.node.name() + " is already down");
                 return m_world.crash(act.node, base::verbatim("by the scenario"));
             case NodeAct::Kind::restart:
-                if (up) return remark(act.node.name() + " is up already");
+                if (up) return remark(act.node.name() + " is already up");
                 return m_world.start(act.node);
             case NodeAct::Kind::pause: return m_world.suspend(act.node);
             case NodeAct::Kind::resume: return m_world.resume(act.node);
         }
     }
     void take(const PlannedAccounts& opened) {
-        if (!m_world.open_accounts(opened.node, opened.lines)) remark("the accounts find " + opened.node.name() + " down");
+        if (!m_world.open_accounts(opened.node, opened.lines)) remark("cannot open the accounts: " + opened.node.name() + " is down");
     }
     void take(const PlannedOrder& planned) {
         const auto payment = payments.find(planned.reference);
-        if (payment == payments.end()) return remark("an order names " + planned.reference + ", which was never submitted");
+        if (payment == payments.end()) return remark("an operator action refers to " + planned.reference + ", which was never submitted");
         runtime::OperatorOrder order;
         order.xid = payment->second;
         order.kind = planned.kind;
@@ -183,9 +183,9 @@ class Play {
             orders_refused.erase(reference);
             if (answer.code == base::ErrorCode::ok) return;
             orders_refused[reference] = answer.text.english();
-            remark(what + " is turned away: " + answer.text.english());
+            remark(what + " is rejected: " + answer.text.english());
         });
-        if (!taken) remark(what + " finds it down");
+        if (!taken) remark(what + " failed: the node is down");
     }
 
     const ScenarioPlan& m_plan;

@@ -98,13 +98,13 @@ std::vector<std::string> fallen_assumptions(const checks::Trace& trace, const st
         const Text word = base::verbatim(events::word(*trace[append].record()));
         if (auto& words = lost[restart]; std::find(words.begin(), words.end(), word) == words.end()) words.push_back(word);
     }
-    for (const auto& [restart, words] : lost) fallen.push_back(trace[restart].node.name() + "'s disk lost " + base::join_and(words).english() + ", which it had reported as written");
+    for (const auto& [restart, words] : lost) fallen.push_back(trace[restart].node.name() + "'s disk lost " + base::join_and(words).english() + ", which it had reported as synced");
     const auto found = commit::find_protocol(protocol);
     if (!found || (*found)->assumptions.empty()) return fallen;
     for (checks::Index i = 0; i < trace.size(); ++i) {
         const EventKind kind = trace[i].kind;
         if (kind != EventKind::drop && kind != EventKind::hold && kind != EventKind::suspend) continue;
-        fallen.push_back(protocol + " assumes: " + std::string((*found)->assumptions) + ". Here not: " + events::title(trace[i]).english() + " at " + trace[i].node.name());
+        fallen.push_back(protocol + " assumes: " + std::string((*found)->assumptions) + ". Violated by: " + events::title(trace[i]).english() + " at " + trace[i].node.name());
         break;
     }
     return fallen;
@@ -124,13 +124,13 @@ class Judge {
         if (xid != m_payments.end())
             for (const TransactionResult& candidate : m_result.transactions)
                 if (candidate.xid == xid->second) transaction = &candidate;
-        if (!transaction) return tell(e.reference + " is submitted", false, "it never was");
+        if (!transaction) return tell(e.reference + " is submitted", false, "it was never submitted");
         if (e.node.empty()) expect_payment(e, *transaction);
         else expect_branch(e, *transaction);
         if (e.order_refused.empty()) return;
         const auto answer = m_refused.find(e.reference);
         const bool fits = answer != m_refused.end() && answer->second.find(e.order_refused) != std::string::npos;
-        tell("the order for " + e.reference + " is turned away: \"" + e.order_refused + "\"", fits, answer == m_refused.end() ? "it was carried out" : answer->second);
+        tell("the action on " + e.reference + " is rejected: \"" + e.order_refused + "\"", fits, answer == m_refused.end() ? "it was executed" : answer->second);
     }
 
   private:
@@ -141,8 +141,8 @@ class Judge {
     void expect_payment(const PlannedExpectation& e, const TransactionResult& transaction) {
         same(e.reference + " ends ", e.outcome, transaction.outcome);
         if (!e.blocked.empty()) tell(e.reference + (e.blocked == "yes" ? " is blocked" : " is not blocked"), transaction.blocked == (e.blocked == "yes"), transaction.blocked ? "blocked" : "not blocked");
-        same(e.reference + " is heuristic: ", e.heuristic, transaction.nodes.front().heuristic);
-        if (!e.refusal.empty()) tell(e.reference + " ends because of: " + e.refusal, transaction.reason.find(e.refusal) != std::string::npos || refusal_of(transaction.xid) == e.refusal, transaction.reason);
+        same(e.reference + " has the heuristic outcome: ", e.heuristic, transaction.nodes.front().heuristic);
+        if (!e.refusal.empty()) tell(e.reference + " is aborted with the reason: " + e.refusal, transaction.reason.find(e.refusal) != std::string::npos || refusal_of(transaction.xid) == e.refusal, transaction.reason);
         if (e.cost) tell(e.reference + " costs " + cost_words(*e.cost), *e.cost == transaction.cost, cost_words(transaction.cost));
     }
     std::string refusal_of(const Xid& xid) const {
@@ -155,7 +155,7 @@ class Judge {
         if (node == transaction.nodes.end()) return tell(at + " is a branch", false, "it is not enrolled");
         same(at + " is ", e.state, node->state);
         if (!e.blocked.empty()) tell(at + (e.blocked == "yes" ? " is blocked" : " is not blocked"), node->blocked == (e.blocked == "yes"), node->blocked ? "blocked" : "not blocked");
-        same(at + " is heuristic: ", e.heuristic, node->heuristic);
+        same(at + " has the heuristic outcome: ", e.heuristic, node->heuristic);
     }
     void expect_account(const PlannedExpectation& e) {
         const auto row = m_view.account(e.node, e.account);

@@ -50,7 +50,7 @@ class Planner {
         const auto& members = m_plan.setup.members;
         bool spare = false;
         for (std::uint32_t i = 2; i <= 2 * m_plan.setup.faults + 1; ++i) spare = spare || name == (m_file.colocated() ? "T" : m_plan.setup.coordinator.name()) + std::to_string(i);
-        if (!spare && std::none_of(members.begin(), members.end(), [&](const auto& m) { return m.node == *node; })) return invalid_argument("no node is named \"" + name + "\" in this scenario");
+        if (!spare && std::none_of(members.begin(), members.end(), [&](const auto& m) { return m.node == *node; })) return invalid_argument("unknown node \"" + name + "\" in this scenario");
         return *node;
     }
 
@@ -71,7 +71,7 @@ class Planner {
         for (const auto& participant : m_file.participants()) {
             const auto node = NodeId::parse(participant.node());
             if (!node) return in("participants", node.error());
-            if (member(participant.node())) return invalid_argument("participants: \"" + participant.node() + "\" is there twice");
+            if (member(participant.node())) return invalid_argument("participants: \"" + participant.node() + "\" is listed twice");
             setup.participants.push_back(*node);
             setup.members.push_back({*node, participant.title(), participant.bic()});
             auto opened = accounts(*node, participant.accounts());
@@ -87,7 +87,7 @@ class Planner {
         set(setup.inquiry_first_ms, timers.inquiry_first_ms());
         set(setup.retry_first_ms, timers.retry_first_ms());
         for (const std::int64_t us : {m_file.network().latency_us(), m_file.network().jitter_us(), m_file.disk().sync_us(), m_file.disk().jitter_us()})
-            if (us < 0 || us > longest_ms * 1000) return invalid_argument("network and disk: times lie between 0 and an hour");
+            if (us < 0 || us > longest_ms * 1000) return invalid_argument("network and disk: times must be between 0 and one hour");
         if (m_file.network().latency_us() > 0) m_plan.latency_ns = m_file.network().latency_us() * 1000;
         m_plan.jitter_ns = m_file.network().jitter_us() * 1000;
         if (m_file.disk().sync_us() > 0) m_plan.sync_ns = m_file.disk().sync_us() * 1000;
@@ -95,8 +95,8 @@ class Planner {
         m_plan.loss = m_file.network().loss_per_thousand();
         m_plan.duplicate = m_file.network().duplicate_per_thousand();
         m_plan.reorder = m_file.network().reorder_per_thousand();
-        if (std::max({m_plan.loss, m_plan.duplicate, m_plan.reorder}) > 1000) return invalid_argument("network: a rate is at most 1000 per thousand");
-        if (m_file.stop_at_ms() < 0 || m_file.stop_at_ms() > longest_ms) return invalid_argument("stop_at_ms: between 0 and an hour");
+        if (std::max({m_plan.loss, m_plan.duplicate, m_plan.reorder}) > 1000) return invalid_argument("network: a rate must be at most 1000 per thousand");
+        if (m_file.stop_at_ms() < 0 || m_file.stop_at_ms() > longest_ms) return invalid_argument("stop_at_ms: must be between 0 and one hour");
         m_plan.stop_at_ns = m_file.stop_at_ms() * ms;
         return base::Ok{};
     }
@@ -107,14 +107,14 @@ class Planner {
             const auto currency = base::Currency::parse_any(account.currency());
             if (!currency) return in("account " + account.account(), currency.error());
             if (account.account().empty() || account.account().size() > base::limits::text_bytes_max)
-                return invalid_argument("an account name has 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes");
-            if (m_currencies.contains({node, account.account()})) return invalid_argument("account " + account.account() + " is there twice");
+                return invalid_argument("an account name must have 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes");
+            if (m_currencies.contains({node, account.account()})) return invalid_argument("account " + account.account() + " is listed twice");
             events::AccountLine line{account.account(), account.holder(), *currency, 0, -1};
             line.alone = account.alone();
             for (int kind = 0; kind <= events::account_kinds && !account.kind().empty(); ++kind) {
                 line.kind = static_cast<events::AccountKind>(kind);
                 if (events::word(line.kind) == account.kind()) break;
-                if (kind == events::account_kinds) return invalid_argument("account " + account.account() + ": there is no kind \"" + account.kind() + "\"");
+                if (kind == events::account_kinds) return invalid_argument("account " + account.account() + ": unknown kind \"" + account.kind() + "\"");
             }
             for (const auto& [text, minor] : {std::pair{&account.balance(), &line.posted_minor}, {&account.limit(), &line.limit_minor}}) {
                 if (text->empty()) continue;
@@ -132,7 +132,7 @@ class Planner {
         int number = 0;
         for (const auto& step : m_file.steps()) {
             const std::string where = "step " + std::to_string(++number);
-            if (step.at_ms() < 0 || step.at_ms() > longest_ms) return invalid_argument(where + ": at_ms lies between 0 and an hour");
+            if (step.at_ms() < 0 || step.at_ms() > longest_ms) return invalid_argument(where + ": at_ms must be between 0 and one hour");
             auto act = act_of(step);
             if (!act) return in(where, act.error());
             m_plan.steps.push_back({step.at_ms() * ms, std::move(act).value()});
@@ -143,16 +143,17 @@ class Planner {
 
     Result<> moves() {
         if (m_file.moves().empty()) {
-            if (m_file.colocated()) return invalid_argument("colocated: only where everything happens by moves");
+            if (m_file.colocated()) return invalid_argument("colocated: only valid in a scenario that consists of moves");
             return base::Ok{};
         }
         WorldSetup& setup = m_plan.setup;
         setup.by_hand = true;
         const auto count = static_cast<std::uint32_t>(m_file.participants_size());
-        if (m_file.colocated() && count < setup.faults + 1) return invalid_argument("colocated: each of the F+1 active managers needs a participant's node");
+        if (m_file.colocated() && count < setup.faults + 1) return invalid_argument("colocated: each of the F+1 active acceptors or "
+                                                                                    "replicas needs a participant's node");
         setup.shape = std::make_shared<const events::ClusterShape>(make_shape({setup.protocol, count, setup.faults, m_file.colocated()}));
         for (const NodeId node : setup.participants)
-            if (!setup.shape->participates(node)) return invalid_argument("moves: the participants are named A, B, C...");
+            if (!setup.shape->participates(node)) return invalid_argument("moves: the participants must be named A, B, C...");
         for (const auto& given : m_file.moves()) {
             auto planned = move_of(given);
             if (!planned) return in("move " + std::to_string(m_plan.moves.size() + 1), planned.error());
@@ -171,19 +172,19 @@ class Planner {
                 node = given.deliver().to();
                 other = given.deliver().from();
                 move.which = std::max(given.deliver().which(), 1u);
-                if (!named(given.deliver().message(), events::message_kinds, move.message)) return invalid_argument("no message is named \"" + given.deliver().message() + "\"");
+                if (!named(given.deliver().message(), events::message_kinds, move.message)) return invalid_argument("unknown message \"" + given.deliver().message() + "\"");
                 break;
             case Given::kTimer:
                 move.kind = PlannedMove::Kind::timer;
                 node = given.timer().node();
                 move.coordinator = given.timer().coordinator();
                 move.group = given.timer().group();
-                if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("no timer is named \"" + given.timer().kind() + "\"");
+                if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("unknown timer \"" + given.timer().kind() + "\"");
                 break;
             case Given::kVote:
                 move.kind = PlannedMove::Kind::vote;
                 node = given.vote().node();
-                if (!named(given.vote().vote(), static_cast<int>(events::Vote::read_only), move.vote)) return invalid_argument("a vote is YES, NO or READ-ONLY, not \"" + given.vote().vote() + "\"");
+                if (!named(given.vote().vote(), static_cast<int>(events::Vote::read_only), move.vote)) return invalid_argument("a vote must be YES, NO or READ-ONLY, not \"" + given.vote().vote() + "\"");
                 break;
             case Given::kSync:
                 node = given.sync();
@@ -203,7 +204,7 @@ class Planner {
                 node = given.report().node();
                 other = given.report().down();
                 break;
-            case Given::WHAT_NOT_SET: return invalid_argument("says nothing to do: give it deliver, timer, vote, sync, crash, restart or report");
+            case Given::WHAT_NOT_SET: return invalid_argument("is empty; specify deliver, timer, vote, sync, crash, restart or report");
         }
         for (const auto& [name, into] : {std::pair{&node, &move.node}, {&other, &move.other}}) {
             if (name->empty() && into == &move.other) continue;
@@ -261,14 +262,14 @@ class Planner {
             case Step::kOpen: {
                 const auto node = member(step.open().node());
                 if (!node) return node.error();
-                if (*node == m_plan.setup.coordinator || step.open().accounts().empty()) return invalid_argument("open: names a participant and at least one account");
+                if (*node == m_plan.setup.coordinator || step.open().accounts().empty()) return invalid_argument("open: a participant and at least one account are required");
                 auto opened = accounts(*node, step.open().accounts());
                 if (!opened) return opened.error();
                 return Act(std::move(opened).value());
             }
             case Step::WHAT_NOT_SET: break;
         }
-        return invalid_argument("says nothing to do: give it pay, fault, heal, crash, restart, pause, resume, order or open");
+        return invalid_argument("is empty; specify pay, fault, heal, crash, restart, pause, resume, order or open");
     }
 
     Result<events::PaymentPtr> payment_of(const v1::Scenario::Pay& pay) {
@@ -282,7 +283,8 @@ class Planner {
         payment->follows = pay.follows();
         for (const auto& given : pay.legs()) {
             events::Leg leg;
-            if (!named(given.kind(), events::leg_kinds, leg.kind)) return invalid_argument("pay: a leg is debit, credit, fee, check, own-out or own-in, not \"" + given.kind() + "\"");
+            if (!named(given.kind(), events::leg_kinds, leg.kind)) return invalid_argument("pay: a leg must be debit, credit, fee, "
+                                                                                           "check, own-out or own-in, not \"" + given.kind() + "\"");
             const auto node = member(given.node());
             if (!node) return in("pay", node.error());
             const auto currency = base::Currency::parse_any(given.currency().empty() ? pay.currency() : given.currency());
@@ -318,7 +320,8 @@ class Planner {
         if (!node) return in("order", node.error());
         order.node = *node;
         const auto action = std::find_if(std::begin(actions), std::end(actions), [&](const auto& entry) { return given.action() == entry.first; });
-        if (action == std::end(actions)) return invalid_argument("order: the action is abort, commit, rollback, compensate, forget, retry or refuse, not \"" + given.action() + "\"");
+        if (action == std::end(actions)) return invalid_argument("order: the action must be abort, commit, rollback, compensate, "
+                                                                 "forget, retry or refuse, not \"" + given.action() + "\"");
         order.kind = action->second;
         order.note.actor = given.actor().empty() ? "ana" : given.actor();
         order.note.reason = base::verbatim(given.reason());
@@ -337,7 +340,7 @@ class Planner {
                                                      {"blocked", &given.blocked(), "yes no"},
                                                      {"heuristic", &given.heuristic(), "none commit rollback mixed hazard"}}) {
                 if (!word->empty() && (" " + std::string(words) + " ").find(" " + *word + " ") == std::string::npos)
-                    return invalid_argument(where + ": " + field + " is one of: " + words + "; not \"" + *word + "\"");
+                    return invalid_argument(where + ": " + field + " must be one of: " + words + "; not \"" + *word + "\"");
             }
             if (!given.node().empty()) {
                 const auto node = member(given.node());
@@ -347,7 +350,7 @@ class Planner {
             if (given.has_cost()) expectation.cost = checks::Cost{given.cost().messages(), given.cost().delays(), given.cost().forced_writes()};
             if (!given.account().empty()) {
                 const auto currency = m_currencies.find({expectation.node, given.account()});
-                if (currency == m_currencies.end()) return invalid_argument(where + ": there is no account \"" + given.account() + "\" at \"" + given.node() + "\"");
+                if (currency == m_currencies.end()) return invalid_argument(where + ": unknown account \"" + given.account() + "\" at \"" + given.node() + "\"");
                 for (const auto& [text, amount] : {std::pair{&given.balance(), &expectation.balance}, {&given.on_hold(), &expectation.on_hold}}) {
                     if (text->empty()) continue;
                     const auto parsed = base::parse_amount(*text, currency->second);
@@ -355,7 +358,7 @@ class Planner {
                     *amount = *parsed;
                 }
             } else if (given.reference().empty()) {
-                return invalid_argument(where + ": names neither a payment nor an account");
+                return invalid_argument(where + ": a payment or an account is required");
             }
             m_plan.expectations.push_back(std::move(expectation));
         }

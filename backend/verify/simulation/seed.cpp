@@ -150,7 +150,8 @@ SeedReport run_seed(std::uint64_t seed, const SeedOptions& options) {
         if (event.kind != events::EventKind::decide || !event.note()) continue;
         ++(event.note()->outcome == events::Outcome::commit ? report.committed : report.aborted);
     }
-    if (report.problem.empty() && report.committed + report.aborted == 0) report.problem = "nothing was decided: no payment was taken under " + options.protocol;
+    if (report.problem.empty() && report.committed + report.aborted == 0) report.problem = "nothing was decided: no payment was "
+                                                                                           "accepted under " + options.protocol;
     if (!options.keep_trace && report.good()) report.trace = std::vector<events::Event>();
     return std::move(report);
 }

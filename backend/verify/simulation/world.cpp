@@ -33,7 +33,7 @@ World::World(const WorldSetup& setup)
     for (std::uint32_t i = 2; i <= 2 * setup.faults + 1; ++i) {
         const NodeId spare = NodeId::of(setup.coordinator.name() + std::to_string(i));
         m_order.push_back(spare);
-        shape->members.push_back({spare, "Manager " + spare.name(), "", events::ClusterShape::manager});
+        shape->members.push_back({spare, "Standby " + spare.name(), "", events::ClusterShape::manager});
     }
     m_managers = shape->managers();
     m_config.shape = std::move(shape);
@@ -175,7 +175,7 @@ void World::resume(NodeId id) {
     Node& node = at(id);
     if (!node.driver || !node.suspended) return;
     node.suspended = false;
-    deliver(node, runtime::Suspension{false, base::verbatim("goes on")});
+    deliver(node, runtime::Suspension{false, base::verbatim("resumed")});
     std::vector<runtime::DriverInput> inbox = std::move(node.inbox);
     node.inbox.clear();
     const std::uint64_t life = node.life;
@@ -277,7 +277,7 @@ bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer
     if (keeper.empty() || !running(keeper)) return false;
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";
-    note->reason = base::verbatim("the customer has changed his mind");
+    note->reason = base::verbatim("cancelled at the customer's request");
     return deliver(at(keeper), runtime::WithdrawParked{request_for(std::move(answer)), idempotency_key, std::move(note)});
 }
 

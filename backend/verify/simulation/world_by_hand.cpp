@@ -17,7 +17,7 @@ bool World::hand_over(const events::Envelope& envelope) {
     Node& node = at(envelope.message->to);
     const commit::Machine* group = node.driver && envelope.message->xid.empty() ? node.driver->core().instance(Xid{}, true) : nullptr;
     if (!group || !commit::raft::contradicts(*group, *envelope.message)) return deliver(node, events::Envelope(envelope));
-    crash(node.id, msg("stops: %1 tells it what contradicts its own log", envelope.message->from.name()));
+    crash(node.id, msg("stopped: a message from %1 contradicts its own log", envelope.message->from.name()));
     return true;
 }
 
@@ -46,7 +46,7 @@ bool World::cut_power(NodeId id, std::size_t kept, std::size_t lost) {
     if (!node.driver) return false;
     node.disk.crash_keeps = kept;
     node.disk.crash_loses = lost;
-    crash(id, lost > 0 ? msg("its disk had lied") : msg("power cut"));
+    crash(id, lost > 0 ? msg("the disk lost synced records") : msg("power failure"));
     return true;
 }
 

@@ -22,8 +22,8 @@ using base::invalid_argument;
 
 base::Error no_password() {
     return invalid_argument(
-        msg("it holds a password, which would be written into a file: leave it out. PostgreSQL reads it from ~/.pgpass, MariaDB from "
-            "~/.my.cnf, or you are asked for it"));
+        msg("it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or "
+            "~/.my.cnf (MariaDB), or you are prompted for it"));
 }
 
 // A part of the URI with its escapes read; empty: it has none.
@@ -38,8 +38,8 @@ std::string part(CURLU* url, CURLUPart which) {
 // A password with a "/" ends the server's name for whoever reads the URI, and what follows, up to the "@", stands where nobody expects it.
 base::Error cut_password() {
     return invalid_argument(
-        msg("an @ stands behind the server's name, as it does if a password holds a / or a #. Leave the password out; an @ that belongs to "
-            "a name is written as an escape"));
+        msg("it has an @ after the host name, which can happen if a password contains / or #. Remove the password, and percent-encode any "
+            "@ in a name"));
 }
 
 std::string_view behind_server(std::string_view uri, const char* ends) {
@@ -61,10 +61,10 @@ base::Error unread(const std::string& uri) {
         const PQconninfoOption* option = known.get();
         while (option->keyword && option->keyword != name) ++option;
         if (!option->keyword && name.find('%') == std::string_view::npos)
-            return invalid_argument(msg("it says %1, and PostgreSQL knows no such parameter", name));
+            return invalid_argument(msg("unknown PostgreSQL parameter %1", name));
     }
     return invalid_argument(
-        msg("it is no URI such as postgresql://USER@HOST:5432/DATABASE, with an escape for each @, / and percent sign of a name"));
+        msg("expected a URI such as postgresql://USER@HOST:5432/DATABASE, with any @, / or percent sign in a name percent-encoded"));
 }
 
 Result<> check_postgres(const std::string& uri) {
@@ -76,7 +76,7 @@ Result<> check_postgres(const std::string& uri) {
         const std::string_view name = option->keyword, value = option->val ? option->val : "";
         if ((name == "password" || name == "sslpassword") && !value.empty()) return no_password();
         if (name == "port" && value.find_first_not_of("0123456789,") != std::string_view::npos)
-            return invalid_argument(msg("its port is no number"));
+            return invalid_argument(msg("the port is not a number"));
     }
     return base::Ok{};
 }
@@ -104,7 +104,7 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
     const std::unique_ptr<CURLU, void (*)(CURLU*)> url(curl_url(), curl_url_cleanup);
     constexpr unsigned flags = CURLU_NON_SUPPORT_SCHEME | CURLU_NO_AUTHORITY;
     if (!url || curl_url_set(url.get(), CURLUPART_URL, uri.c_str(), flags) != CURLUE_OK)
-        return invalid_argument(msg("it is no URI such as mariadb://USER@HOST:3306/DATABASE"));
+        return invalid_argument(msg("expected a URI such as mariadb://USER@HOST:3306/DATABASE"));
     if (!part(url.get(), CURLUPART_PASSWORD).empty()) return no_password();
     MariadbAddress address;
     address.user = part(url.get(), CURLUPART_USER);
@@ -124,7 +124,7 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
         if (name == "socket")
             address.socket = value;
         else if (name == "defaults-file" && value.empty())
-            return invalid_argument(msg("it names no option file"));
+            return invalid_argument(msg("no option file is specified"));
         else if (name == "defaults-file")
             address.option_file = value;
         else if (name == "group")
@@ -132,7 +132,7 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
         else if (name == "password")
             return no_password();
         else
-            return invalid_argument(msg("it says %1, and Indoubt knows socket, defaults-file and group there", name));
+            return invalid_argument(msg("unknown parameter %1; the supported parameters are socket, defaults-file and group", name));
     }
     return address;
 }
@@ -179,7 +179,7 @@ Result<Engine> check(const std::string& uri) {
         if (const auto good = mariadb_address(uri); !good) return good.error();
         return Engine::mariadb;
     }
-    return invalid_argument(msg("it begins with neither postgresql:// nor mariadb://"));
+    return invalid_argument(msg("it must begin with postgresql:// or mariadb://"));
 }
 
 }  // namespace indoubt::databases

@@ -24,14 +24,14 @@ constexpr std::array environments{translatable("sandbox"), translatable("drill")
 Result<> valid(const AttachedServer& server) {
     // The name stands for the server wherever nodes are listed.
     if (const auto name = base::NodeId::parse(server.name); !name)
-        return base::invalid_argument(msg("a server's name has 1 to 8 letters, digits and '-', got \"%1\"", server.name));
+        return base::invalid_argument(msg("a server name must have 1 to 8 letters, digits or '-', got \"%1\"", server.name));
     if (is_node_name(server.name) || server.name == "INDOUBT")
-        return base::invalid_argument(msg("\"%1\" stands for a transaction manager here: call the server something else", server.name));
+        return base::invalid_argument(msg("\"%1\" is reserved for a transaction manager; choose another server name", server.name));
     // Not the address itself: it may hold a password.
     if (const auto uri = check(server.uri); !uri)
-        return base::invalid_argument(msg("the address of %1: %2", server.name, uri.error().message));
+        return base::invalid_argument(msg("invalid address for %1: %2", server.name, uri.error().message));
     if (std::find(environments.begin(), environments.end(), server.environment) == environments.end())
-        return base::invalid_argument(msg("an environment is sandbox, drill, test or production, got \"%1\"", server.environment));
+        return base::invalid_argument(msg("the environment must be sandbox, drill, test or production, got \"%1\"", server.environment));
     return base::Ok{};
 }
 
@@ -54,9 +54,11 @@ Result<Attached> Attached::read(const files::path& file) {
     const auto text = base::read_file(file.string(), list_bytes_max);
     if (!text) return base::unavailable(text.error().message);
     const Json document = Json::parse(*text, nullptr, false);
-    const auto damaged = [&](const Text& why) { return base::data_loss(msg("%1 is damaged: %2. Mend or remove it", file.string(), why)); };
+    const auto damaged = [&](const Text& why) {
+        return base::data_loss(msg("%1 is corrupt: %2. Repair or remove it", file.string(), why));
+    };
     if (!document.is_object() || !document.contains("databases") || !document["databases"].is_array())
-        return damaged(msg("it holds no list of databases"));
+        return damaged(msg("it contains no list of databases"));
     for (const Json& entry : document["databases"]) {
         const auto word = [&](const char* key, const std::string& otherwise) {
             return entry.is_object() && entry.contains(key) && entry[key].is_string() ? entry[key].get<std::string>() : otherwise;
@@ -78,14 +80,14 @@ Result<> Attached::add(const AttachedServer& server) {
     const auto place =
         std::lower_bound(m_servers.begin(), m_servers.end(), server, [](const auto& a, const auto& b) { return a.name < b.name; });
     if (place != m_servers.end() && place->name == server.name)
-        return base::Error{base::ErrorCode::already_exists, msg("a server called %1 is attached already: %2", server.name, place->uri)};
+        return base::Error{base::ErrorCode::already_exists, msg("a server named %1 is already attached: %2", server.name, place->uri)};
     m_servers.insert(place, server);
     return base::Ok{};
 }
 
 Result<> Attached::remove(const std::string& name) {
     const auto gone = std::erase_if(m_servers, [&](const AttachedServer& server) { return server.name == name; });
-    if (gone == 0) return base::not_found(msg("no server called %1 is attached", name));
+    if (gone == 0) return base::not_found(msg("no server named %1 is attached", name));
     return base::Ok{};
 }
 
@@ -94,7 +96,7 @@ void Attached::add_decisions(const std::string& directory) {
 }
 
 Result<> Attached::remove_decisions(const std::string& directory) {
-    if (std::erase(m_decisions, directory) == 0) return base::not_found(msg("no decisions are read in %1", directory));
+    if (std::erase(m_decisions, directory) == 0) return base::not_found(msg("%1 is not a configured decision log", directory));
     return base::Ok{};
 }
 

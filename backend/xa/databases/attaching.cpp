@@ -18,7 +18,7 @@ Candidate try_out(const AttachedServer& server, const std::vector<AttachedServer
     candidate.remarks = about.warnings;
     if (candidate.asked.look->replica)
         candidate.remarks.emplace_back(
-            msg("it is a replica: what is prepared belongs to its primary, and is settled there. Attach that one, too"));
+            msg("it is a replica: prepared transactions must be resolved on its primary. Attach the primary too"));
     return candidate;
 }
 

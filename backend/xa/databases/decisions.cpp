@@ -156,14 +156,13 @@ void Decisions::read_atomikos(const files::path& file) {
 
 base::Result<std::vector<Decisions>> Decisions::read(const files::path& directory) {
     std::error_code error;
-    if (!files::is_directory(directory, error)) return base::not_found(msg("%1 is no directory that can be read", directory.string()));
+    if (!files::is_directory(directory, error)) return base::not_found(msg("%1 is not a readable directory", directory.string()));
     Scan scan;
     const files::path root = files::canonical(directory, error);
     if (!error) error = scan.directory(root);
-    if (error) return base::unavailable(msg("%1 cannot be read: %2", directory.string(), error.message()));
+    if (error) return base::unavailable(msg("cannot read %1: %2", directory.string(), error.message()));
     auto found = std::move(scan).found();
-    if (found.empty())
-        return base::not_found(msg("there is neither a Narayana object store nor an Atomikos log in %1", directory.string()));
+    if (found.empty()) return base::not_found(msg("%1 contains neither a Narayana object store nor an Atomikos log", directory.string()));
     return found;
 }
 

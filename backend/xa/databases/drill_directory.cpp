@@ -36,12 +36,12 @@ Use use_of(const files::path& directory) {
 base::Result<DrillDirectory> DrillDirectory::make() {
     // In the system's directory for this, for a server that must not run as root could not reach one below root's own.
     std::string name = files::temp_directory_path() / (std::string(drill_begins) + "XXXXXX");
-    if (!::mkdtemp(name.data())) return base::unavailable(msg("no directory can be made in %1", files::temp_directory_path().string()));
+    if (!::mkdtemp(name.data())) return base::unavailable(msg("cannot create a directory in %1", files::temp_directory_path().string()));
     // Under its name only once it is locked: else somebody could take the directory for one that is left over.
     const files::path lock = files::path(name) / lock_name, young = lock.string() + ".new";
     const int file = ::open(young.c_str(), O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
     if (file < 0 || ::flock(file, LOCK_EX | LOCK_NB) != 0 || ::rename(young.c_str(), lock.c_str()) != 0)
-        return base::unavailable(msg("%1 cannot be locked", name));
+        return base::unavailable(msg("cannot lock %1", name));
     return DrillDirectory(name, file);
 }
 

@@ -11,47 +11,52 @@ namespace indoubt::databases {
 Keeping keeping(const Maker& maker) {
     switch (maker.manager) {
         case Manager::narayana:
-            return {msg("in its object store, as the file AtomicAction/%1", maker.record.empty() ? "..." : maker.record),
-                    msg("a missing file means ROLLBACK only if the store is this manager's own and the manager is stopped"),
-                    msg("it looks every two minutes, and settles what the nodes have made that it is set up for")};
+            return {
+                msg("in the transaction manager's object store, as the file AtomicAction/%1", maker.record.empty() ? "..." : maker.record),
+                msg("a missing file means ROLLBACK only if the store belongs to this transaction manager and the manager is stopped"),
+                msg("its recovery runs every two minutes and resolves the transactions of the nodes that it is configured for")};
         case Manager::atomikos:
-            return {msg("in its files tmlog*.log, in the line that begins with %1", maker.global),
+            return {msg("in the transaction manager's files tmlog*.log, in the line that begins with %1", maker.global),
                     msg("a missing line proves nothing by itself, because Atomikos removes terminated transactions and records older than "
                         "24 hours"),
-                    msg("it looks at its start and every few minutes, and settles what bears its name")};
+                    msg("its recovery runs at startup and every few minutes, and resolves the transactions that carry its name")};
         case Manager::bitronix:
-            return {msg("in its files btm1.tlog and btm2.tlog"),
-                    msg("without a record there it has not decided to commit: ROLLBACK, once it is stopped or has given up"),
-                    msg("it looks at its start and every minute, and settles what bears its own server id")};
+            return {msg("in the transaction manager's files btm1.tlog and btm2.tlog"),
+                    msg("a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up"),
+                    msg("its recovery runs at startup and every minute, and resolves the transactions that carry its server id")};
         case Manager::seata:
-            return {msg("in the tables global_table and branch_table of its store"),
-                    msg("that says nothing: rows of finished transactions are deleted, so ask whoever runs the coordinator")};
+            return {msg("in the tables global_table and branch_table of the coordinator's store"),
+                    msg("a missing row proves nothing, because rows of finished transactions are deleted; ask the coordinator's "
+                        "administrator")};
         case Manager::citus:
-            return {msg("in the table pg_dist_transaction of the node that began it"),
-                    msg("without a row there, and once that transaction no longer runs: ROLLBACK"), msg("it looks every minute")};
+            return {msg("in the table pg_dist_transaction on the originating node"),
+                    msg("a missing row means ROLLBACK once the originating transaction is no longer running"),
+                    msg("its recovery runs every minute")};
         case Manager::postgres_fdw_plus:
-            return {msg("in the table pgfdw_plus.xact_commits of the server that began it"),
-                    msg("that alone says nothing: look there how the transaction ended")};
+            return {msg("in the table pgfdw_plus.xact_commits on the originating server"),
+                    msg("a missing row proves nothing by itself; check the outcome of the transaction on that server")};
         case Manager::npgsql:
-            return {msg("in the log of MSDTC on the Windows machine that began it"),
+            return {msg("in the MSDTC log on the originating Windows machine"),
                     msg("a missing record proves nothing, because Npgsql reports success to MSDTC even if its commit failed")};
         case Manager::msdtc:
-            return {msg("in the log of MSDTC on the Windows machine that began it"),
-                    msg("without a record there it never decided to commit: ROLLBACK"),
-                    msg("MSDTC settles it once it reaches this server again")};
+            return {msg("in the MSDTC log on the originating Windows machine"),
+                    msg("a missing record means that it never decided to commit: ROLLBACK"),
+                    msg("MSDTC resolves it when it can reach this server again")};
         case Manager::websphere:
-            return {msg("in its transaction log (the directory tranlog, or a database)"),
-                    msg("that is not known: ask whoever runs the application server")};
+            return {msg("in the application server's transaction log (the tranlog directory or a database)"),
+                    msg("the meaning of a missing record is unknown; ask the application server's administrator")};
         case Manager::weblogic:
-            return {msg("in its transaction log"), msg("that is not known: ask whoever runs the application server")};
+            return {msg("in the application server's transaction log"),
+                    msg("the meaning of a missing record is unknown; ask the application server's administrator")};
         case Manager::subscription:
-            return {msg("at the server that it was copied from"), msg("that says nothing"),
-                    msg("the subscription settles it as soon as the publisher has, and stops for good if somebody else does")};
+            return {msg("on the publisher"), msg("a missing record proves nothing"),
+                    msg("the subscription resolves it as soon as the publisher does; resolving it manually stops the subscription "
+                        "permanently")};
         case Manager::sqlalchemy:
         case Manager::unknown:
             break;
     }
-    return {msg("nowhere but in the application that made it"), msg("ask whoever runs the application")};
+    return {msg("only in the application that created it"), msg("ask the application's administrator")};
 }
 
 std::string session_text(const Held::Session& session) {
@@ -79,7 +84,7 @@ Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
     if (found.contains(Decided::commit) && found.contains(Decided::rollback))
         found.try_emplace(Decided::conflict, found[Decided::commit] + ", " + found[Decided::rollback]);
     if (found.contains(Decided::conflict))
-        return {Sure::unknown, {}, msg("its manager's records contradict each other: %1", found[Decided::conflict]), true};
+        return {Sure::unknown, {}, msg("the transaction manager's records contradict each other: %1", found[Decided::conflict]), true};
     if (found.contains(Decided::commit))
         return {Sure::certain, Resolution::commit, msg("its manager decided to commit: %1", found[Decided::commit]), false,
                 found[Decided::commit]};
@@ -87,19 +92,23 @@ Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
         return {Sure::certain, Resolution::rollback, msg("its manager decided to roll back: %1", found[Decided::rollback]), false,
                 found[Decided::rollback]};
     if (found.contains(Decided::unclear))
-        return {Sure::unknown, {}, msg("its manager has written something that is no plain decision: %1", found[Decided::unclear])};
+        return {Sure::unknown, {}, msg("the transaction manager's record is not a clear decision: %1", found[Decided::unclear])};
     if (found.contains(Decided::unread))
-        return {Sure::unknown, {}, msg("its manager's log cannot be read whole: %1", found[Decided::unread])};
+        return {Sure::unknown, {}, msg("the transaction manager's log cannot be read completely: %1", found[Decided::unread])};
     if (found.contains(Decided::purged))
-        return {Sure::unknown, {}, msg("the log has no record of it, but its manager may have purged one: %1", found[Decided::purged])};
+        return {Sure::unknown,
+                {},
+                msg("the log has no record of it, but the transaction manager may have purged one: %1", found[Decided::purged])};
     if (found.contains(Decided::nothing))
         return {Sure::likely, Resolution::rollback,
                 msg("its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: %1",
                     found[Decided::nothing]),
                 false, found[Decided::nothing]};
     if (found.contains(Decided::unrelated))
-        return {Sure::unknown, {}, msg("the log has no record of it, but may belong to another manager: %1", found[Decided::unrelated])};
-    return {Sure::unknown, {}, msg("nobody has read its manager's decision yet")};
+        return {Sure::unknown,
+                {},
+                msg("the log has no record of it, but may belong to another transaction manager: %1", found[Decided::unrelated])};
+    return {Sure::unknown, {}, msg("the transaction manager's log has not been read")};
 }
 
 }  // namespace indoubt::databases

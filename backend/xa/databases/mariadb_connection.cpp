@@ -66,7 +66,7 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
     const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<MariadbConnection> {
         MariadbConnection connection(mysql_init(nullptr));
         st_mysql* const raw = connection.m_connection.get();
-        if (!raw) return Error{ErrorCode::resource_exhausted, msg("there is no memory for a connection")};
+        if (!raw) return Error{ErrorCode::resource_exhausted, msg("cannot allocate a connection: out of memory")};
         for (const auto option : {MYSQL_OPT_CONNECT_TIMEOUT, MYSQL_OPT_READ_TIMEOUT, MYSQL_OPT_WRITE_TIMEOUT})
             mysql_options(raw, option, &seconds);
         if (!address->option_file.empty()) mysql_options(raw, MYSQL_READ_DEFAULT_FILE, address->option_file.c_str());

@@ -69,7 +69,7 @@ Result<std::unique_ptr<Server>> MariadbServer::open(const Opening& opening) {
     if (const auto connected = server->connect(); !connected) return connected.error();
     const std::string version = server->m_connection->version();
     if (version.find("MariaDB") == std::string::npos)
-        return base::failed_precondition(msg("it is MySQL %1; Indoubt can look at PostgreSQL and MariaDB", version));
+        return base::failed_precondition(msg("MySQL %1 is not supported; Indoubt supports PostgreSQL and MariaDB", version));
     server->m_about = {Engine::mariadb, version.substr(0, version.find('-')), {}, {}};
     server->read_about();
     if (const auto rights = server->detached(); !rights && rights.error().code == ErrorCode::permission_denied)
@@ -88,10 +88,7 @@ void MariadbServer::read_about() {
 }
 
 Text MariadbServer::needs_process() const {
-    return msg(
-        "the right to see other connections is missing, and without it nobody can tell whether the server does what it says: GRANT PROCESS "
-        "ON *.* TO %1",
-        m_account);
+    return msg("the PROCESS privilege is required to verify that the server executes the statement: GRANT PROCESS ON *.* TO %1", m_account);
 }
 
 Result<> MariadbServer::connect() {
@@ -123,7 +120,7 @@ Result<std::vector<Rows>> MariadbServer::ask_look() {
         return ask_look();
     }
     if (!answers && answers.error().code == ErrorCode::unavailable) m_connection.reset();
-    if (answers && answers->size() != 2) return base::failed_precondition(msg("the server answers in a way that is not known"));
+    if (answers && answers->size() != 2) return base::failed_precondition(msg("unexpected response from the server"));
     return answers;
 }
 
@@ -155,9 +152,10 @@ Result<bool> MariadbServer::replica() {
     rows = ask("SELECT @@gtid_slave_pos");
     if (!rows) return rows.error();
     if (rows->empty() || text(rows->front(), 0).empty()) return false;
-    return Error{ErrorCode::permission_denied, msg("this server has been a replica, and nobody without the right to ask can tell whether "
-                                                   "it still is one: GRANT REPLICA MONITOR ON *.* TO %1",
-                                                   m_account)};
+    return Error{
+        ErrorCode::permission_denied,
+        msg("this server has been a replica, and a privilege is required to check whether it still is: GRANT REPLICA MONITOR ON *.* TO %1",
+            m_account)};
 }
 
 Result<Rows> MariadbServer::ask_innodb(const std::string& query) {
@@ -182,7 +180,7 @@ Result<Held> MariadbServer::held(const Branch&) {
     if (!detached_ones) {
         if (detached_ones.error().code != ErrorCode::permission_denied) return detached_ones.error();
         held.known = false;
-        held.missing.push_back(msg("GRANT PROCESS ON *.* TO %1 would show who waits for prepared branches", m_account));
+        held.missing.push_back(msg("GRANT PROCESS ON *.* TO %1 would show which sessions are waiting for prepared branches", m_account));
         return held;
     }
     // An application that hangs between its two phases still has its connection, and everybody waits for that one.
@@ -207,7 +205,7 @@ Result<Held> MariadbServer::held(const Branch&) {
     }
     for (const std::string& table : tables) held.tables.push_back({table, {}, {}});
     if (detached_ones->size() + attached_ones->size() > 1)
-        held.missing.emplace_back(msg("MariaDB does not tell which branch has locked what: this is so for all that are prepared there"));
+        held.missing.emplace_back(msg("MariaDB does not report locks per branch, so this covers all prepared branches on the server"));
     const auto sessions =
         ask("SELECT user, substring_index(host, ':', 1), count(*) FROM information_schema.processlist WHERE id <> connection_id() AND user"
             " NOT IN ('system user', 'event_scheduler', 'unauthenticated user') GROUP BY 1, 2 ORDER BY 3 DESC, 1 LIMIT 5");
@@ -244,22 +242,22 @@ Result<Text> MariadbServer::holding_connection() {
         if (!idle) return idle.error();
         if (!idle->empty())
             return msg(
-                "connection %1 (%2 at %3) is still open and holds a prepared branch, perhaps this one: its application may settle it "
-                "itself. If that has given up, end the connection: KILL %1. The branch stays prepared",
+                "connection %1 (%2 at %3) is still open and holds a prepared branch, possibly this one, so its application may still "
+                "resolve it. If the application has given up, end the connection with KILL %1. The branch stays prepared",
                 id, text(idle->front(), 0), text(idle->front(), 1));
     }
     return Text();
 }
 
 Result<MariadbServer::Before> MariadbServer::look_before(const Branch& branch) {
-    if (!xa_of_sql(branch.listed)) return base::failed_precondition(msg("its id cannot be read: %1", branch.listed));
+    if (!xa_of_sql(branch.listed)) return base::failed_precondition(msg("cannot parse its XID: %1", branch.listed));
     m_connection.reset();  // a failover may have put another server behind an old connection
     const std::string listed_by = m_about.identity;
     const auto is_replica = replica();
     if (!is_replica) return is_replica.error();
-    if (m_about.identity != listed_by) return base::failed_precondition(msg("another server answers at this address now"));
+    if (m_about.identity != listed_by) return base::failed_precondition(msg("a different server now responds at this address"));
     if (*is_replica)
-        return base::failed_precondition(msg("this server is a replica: settle the branch at its primary, or replication stops"));
+        return base::failed_precondition(msg("this server is a replica: resolve the branch on its primary, otherwise replication stops"));
     const auto recovered = ask("XA RECOVER FORMAT='SQL'");
     if (!recovered) return recovered.error();
     if (!lists(*recovered, branch)) return Before{.gone = true};
@@ -308,12 +306,13 @@ Settled MariadbServer::settle(const Branch& branch, Resolution resolution) {
         m_connection.reset();
         return read_back(branch, answer.error().message, text(session->front(), 0));
     }
-    if (error == ER_XA_RBROLLBACK) return {End::done, resolution, msg("it had changed nothing, and the server has dropped it")};
+    if (error == ER_XA_RBROLLBACK) return {End::done, resolution, msg("the branch had made no changes, and the server has discarded it")};
     if (error != ER_XAER_NOTA) return {End::refused, {}, answer.error().message};
     // The same answer for an id that is gone, and for one whose connection is still open.
     const auto now = ask("XA RECOVER FORMAT='SQL'");
-    if (now && !lists(*now, branch)) return {End::before, {}, msg("somebody else has settled it, and MariaDB does not remember how")};
-    return {End::refused, {}, msg("the connection that prepared it is still open: its application may settle it itself")};
+    if (now && !lists(*now, branch))
+        return {End::before, {}, msg("another session has resolved it, and MariaDB does not record the outcome")};
+    return {End::refused, {}, msg("the connection that prepared it is still open, so its application may still resolve it")};
 }
 
 // The server has said OK. It has done something only if a transaction has ended; and that may have been another one, which somebody settled
@@ -327,8 +326,8 @@ Settled MariadbServer::after(const Branch& branch, Resolution resolution, const 
         if (!recovered)
             return {End::unknown,
                     {},
-                    msg("the server said OK, but could not be asked whether its transaction has ended: %1", recovered.error().message)};
-        if (lists(*recovered, branch)) return {End::refused, {}, msg("the server said OK, but it is still prepared")};
+                    msg("the server returned OK, but the end of the transaction could not be verified: %1", recovered.error().message)};
+        if (lists(*recovered, branch)) return {End::refused, {}, msg("the server returned OK, but the branch is still prepared")};
         const std::size_t ended = count_gone(before.detached, *now), left = count_gone(before.listed, ids_of(*recovered));
         if (ended == 0) break;
         // Of those that still had their connection, some have been settled by it, and some have only lost it.
@@ -336,17 +335,18 @@ Settled MariadbServer::after(const Branch& branch, Resolution resolution, const 
         const std::size_t by_holders = holding ? count_gone(before.holders, *holding) : 0,
                           detached_since = count_gone(*now, before.detached);
         if (left <= ended + by_holders - std::min(by_holders, detached_since))
-            return once_on_disk({End::done, resolution, msg("the server said OK, and its transaction has ended")});
+            return once_on_disk({End::done, resolution, msg("the server returned OK, and the transaction has finished")});
         if (look == looks)
             return {End::unknown,
                     {},
-                    msg("the server said OK, but fewer transactions have ended there than branches have gone: this one may be prepared "
-                        "again after the server's next restart")};
+                    msg("the server returned OK, but fewer transactions finished than branches disappeared; this branch may reappear as "
+                        "prepared after the next server restart")};
     }
     return {End::hidden,
             {},
-            msg("the server said OK and did nothing: its locks stay, and it will be prepared again after the server's next restart. The "
-                "connection that prepared it was reset; end that connection, or restart the server, and settle it then")};
+            msg("the server returned OK but did nothing, because the connection that prepared the branch was reset. The branch keeps its "
+                "locks and will reappear as prepared after the next server restart. End that connection or restart the server, then "
+                "resolve the branch")};
 }
 
 // InnoDB says OK to a rollback, and under some settings to a commit, before its log is on disk: a crash would prepare the branch again. The
@@ -357,7 +357,10 @@ Settled MariadbServer::once_on_disk(Settled settled) {
         if (!rows) return rows.error();
         return rows->empty() ? std::nullopt : std::optional(number<std::uint64_t>(rows->front(), 1));
     };
-    Settled lost{Settled::End::unknown, {}, msg("the server said OK and was lost before that was on its disk: it may be prepared again")};
+    Settled lost{
+        Settled::End::unknown,
+        {},
+        msg("the server returned OK, but the connection was lost before the result was durable; the branch may reappear as prepared")};
     const auto made = place("Innodb_lsn_current");
     if (!made) return lost;
     if (m_may_flush) {
@@ -373,8 +376,9 @@ Settled MariadbServer::once_on_disk(Settled settled) {
         sure = sure || *written;
         if (!*written || **written >= **made) break;
         if (std::chrono::steady_clock::now() > until)
-            return {
-                Settled::End::unknown, {}, msg("the server said OK, but does not write its log: after a crash it would be prepared again")};
+            return {Settled::End::unknown,
+                    {},
+                    msg("the server returned OK but does not flush its log; after a crash the branch would reappear as prepared")};
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
     if (!sure) std::this_thread::sleep_for(log_is_written);
@@ -384,15 +388,15 @@ Settled MariadbServer::once_on_disk(Settled settled) {
 Settled MariadbServer::read_back(const Branch& branch, const Text& lost, const std::string& session) {
     using End = Settled::End;
     const auto recovered = ask("XA RECOVER FORMAT='SQL'");
-    if (!recovered) return {End::unknown, {}, msg("the answer was lost (%1), and the server could not be asked again", lost)};
+    if (!recovered) return {End::unknown, {}, msg("the response was lost (%1), and the server could not be queried again", lost)};
     if (!lists(*recovered, branch))
-        return {
-            End::unknown,
-            {},
-            msg("the answer was lost (%1). It is no longer prepared, and MariaDB does not remember how it ended: look at its data", lost)};
+        return {End::unknown,
+                {},
+                msg("the response was lost (%1). The branch is no longer prepared, and MariaDB does not record the outcome; check the data",
+                    lost)};
     const auto running = ask("SELECT 1 FROM information_schema.processlist WHERE id = " + session);
     if (running && running->empty()) return {End::refused, {}, msg("it is still prepared: %1", lost)};
-    return {End::unknown, {}, msg("the answer was lost (%1), and the server may still be at it", lost)};
+    return {End::unknown, {}, msg("the response was lost (%1), and the statement may still be running", lost)};
 }
 
 }  // namespace indoubt::databases

@@ -83,7 +83,7 @@ Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& qu
         while (PQisBusy(raw) == 1) {
             const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()).count();
             pollfd ready{PQsocket(raw), POLLIN, 0};
-            if (left <= 0) return Error{ErrorCode::unavailable, msg("no answer within %1 seconds", m_timeout_ms / 1000)};
+            if (left <= 0) return Error{ErrorCode::unavailable, msg("no response within %1 seconds", m_timeout_ms / 1000)};
             if (::poll(&ready, 1, static_cast<int>(left)) > 0 && PQconsumeInput(raw) != 1) return lost();
         }
         Answer next(PQgetResult(raw));

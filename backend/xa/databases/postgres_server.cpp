@@ -130,12 +130,12 @@ Result<> PostgresServer::read_about(PostgresConnection& server) {
     m_about = {Engine::postgresql, server.version_text(), identity->system, {}, identity->system + ' ' + identity->started};
     if (identity->max_prepared == "0")
         m_about.warnings.emplace_back(
-            msg("prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck"));
+            msg("prepared transactions are disabled on this server (max_prepared_transactions = 0), so none can be stuck"));
     constexpr int fifteen = 150000, repaired = 150020;
     if (server.version() >= fifteen && server.version() < repaired)
         m_about.warnings.emplace_back(
-            msg("PostgreSQL %1 can leave a branch that was being rolled back prepared after a crash, and then it could be committed: "
-                "update to 15.20",
+            msg("after a crash, PostgreSQL %1 can leave a partly rolled back branch prepared, so that it could still be committed; upgrade "
+                "to 15.20",
                 m_about.version));
     return base::Ok{};
 }
@@ -147,7 +147,7 @@ Result<Look> PostgresServer::look() {
         auto rows = (*server)->read(list_query);
         // A pool can move an open connection to another server.
         if (rows && !rows->empty() && text(rows->front(), 9) != m_started)
-            rows = base::unavailable(msg("another server answers at this address now"));
+            rows = base::unavailable(msg("a different server now responds at this address"));
         if (!rows && rows.error().code == ErrorCode::unavailable) m_watched.reset();
         return rows;
     };
@@ -221,7 +221,7 @@ Result<Held> PostgresServer::held(const Branch& branch) {
                     [](const auto& waiter) { return waiter.query == "<insufficient privilege>"; }))
         if (const auto me = server->read("SELECT quote_ident(current_user)"))
             held.missing.push_back(
-                msg("GRANT pg_read_all_stats TO %1 would show what other users' sessions wait with", text(me->front(), 0)));
+                msg("GRANT pg_read_all_stats TO %1 would show the queries of other users' waiting sessions", text(me->front(), 0)));
     const std::string owner = server->quoted(branch.owner);
     const auto sessions = server->read(
         "SELECT usename, application_name, client_addr, count(*) FROM pg_stat_activity WHERE usename = " + owner +
@@ -231,7 +231,7 @@ Result<Held> PostgresServer::held(const Branch& branch) {
     for (const Row& row : *sessions) held.connected.push_back({text(row, 0), text(row, 1), text(row, 2), number<std::uint64_t>(row, 3)});
     const auto grant = server->read(missing_grant(owner));
     if (grant && !grant->empty())
-        held.missing.push_back(msg("to settle it you need %1, or to connect as %2", text(grant->front(), 0), branch.owner));
+        held.missing.push_back(msg("to resolve it, run %1 or connect as %2", text(grant->front(), 0), branch.owner));
     return held;
 }
 
@@ -255,11 +255,11 @@ Result<PostgresServer::Privileges> PostgresServer::rights(const Branch& branch) 
         server->quoted(branch.listed));
     if (!facts) return facts.error();
     const Row& row = facts->front();
-    if (text(row, 0) == "t") return base::failed_precondition(msg("this server is a replica: settle the branch at its primary"));
+    if (text(row, 0) == "t") return base::failed_precondition(msg("this server is a replica: resolve the branch on its primary"));
     if (text(row, 3) != low_bits(branch)) return Privileges{.gone = true};
     if (text(row, 1) != "t" && text(row, 2) != "t")
         return base::failed_precondition(
-            msg("only %1 or a superuser may settle it: connect as one of them, or %2", branch.owner, text(row, 4)));
+            msg("only %1 or a superuser can resolve it: connect as one of them, or run %2", branch.owner, text(row, 4)));
     return Privileges{.takes_role = text(row, 1) != "t"};
 }
 
@@ -308,21 +308,21 @@ Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, c
         m_looked_at.reset();
         return {End::unknown,
                 {},
-                msg("the answer was lost (%1), and the server could not be asked again", lost.empty() ? facts.error().message : lost)};
+                msg("the response was lost (%1), and the server could not be queried again", lost.empty() ? facts.error().message : lost)};
     }
     if (text(facts->front(), 3) == "t")
-        return {End::unknown, {}, msg("this server is a replica now: its primary knows how the branch ended")};
+        return {End::unknown, {}, msg("this server is now a replica: check the outcome of the branch on its primary")};
     const std::string& status = text(facts->front(), 0);
     if (text(facts->front(), 1) == "t") {
         if (!lost.empty() && text(facts->front(), 2) == "t")
-            return {End::unknown, {}, msg("the answer was lost (%1), and the server may still be at it", lost)};
+            return {End::unknown, {}, msg("the response was lost (%1), and the statement may still be running", lost)};
         return {End::refused, {}, lost.empty() ? msg("it is still prepared") : msg("it is still prepared: %1", lost)};
     }
     const Text reported = status == "committed" ? msg("transaction %1 is committed", number) : msg("transaction %1 is aborted", number);
     if (status == "committed") return {sent && resolution == Resolution::commit ? End::done : End::before, Resolution::commit, reported};
     if (status == "aborted") return {sent && resolution == Resolution::rollback ? End::done : End::before, Resolution::rollback, reported};
-    if (status == "in progress") return {End::unknown, {}, msg("transaction %1 is about to end", number)};
-    return {End::before, {}, msg("it is no longer prepared, and the server does not remember how transaction %1 ended", number)};
+    if (status == "in progress") return {End::unknown, {}, msg("transaction %1 is about to finish", number)};
+    return {End::before, {}, msg("it is no longer prepared, and the server no longer has the outcome of transaction %1", number)};
 }
 
 }  // namespace indoubt::databases

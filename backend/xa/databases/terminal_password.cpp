@@ -33,7 +33,7 @@ std::optional<std::string> terminal_password(const std::string& whose) {
         quiet.c_lflag |= ICANON;
         quiet.c_cc[VEOL] = interrupt;
         ::tcsetattr(terminal, TCSAFLUSH, &quiet);
-        say(terminal, "Password of " + whose + " (Enter alone: leave that server out): ");
+        say(terminal, "Password for " + whose + " (press Enter to skip this server): ");
         char letter = 0;
         while (::read(terminal, &letter, 1) == 1 && letter != '\n' && letter != interrupt) typed += letter;
         say(terminal, "\n");

@@ -64,7 +64,8 @@ base::Error TypedPasswords::refused(const std::string& uri, const Try& last, con
     Server& server = m_servers[uri];
     server.password.clear();
     server.wanted = {uri, last.whose, last.sent ? said.message : Text()};
-    server.why = last.sent ? said : base::Error{said.code, msg("it wants a password, and that of %1 stands in no file", last.whose)};
+    server.why =
+        last.sent ? said : base::Error{said.code, msg("a password is required, and no password file has an entry for %1", last.whose)};
     server.again = Clock::now() + refused_for;
     return server.why;
 }

@@ -69,13 +69,13 @@ Result<> PrivateServer::prepare() {
     m_own.emplace(std::move(*made));
     m_directory = m_own->path();
     m_port = free_port();
-    if (m_port == 0) return base::unavailable(msg("no port of this computer is free"));
+    if (m_port == 0) return base::unavailable(msg("no free local port"));
     return m_engine == Engine::postgresql ? prepare_postgres() : prepare_mariadb();
 }
 
 Result<> PrivateServer::prepare_postgres() {
     m_programs = postgres_programs();
-    if (m_programs.empty()) return base::failed_precondition(msg("PostgreSQL's server is not installed: apt install postgresql"));
+    if (m_programs.empty()) return base::failed_precondition(msg("the PostgreSQL server is not installed: apt install postgresql"));
     const auto password = security::make_token();
     if (!password) return password.error();
     const files::path first = m_directory / "first-password", kept = m_directory / "pgpass";
@@ -96,7 +96,7 @@ Result<> PrivateServer::prepare_postgres() {
 Result<> PrivateServer::prepare_mariadb() {
     // mariadb-install-db calls the second program, and Debian has that in the client's package.
     if (!files::exists("/usr/sbin/mariadbd") || !files::exists("/usr/bin/my_print_defaults"))
-        return base::failed_precondition(msg("MariaDB's server is not installed: apt install mariadb-server-core mariadb-client-core"));
+        return base::failed_precondition(msg("the MariaDB server is not installed: apt install mariadb-server-core mariadb-client-core"));
     const auto password = security::make_token();
     if (!password) return password.error();
     const files::path options = m_directory / "client.cnf";
@@ -143,8 +143,8 @@ Result<> PrivateServer::restart() {
         const auto answers = databases::open({.uri = m_uri});
         if (answers) return base::Ok{};
         if (!m_process->running() || std::chrono::steady_clock::now() > until)
-            return base::unavailable(msg("%1 did not start: %2; it says why in %3", databases::name(m_engine), answers.error().message,
-                                         (m_directory / "log").string()));
+            return base::unavailable(
+                msg("%1 did not start: %2; see %3", databases::name(m_engine), answers.error().message, (m_directory / "log").string()));
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
 }

@@ -84,7 +84,7 @@ Result<Process> Process::start(std::vector<std::string> command, const std::file
         Starter::start([&] { return posix_spawnp(&child, arguments.front(), &files, &attributes, arguments.data(), environ); });
     posix_spawn_file_actions_destroy(&files);
     posix_spawnattr_destroy(&attributes);
-    if (error != 0) return base::unavailable(msg("setpriv cannot be started: %1", std::strerror(error)));
+    if (error != 0) return base::unavailable(msg("cannot start setpriv: %1", std::strerror(error)));
     return Process(child, stop);
 }
 
@@ -93,7 +93,7 @@ Result<> Process::run(std::vector<std::string> command, const std::filesystem::p
     auto process = start(std::move(command), output, user, SIGKILL);
     if (!process) return process.error();
     constexpr auto most = std::chrono::minutes(2);
-    if (!process->wait(most)) return base::unavailable(msg("%1 did not end within two minutes", name));
+    if (!process->wait(most)) return base::unavailable(msg("%1 did not finish within two minutes", name));
     if (WIFEXITED(process->m_status) && WEXITSTATUS(process->m_status) == 0) return base::Ok{};
     std::ifstream said(output);
     return base::unavailable(msg("%1 failed: %2", name, std::string(std::istreambuf_iterator<char>(said), {})));

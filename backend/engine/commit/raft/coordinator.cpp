@@ -79,7 +79,8 @@ void Coordinator::drop(Effects& effects) {
     const bool told = m_phase == Phase::committing || m_phase == Phase::committed || m_phase == Phase::aborted;
     effects.push_back(CancelTimer{TimerKind::prepare});
     effects.push_back(CancelTimer{TimerKind::retry});
-    if (!told) effects.push_back(Answer{Outcome::none, Refusal::deposed, msg("%1 no longer leads: the outcome is the next leader's to tell; ask again with the same key", m_id.context.self.name())});
+    if (!told) effects.push_back(Answer{Outcome::none, Refusal::deposed, msg("%1 is no longer the leader, so the outcome is unknown; "
+                                                                             "retry with the same idempotency key", m_id.context.self.name())});
     m_phase = Phase::none;
     effects.push_back(Finish{});
 }

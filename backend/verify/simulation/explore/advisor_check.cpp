@@ -63,7 +63,7 @@ std::string words_of(const Evidence& evidence) {
             accepted += (accepted.empty() ? "" : ", ") + (value.node.empty() ? "" : value.node.name() + ":") + std::string(events::word(value.vote)) + " in " + std::to_string(value.ballot);
         const bool told = std::any_of(evidence.readings.begin(), evidence.readings.end(), [&](const auto& reading) { return reading.node == keeper.node; });
         if (!accepted.empty()) text += "; " + keeper.node.name() + " has accepted " + accepted;
-        else if (!told) text += "; " + keeper.node.name() + (keeper.reached ? " has accepted nothing" : " out of reach");
+        else if (!told) text += "; " + keeper.node.name() + (keeper.reached ? " has accepted nothing" : " unreachable");
     }
     return text;
 }
@@ -75,10 +75,11 @@ class Check {
     AdvisorReport run(const Bounds& bounds, const std::function<bool(const Progress&)>& progress) {
         const Report searched = search(m_model, bounds, m_seen, progress);
         m_report.reduced = m_watched.reduced();
-        if (m_cluster.setup().patient) m_report.assumptions.push_back("while a node waits for its disk, an input overtakes a message that it has sent to itself only where both change its state");
+        if (m_cluster.setup().patient) m_report.assumptions.push_back("while a node waits for its disk, an input overtakes the node's "
+                                                                      "message to itself only if both change its state");
         m_report.states = searched.states;
         if (!searched.complete) {
-            m_report.why_not = searched.violations.empty() ? "its search is not complete: " + searched.stopped.english() : "the protocol breaks " + searched.violations.front().invariant + ": no advice is safe";
+            m_report.why_not = searched.violations.empty() ? "the search is incomplete: " + searched.stopped.english() : "the protocol violates " + searched.violations.front().invariant + ", so no advice is safe";
             return std::move(m_report);
         }
         look_ahead();
@@ -158,13 +159,13 @@ class Check {
             } else if (advice.verdict == Verdict::safe_to_roll_back || (one_way && advice.toward == events::Outcome::abort)) {
                 if (outlook.commit != StateSet::none) flaw(true, one, advice, "it may still end in COMMIT", outlook.commit);
             } else if (advice.verdict == Verdict::settled) {
-                if (outlook.both()) flaw(true, one, advice, "it may still end either way", std::max(outlook.commit, outlook.abort));
+                if (outlook.both()) flaw(true, one, advice, "it may still end in COMMIT or ABORT", std::max(outlook.commit, outlook.abort));
             } else if (advice.verdict == Verdict::undetermined) {
                 const Outlook& durable = m_durable.at(key_of(one.evidence, true));
                 if (!durable.both())
-                    flaw(false, one, advice, durable.commit != StateSet::none ? "only COMMIT may still come" : durable.abort != StateSet::none ? "only ABORT may still come" : "it can no longer end", std::min(durable.commit, durable.abort));
+                    flaw(false, one, advice, durable.commit != StateSet::none ? "only COMMIT is still possible" : durable.abort != StateSet::none ? "only ABORT is still possible" : "it can no longer finish", std::min(durable.commit, durable.abort));
             } else if (const auto weak = weak_fence(advice); weak != m_weak.end()) {
-                flaw(true, one, advice, "carried out, it may still be followed by a COMMIT", weak->second);
+                flaw(true, one, advice, "a COMMIT is still possible after the advice is followed", weak->second);
             }
         }
     }

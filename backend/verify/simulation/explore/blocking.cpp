@@ -98,7 +98,7 @@ Text freeing_words(const std::vector<std::uint32_t>& frees, bool any_restart, co
     Text nodes;
     for (const std::uint32_t node : frees) nodes = nodes.empty() ? base::verbatim(name(node)) : msg("%1 or %2", nodes, name(node));
     if (!nodes.empty()) return msg("restart of %1", nodes);
-    return any_restart ? msg("more than one restart") : msg("nothing within this budget: no restart is left");
+    return any_restart ? msg("more than one restart") : msg("nothing within this budget (no restarts left)");
 }
 
 Blocked classify_blocking(Model& model, const StateSet& seen, const std::vector<std::string>& nodes, const std::function<Stand(const std::uint32_t*, std::uint32_t)>& stand,

@@ -65,8 +65,8 @@ events::PaymentPtr ClusterModel::payment() const {
     payment->idempotency_key = "explored";
     const std::size_t readers = m_setup.read_only_votes && participants.size() > 1 ? std::min<std::size_t>(m_setup.readers, participants.size()) : 0;
     payment->amount = {static_cast<std::int64_t>(100 * std::max<std::size_t>(1, participants.size() - readers)), eur};
-    payment->debtor.name = "whoever pays";
-    payment->creditor.name = "whoever is paid";
+    payment->debtor.name = "Debtor";
+    payment->creditor.name = "Creditor";
     for (std::size_t i = 0; i < participants.size(); ++i) {
         const NodeId node = participants[i];
         if (i + readers >= participants.size()) {
@@ -443,15 +443,15 @@ Text ClusterModel::describe(std::uint32_t packed) const {
             const events::Message& message = m_messages[action.with];
             return msg("%1 receives %2 from %3", name, events::word(message.kind), message.from.name());
         }
-        case Move::timer: return msg("%1: a timer runs out", name);
+        case Move::timer: return msg("%1: a timer expires", name);
         case Move::vote: return msg("%1 votes %2", name, events::word(static_cast<events::Vote>(action.with)));
-        case Move::sync: return msg("%1: what it wrote is on disk", name);
+        case Move::sync: return msg("%1: pending writes reach the disk", name);
         case Move::crash:
-            if (action.with > crash_lost) return msg("%1 crashes, and its disk had lied about the last %2 records", name, action.with - crash_lost);
-            return msg("%1 crashes, %2 unsynced records had reached the disk", name, action.with);
+            if (action.with > crash_lost) return msg("%1 crashes and loses its last %2 synced records", name, action.with - crash_lost);
+            return msg("%1 crashes; %2 unsynced records had reached the disk", name, action.with);
         case Move::restart: return msg("%1 restarts", name);
-        case Move::suspect: return msg("%1 is told that %2 is down", name, node(action.with).name());
-        case Move::order: return action.with != 0 ? msg("an operator orders %1 to abort", name) : msg("an operator orders %1 to refuse", name);
+        case Move::suspect: return msg("%1 receives a report that %2 is down", name, node(action.with).name());
+        case Move::order: return action.with != 0 ? msg("an operator requests an abort at %1", name) : msg("an operator requests a NO vote at %1", name);
     }
     return {};
 }

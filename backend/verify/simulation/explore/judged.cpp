@@ -10,7 +10,7 @@ namespace indoubt::simulation::explore {
 Judged judge(ClusterModel& model, const std::vector<std::vector<std::uint32_t>>& ways) {
     Judged out;
     for (const auto& way : ways) {
-        const auto played = run_scenario(scenario_text(model, way, "its end"), "walk " + std::to_string(out.walks + 1));
+        const auto played = run_scenario(scenario_text(model, way, "the walk ends"), "walk " + std::to_string(out.walks + 1));
         ++out.walks;
         if (!played.ok() || !played->failed_move.empty()) {  // the simulation and the search disagree
             out.invariant = "Replay";

@@ -54,9 +54,9 @@ class Collecting final : public Model {
     Text word_of(const LocalState& before, const Action& action) const {
         switch (action.move) {
             case Move::deliver: return base::verbatim(events::word(m_model.message(action.with).kind));
-            case Move::vote: return msg("own vote %1", events::word(static_cast<events::Vote>(action.with)));
+            case Move::vote: return msg("local vote %1", events::word(static_cast<events::Vote>(action.with)));
             case Move::suspect: return msg("failure report");
-            case Move::timer: return msg("time-out (%1)", base::term(commit::word(before.armed[action.with].kind)));
+            case Move::timer: return msg("timeout (%1)", base::term(commit::word(before.armed[action.with].kind)));
             case Move::restart: return msg("restart");
             default: return msg("record on disk");
         }

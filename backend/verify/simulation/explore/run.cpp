@@ -21,27 +21,30 @@ base::Result<> fits(const ExploreOptions& options) {
     if (setup.faults > 2) return base::invalid_argument(base::verbatim("--faults: 0 to 2"));
     if (setup.crashes > 15) return base::invalid_argument(base::verbatim("--crashes: 0 to 15"));
     if (setup.restarts > 15) return base::invalid_argument(base::verbatim("--restarts: 0 to 15"));
-    if (setup.colocated && setup.participants < setup.faults + 1) return base::invalid_argument(base::verbatim("--colocated: each of the F+1 active managers needs a participant's node"));
+    if (setup.colocated && setup.participants < setup.faults + 1) return base::invalid_argument(base::verbatim("--colocated: each of the F+1 active acceptors or replicas needs a participant's node"));
     if (setup.read_only_votes && (setup.readers < 1 || setup.readers > setup.participants)) return base::invalid_argument(base::verbatim("--readers: 1 to the number of participants"));
     if (options.partitions && setup.accurate_detector)
-        return base::invalid_argument(base::verbatim("--partitions: an accurate failure detector assumes that there are none; leave one of the two out"));
+        return base::invalid_argument(base::verbatim("--partitions: an accurate failure detector assumes that there are no partitions; "
+                                                     "use only one of the two options"));
     return base::Ok{};
 }
 
 std::vector<Text> assumptions_of(const ClusterSetup& setup) {
     std::vector<Text> list;
     const std::string votes = std::string("YES") + (setup.no_votes ? ", NO" : "") + (setup.read_only_votes && setup.participants == 1 ? ", READ-ONLY" : "");
-    list.push_back(setup.slow_timers ? msg("one payment; votes are any of %1; votes may be late, and other timers run out once nothing is under way", votes)
-                                     : msg("one payment; votes are any of %1; timers may run out at any time", votes));
+    list.push_back(setup.slow_timers ? msg("one payment; possible votes: %1; votes may be late, and other timers expire only when no "
+                                           "message is in flight", votes)
+                                     : msg("one payment; possible votes: %1; timers may expire at any time", votes));
     if (setup.read_only_votes && setup.participants > 1)
-        list.push_back(setup.readers == 1 ? msg("the last branch only reads: where others vote YES it votes READ-ONLY") : msg("the last %1 branches only read: where others vote YES they vote READ-ONLY", setup.readers));
-    list.push_back(msg("a crash keeps any prefix of what was not yet synced; restarts replay the log"));
+        list.push_back(setup.readers == 1 ? msg("the last branch is read-only: it votes READ-ONLY instead of YES") : msg("the last %1 branches are read-only: they vote READ-ONLY instead of YES", setup.readers));
+    list.push_back(msg("a crash may keep any prefix of the unsynced records; a restart replays the log"));
     if (setup.accurate_detector) {
-        list.push_back(msg("failure reports are accurate, links lose nothing and keep order, what a site sent arrives before its failure is reported: no partition, no duplication"));
+        list.push_back(msg("failure reports are accurate, links are reliable and FIFO, and a site's messages arrive before its failure "
+                           "is reported; no partitions or duplicates"));
     } else {
-        list.push_back(msg("messages may be lost, doubled, late and out of order, so every partition is included: what is cut off is not delivered in time"));
+        list.push_back(msg("messages may be lost, duplicated, delayed or reordered, which covers every network partition"));
     }
-    if (setup.lying_disks) list.push_back(msg("OUTSIDE OF THE MODEL: a crash may lose a record that was reported as synced"));
+    if (setup.lying_disks) list.push_back(msg("OUTSIDE THE FAULT MODEL: a crash may lose a record that was reported as synced"));
     return list;
 }
 
@@ -81,9 +84,10 @@ void search_exactly(ClusterModel& model, const ExploreOptions& options, const Sc
 }
 
 void describe(const Quotient& quotient, const Symmetry& symmetry, std::size_t states, std::size_t messages, Exploration& result) {
-    result.reductions.push_back(msg("%1 states of single nodes are %2 that anything can tell apart, %3 messages %4 that anybody heeds", states, quotient.node_of.size(), messages, quotient.messages));
-    result.reductions.push_back(msg("a message that its addressee will ignore for ever is dropped; what a node can say without changing counts as said"));
-    for (const auto& alike : symmetry.alike) result.reductions.push_back(msg("interchangeable: %1", base::join(alike)));
+    result.reductions.push_back(msg("%1 node states merged into %2 equivalence classes, and %3 messages into %4", states, quotient.node_of.size(), messages, quotient.messages));
+    result.reductions.push_back(msg("messages that the recipient will always ignore are dropped; messages that a node can send without "
+                                    "changing state count as sent"));
+    for (const auto& alike : symmetry.alike) result.reductions.push_back(msg("symmetric nodes: %1", base::join(alike)));
     for (const auto& refused : symmetry.refused) result.reductions.push_back(refused);
 }
 
@@ -127,20 +131,20 @@ bool search_singly(ClusterModel& model, const Quotient& quotient, const ExploreO
         if (search(named, options.bounds, all, progress).complete) put(classify_blocking(named, all, names_of(model), stand(named), progress), result);
     }
     result.report = report;
-    result.reductions.push_back(msg("states are told apart by what every node is doing, for the sake of who is blocked"));
+    result.reductions.push_back(msg("the state of each node is kept separately, to determine which nodes are blocked"));
     return true;
 }
 
 // False: too much to know beforehand, or a way must be found.
 bool search_reduced(ClusterModel& model, const ExploreOptions& options, Exploration& result, const Teller& progress) {
     if (options.exact || options.setup.accurate_detector) {
-        result.reductions.push_back(options.exact ? msg("none: every state is searched as it is") : msg("none: links that keep their order are no set of messages"));
+        result.reductions.push_back(options.exact ? msg("off (exact search)") : msg("off (FIFO links)"));
         return false;
     }
     const Closure closure = close(model, options.closure_steps_max, options.bounds.memory_bytes_max / 2, progress);
     if (closure.cancelled) return cancelled(result);
     if (!closure.finished) {
-        result.reductions.push_back(msg("none: what single nodes could ever do is too much to know beforehand, within %1 steps and half the memory", options.closure_steps_max));
+        result.reductions.push_back(msg("off (the node states cannot be enumerated within %1 steps and half the memory)", options.closure_steps_max));
         return false;
     }
     std::size_t messages = 0;
@@ -153,15 +157,15 @@ bool search_reduced(ClusterModel& model, const ExploreOptions& options, Explorat
     StateSet seen(heard.words());
     result.report = search(heard, options.bounds, seen, progress);
     if (!result.report.violations.empty()) {
-        result.reductions.push_back(msg("none: the reduced search has found a violation, and its way is told state by state"));
+        result.reductions.push_back(msg("off (the reduced search found a violation, which was then traced without reduction)"));
         return false;
     }
     result.reduced = true;
     describe(quotient, heard.symmetry(), closure.node_of.size(), messages, result);
-    result.reductions.push_back(msg("a state is what has been said to whom, with all that each node may be doing by then"));
+    result.reductions.push_back(msg("a search state is the set of sent messages together with the possible states of each node"));
     if (!options.classify || !result.report.complete || search_singly(model, quotient, options, result, progress)) return true;
     result.reduced = false;
-    result.reductions = {msg("none: two reduced searches disagree about a violation, and its way is told state by state")};
+    result.reductions = {msg("off (two reduced searches disagreed about a violation, so the search was repeated without reduction)")};
     return false;
 }
 
@@ -180,16 +184,16 @@ bool search_reduced_beside(const Scout& scout, ClusterModel& model, const Explor
         result = std::move(reduced);
         return done;
     }
-    result.reductions.push_back(msg("none: a likely way leads to a violation, and its way is told state by state"));
+    result.reductions.push_back(msg("off (a guided search found a violation, which was then traced without reduction)"));
     return false;
 }
 
 void prove_advisor(const ExploreOptions& options, Exploration& result, const std::function<bool(const Progress&)>& progress) {
     Bounds bounds = options.bounds;
     bounds.states_max = options.advisor_states_max;
-    if (options.advisor_states_max == 0) result.advisor.why_not = "it was not asked for";
-    else if (options.setup.read_only_votes && options.setup.participants > 1 && options.setup.readers == options.setup.participants) result.advisor.why_not = "every branch only reads: nothing rests on the outcome";
-    else if (!result.violations.empty()) result.advisor.why_not = "the protocol breaks " + result.violations.front().invariant.english() + ": no advice is safe";
+    if (options.advisor_states_max == 0) result.advisor.why_not = "not requested";
+    else if (options.setup.read_only_votes && options.setup.participants > 1 && options.setup.readers == options.setup.participants) result.advisor.why_not = "every branch is read-only, so the outcome has no effect";
+    else if (!result.violations.empty()) result.advisor.why_not = "the protocol violates " + result.violations.front().invariant.english() + ", so no advice is safe";
     else if (result.report.cancelled) result.advisor.why_not = "cancelled";
     else result.advisor = check_advisor(options.setup, bounds, {.exact = !result.reduced}, commit::advise, progress);
 }
@@ -197,7 +201,7 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
 }  // namespace
 
 Violation violation_of(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {
-    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is broken")};
+    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is violated")};
 }
 
 base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& progress) {
@@ -219,8 +223,10 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
         if (!broken.empty() && result.violations.empty()) result.violations.push_back({base::term(broken.front().invariant), {}, {}, {}});
     }
     if (model->wanted_more_ballots())
-        result.assumptions.push_back(msg("no ballot above %1 is begun: where somebody would go on with one and a quorum is up for it, nobody counts as blocked", setup.max_ballot));
-    if (model->spared_overtaking()) result.assumptions.push_back(msg("while a node waits for its disk, nothing overtakes a message that it has sent to itself"));
+        result.assumptions.push_back(msg("no ballot above %1 is started; if a node would start one and a quorum is up, no node counts "
+                                         "as blocked", setup.max_ballot));
+    if (model->spared_overtaking()) result.assumptions.push_back(msg("while a node waits for its disk, no input overtakes the node's "
+                                                                     "message to itself"));
     if (options.walks.walks > 0 && result.violations.empty() && !result.report.cancelled) {
         result.walks = walk(*model, options.walks);
         if (!result.walks.invariant.empty()) {

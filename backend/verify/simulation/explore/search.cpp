@@ -118,9 +118,9 @@ class Run {
         if (m_filed / batch == m_looked) return true;
         m_looked = m_filed / batch;
         const std::uint64_t memory = m_seen.memory_bytes() + m_model.memory_bytes();
-        if (m_seen.size() >= m_bounds.states_max) m_report.stopped = msg("the bound of %1 states was reached", m_bounds.states_max);
-        else if (memory >= m_bounds.memory_bytes_max) m_report.stopped = msg("the bound of %1 MiB was reached", m_bounds.memory_bytes_max >> 20);
-        else if (m_bounds.known_broken && m_bounds.known_broken(m_seen.size())) m_report.stopped = msg("a violation was found along a likely way");
+        if (m_seen.size() >= m_bounds.states_max) m_report.stopped = msg("the limit of %1 states was reached", m_bounds.states_max);
+        else if (memory >= m_bounds.memory_bytes_max) m_report.stopped = msg("the limit of %1 MiB was reached", m_bounds.memory_bytes_max >> 20);
+        else if (m_bounds.known_broken && m_bounds.known_broken(m_seen.size())) m_report.stopped = msg("a guided search found a violation");
         else if (!m_progress.tell({m_seen.size(), m_generated, m_seen.size() - m_filed, memory, depth_of(m_filed)})) m_report.cancel();
         return m_report.stopped.empty();
     }

@@ -67,8 +67,8 @@ class Exchange {
         std::vector<bool> taken(m_q.messages, false);
         for (std::uint32_t message = 0; message < m_q.messages; ++message) {
             const auto at = known.find(events::hash_value(plain(m_model.message(m_q.example[message]), true)));
-            if (at == known.end()) return no(msg("a message of one has no like with the other"));
-            if (taken[at->second]) return no(msg("two messages of one are a single one with the other"));
+            if (at == known.end()) return no(msg("a message of one has no counterpart in the other"));
+            if (taken[at->second]) return no(msg("two messages of one map to the same message of the other"));
             taken[at->second] = true;
             m_out.message[message] = at->second;
         }
@@ -88,7 +88,7 @@ class Exchange {
         for (std::uint32_t set = 0; set < m_q.sets.size(); ++set) set_number.emplace(m_q.sets[set], set);
         for (const auto& set : m_q.sets) {
             const auto at = set_number.find(image(set));
-            if (at == set_number.end()) return no(msg("what one may say at once the other may not"));
+            if (at == set_number.end()) return no(msg("one can send a set of messages that the other cannot"));
             m_set.push_back(at->second);
         }
         const std::size_t count = m_q.node_of.size();
@@ -122,7 +122,7 @@ class Exchange {
         std::vector<std::uint32_t> plain_of(numbers.size(), none);
         for (std::uint32_t klass = 0; klass < count; ++klass) plain_of[colour[klass]] = klass;
         for (std::uint32_t klass = 0; klass < count; ++klass) m_out.klass.push_back(plain_of[colour[count + klass]]);
-        if (std::count(m_out.klass.begin(), m_out.klass.end(), none) > 0) return no(msg("a state of one has no like with the other"));
+        if (std::count(m_out.klass.begin(), m_out.klass.end(), none) > 0) return no(msg("a state of one has no counterpart in the other"));
         return true;
     }
 
@@ -137,20 +137,20 @@ class Exchange {
         std::vector<bool> taken(m_q.node_of.size(), false);
         for (std::uint32_t klass = 0; klass < m_q.node_of.size(); ++klass) {
             const std::uint32_t to = m_out.klass[klass];
-            if (taken[to]) return no(msg("two states of one are a single one with the other"));
+            if (taken[to]) return no(msg("two states of one map to the same state of the other"));
             taken[to] = true;
             const bool same = m_q.node_of[to] == m_out.node[m_q.node_of[klass]] && m_q.deeds[to] == m_q.deeds[klass] && m_q.up[to] == m_q.up[klass] && m_q.elects[to] == m_q.elects[klass] &&
                               m_q.deliveries[to] == image(m_q.deliveries[klass], true) && m_q.own[to] == image(m_q.own[klass], false);
-            if (!same) return no(msg("one does what the other cannot"));
+            if (!same) return no(msg("their transitions differ"));
         }
         for (std::uint32_t node = 0; node < m_q.nodes; ++node)
-            if (m_q.initial[m_out.node[node]] != m_out.klass[m_q.initial[node]]) return no(msg("they start unlike"));
-        if (image(m_q.initially_sent) != m_q.initially_sent) return no(msg("what is under way at the start tells them apart"));
+            if (m_q.initial[m_out.node[node]] != m_out.klass[m_q.initial[node]]) return no(msg("their initial states differ"));
+        if (image(m_q.initially_sent) != m_q.initially_sent) return no(msg("their initial messages differ"));
         return true;
     }
 
     bool no(const Text& why) {
-        m_why = msg("%1 and %2 are not alike: %3", m_model.node(m_a).name(), m_model.node(m_b).name(), why);
+        m_why = msg("%1 and %2 are not symmetric: %3", m_model.node(m_a).name(), m_model.node(m_b).name(), why);
         return false;
     }
 

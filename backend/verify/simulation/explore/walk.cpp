@@ -43,7 +43,7 @@ Walks walk(ClusterModel& model, const WalkBounds& bounds) {
         for (std::uint32_t node = 0; node < model.nodes(); ++node)
             if (model.participates(node)) decided = decided && (model.local(state.data(), node).deeds & (did_commit | did_abort)) != 0;
         if (decided) ++out.decided;
-        if (model.memory_bytes() > bounds.memory_bytes_max) out.stopped = "the bound of " + std::to_string(bounds.memory_bytes_max >> 20) + " MiB was reached";
+        if (model.memory_bytes() > bounds.memory_bytes_max) out.stopped = "the limit of " + std::to_string(bounds.memory_bytes_max >> 20) + " MiB was reached";
     }
     out.local_states = model.local_states();
     if (!out.invariant.empty()) out.way = shortened(model, way, out.invariant);

@@ -124,8 +124,8 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
         Text text = model.describe(packed);
         if (action.move == Move::timer && action.with < local.armed.size()) {
             const Text kind = base::term(commit::word(local.armed[action.with].kind));
-            text = msg("%1: its %2 timer runs out", name, kind);
-            if (!words.empty() && words.back() == text) text = msg("%1: its %2 timer runs out again", name, kind);
+            text = msg("%1: %2 timer expires", name, kind);
+            if (!words.empty() && words.back() == text) text = msg("%1: %2 timer expires again", name, kind);
         }
         if (action.move == Move::deliver && !delivered.insert(action.with).second) {
             const events::Message& message = model.message(action.with);
@@ -134,7 +134,7 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
         if (action.move == Move::sync) {
             Text records;
             for (const auto& record : local.unsynced) records = records.empty() ? base::verbatim(events::word(*record)) : msg("%1 and %2", records, events::word(*record));
-            if (!records.empty()) text = msg("%1: on disk now: %2", name, records);
+            if (!records.empty()) text = msg("%1: synced to disk: %2", name, records);
         }
         words.push_back(std::move(text));
         if (!step(model, state, packed)) break;
@@ -147,7 +147,7 @@ std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>&
     const ClusterSetup& setup = model.setup();
     std::string text = "# Written by: indoubtctl explore --protocol " + setup.protocol.name + "\n";
     text += "name: " + in_quotes(setup.protocol.name + ": " + what) + "\n";
-    text += "story: " + in_quotes("An exploration found this way of " + std::to_string(way.size()) + " steps until " + what + ". Nothing happens here but what is listed.") + "\n";
+    text += "story: " + in_quotes("The explorer found this trace of " + std::to_string(way.size()) + " steps, after which " + what + ". Only the listed moves are executed.") + "\n";
     text += "protocol: " + in_quotes(setup.protocol.name) + "\n";
     if (setup.protocol.cooperative) text += "cooperative: true\n";
     text += "coordinator: " + in_quotes(model.node(0).name()) + "\n";
