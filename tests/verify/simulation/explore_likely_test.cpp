@@ -50,7 +50,7 @@ class ExploreLikelyTest : public QObject {
 
         const auto played = indoubt::simulation::run_scenario(violation.scenario, "likely");
         QVERIFY2(played.ok(), violation.scenario.c_str());
-        for (const auto& remark : played->remarks) QVERIFY2(remark.find("cannot be made") == std::string::npos, remark.c_str());
+        for (const auto& remark : played->remarks) QVERIFY2(remark.find("is not possible") == std::string::npos, remark.c_str());
         QVERIFY2(
             std::any_of(played->invariants.begin(), played->invariants.end(),
                         [&](const auto& check) { return !check.holds && qstricmp(check.name.c_str(), violation.invariant.c_str()) == 0; }),

@@ -35,7 +35,7 @@ class ExploreScenariosTest : public QObject {
         const auto played = run_scenario(violation.scenario, name);
         QVERIFY2(played.ok(), played.ok() ? "" : played.error().message.c_str());
         for (const auto& remark : played->remarks) qInfo("%s", remark.c_str());
-        QVERIFY2(std::none_of(played->remarks.begin(), played->remarks.end(), [](const std::string& remark) { return remark.find("cannot be made") != std::string::npos; }), violation.scenario.c_str());
+        QVERIFY2(std::none_of(played->remarks.begin(), played->remarks.end(), [](const std::string& remark) { return remark.find("is not possible") != std::string::npos; }), violation.scenario.c_str());
         const auto broken = std::find_if(played->invariants.begin(), played->invariants.end(), [&](const auto& check) { return same(check.name, violation.invariant); });
         QVERIFY(broken != played->invariants.end());
         for (const auto& check : played->invariants)

@@ -72,7 +72,7 @@ QWidget* ExplorePage::makeBudget() {
     lines->setContentsMargins(0, 0, 0, 12);
     lines->setSpacing(8);
     auto* head = new widgets::PaneHead(tr("Explore"), box);
-    head->setRemark(tr("every state that one payment can reach"));
+    head->setRemark(tr("model checking for one payment"));
     lines->addWidget(head);
     auto* form = new QFormLayout;
     form->setContentsMargins(12, 4, 12, 0);
@@ -92,19 +92,19 @@ QWidget* ExplorePage::makeBudget() {
         return made;
     };
     m_participants = number("explore.participants", tr("Pa&rticipants"), tr("Participants"), 1, 6, 2);
-    m_faults = number("explore.faults", tr("&Faults tolerated, F"), tr("Faults tolerated: 2F+1 managers"), 0, 2, 0);
-    m_crashes = number("explore.crashes", tr("&Crashes"), tr("Crashes of all nodes together"), 0, 15, 1);
-    m_restarts = number("explore.restarts", tr("R&estarts"), tr("Restarts of all nodes together"), 0, 15, 1);
-    m_ballots = number("explore.ballots", tr("&Ballots, terms up to"), tr("Largest ballot or term"), 1, 9, 3);
+    m_faults = number("explore.faults", tr("&Faults tolerated, F"), tr("Faults tolerated, with 2F+1 acceptors or replicas"), 0, 2, 0);
+    m_crashes = number("explore.crashes", tr("&Crashes"), tr("Total crashes across all nodes"), 0, 15, 1);
+    m_restarts = number("explore.restarts", tr("R&estarts"), tr("Total restarts across all nodes"), 0, 15, 1);
+    m_ballots = number("explore.ballots", tr("Max. &ballot or term"), tr("Maximum ballot or term"), 1, 9, 3);
     m_detector = new QComboBox(box);
     m_detector->setObjectName(QStringLiteral("explore.detector"));
     m_detector->setAccessibleName(tr("Failure detector"));
-    m_detector->addItems({tr("none: any report, any loss"), tr("perfect: and nothing is lost")});
+    m_detector->addItems({tr("unreliable, lossy links"), tr("perfect, reliable links")});
     form->addRow(tr("&Detector"), m_detector);
-    m_states = number("explore.states", tr("&States at most"), tr("States at most, in thousands"), 1, 400'000, 5'000);
+    m_states = number("explore.states", tr("&State limit"), tr("State limit, in thousands"), 1, 400'000, 5'000);
     m_states->setGroupSeparatorShown(true);
     m_states->setSuffix(tr(" thousand"));
-    m_memory = number("explore.memory", tr("&Memory at most"), tr("Memory at most, in GiB"), 1, 64, 2);
+    m_memory = number("explore.memory", tr("&Memory limit"), tr("Memory limit, in GiB"), 1, 64, 2);
     m_memory->setSuffix(tr(" GiB"));
     const auto check = [&](const char* name, const QString& label, bool on) {
         auto* made = new QCheckBox(label, box);
@@ -113,12 +113,12 @@ QWidget* ExplorePage::makeBudget() {
         form->addRow(QString(), made);
         return made;
     };
-    m_cooperative = check("explore.cooperative", tr("In-doubt branches &ask each other"), false);
-    m_readOnly = check("explore.readOnly", tr("The last branch &only reads"), false);
-    m_shortest = check("explore.shortest", tr("Search on to a s&hortest way"), false);
-    m_shortest->setToolTip(tr("Likely ways to a violation are not tried first. That can take minutes."));
-    m_classify = check("explore.classify", tr("Say &who is blocked where"), true);
-    m_classify->setToolTip(tr("Walks everything again, several times; this part is bounded by what was found and hears no Cancel."));
+    m_cooperative = check("explore.cooperative", tr("Cooper&ative termination"), false);
+    m_readOnly = check("explore.readOnly", tr("Last branch is read-&only"), false);
+    m_shortest = check("explore.shortest", tr("Find the s&hortest trace"), false);
+    m_shortest->setToolTip(tr("Skips the guided search for violations. This can take minutes."));
+    m_classify = check("explore.classify", tr("Sho&w blocked nodes"), true);
+    m_classify->setToolTip(tr("Makes several more passes over the explored states. This step cannot be cancelled."));
     lines->addLayout(form);
     auto* buttons = new QHBoxLayout;
     buttons->setContentsMargins(12, 4, 12, 0);
@@ -142,7 +142,7 @@ QWidget* ExplorePage::makeBudget() {
 QWidget* ExplorePage::makeResults() {
     auto* box = new QWidget(this);
     auto* lines = theme::tight<QVBoxLayout>(box);
-    lines->addWidget(new widgets::PaneHead(tr("Found"), box));
+    lines->addWidget(new widgets::PaneHead(tr("Results"), box));
     const auto text = [&](const char* name, TextRole role, Ink ink) {
         auto* label = widgets::wrappedLabel(name, role, ink, box);
         label->setContentsMargins(12, 8, 12, 0);
@@ -154,22 +154,22 @@ QWidget* ExplorePage::makeResults() {
     m_remarks = text("explore.remarks", TextRole::Small, Ink::Muted);
     sayNothingYet();
     lines->addSpacing(8);
-    m_findings = new widgets::CellsModel({{"finding", tr("finding"), 120}, {"what", tr("what"), -1}, {"count", tr("steps, states"), 110, Qt::AlignRight}}, this);
-    m_findingsTable = new widgets::DataTable("explore.findings", tr("Violations and who is blocked"), m_findings, box);
+    m_findings = new widgets::CellsModel({{"type", tr("type"), 120}, {"description", tr("description"), -1}, {"count", tr("steps, states"), 110, Qt::AlignRight}}, this);
+    m_findingsTable = new widgets::DataTable("explore.findings", tr("Violations and blocked nodes"), m_findings, box);
     m_findingsTable->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     lines->addWidget(m_findingsTable);
-    m_stepsHead = new widgets::PaneHead(tr("The way there"), box);
-    m_stepsHead->setRemark(tr("a shortest one, step by step"));
+    m_stepsHead = new widgets::PaneHead(tr("Trace"), box);
+    m_stepsHead->setRemark(tr("shortest"));
     m_replay = widgets::secondaryButton(tr("Open in a timeline"), m_stepsHead, true);
     m_replay->setObjectName(QStringLiteral("explore.replay"));
     m_copy = widgets::secondaryButton(tr("Copy scenario"), m_stepsHead, true);
     m_copy->setObjectName(QStringLiteral("explore.copy"));
-    m_copy->setToolTip(tr("For a file *.scenario.textproto that indoubtctl simulate replays"));
+    m_copy->setToolTip(tr("Save it as a *.scenario.textproto file to replay it with indoubtctl simulate"));
     m_stepsHead->addRight(m_copy);
     m_stepsHead->addRight(m_replay);
     lines->addWidget(m_stepsHead);
-    m_steps = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight}, {"step", tr("step", "on the way to what was found"), -1}}, this);
-    m_stepsTable = new widgets::DataTable("explore.steps", tr("Steps to the violation"), m_steps, box);
+    m_steps = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight}, {"step", tr("step", "of a trace"), -1}}, this);
+    m_stepsTable = new widgets::DataTable("explore.steps", tr("Steps of the trace"), m_steps, box);
     lines->addWidget(m_stepsTable, 1);
     return box;
 }
@@ -198,8 +198,10 @@ ExploreOptions ExplorePage::options() const {
 }
 
 void ExplorePage::sayNothingYet() {
-    m_verdict->setText(tr("Nothing was explored yet."));
-    m_remarks->setText(tr("The machines that carry live payments are run through every order of deliveries, losses, doubles, votes, time-outs, crashes and restarts within the budget. A counter-example comes with a budget in which it fails."));
+    m_verdict->setText(tr("No results yet."));
+    m_remarks->setText(tr("The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, "
+                          "votes, timeouts, crashes and restarts within the budget. Selecting a counter-example protocol sets a budget "
+                          "in which it fails."));
 }
 
 void ExplorePage::suggest() {
@@ -282,12 +284,12 @@ void ExplorePage::showProgress() {
     if (m_run->cancel) return m_progress->setText(tr("Stopping after %1 states ...").arg(feed::countText(states)));
     using simulation::explore::Stage;
     switch (m_run->stage) {
-        case Stage::nodes: return m_progress->setText(tr("%1 s: first, what single nodes can do: %2 states, %3 steps").arg(seconds, 0, 'f', 1).arg(feed::countText(states), feed::countText(generated)));
-        case Stage::likeness: return m_progress->setText(tr("%1 s: which of %2 states of single nodes are alike").arg(seconds, 0, 'f', 1).arg(feed::countText(states)));
-        case Stage::blocking: return m_progress->setText(tr("%1 s: who is blocked in %2 states").arg(seconds, 0, 'f', 1).arg(feed::countText(states)));
+        case Stage::nodes: return m_progress->setText(tr("%1 s: enumerating node states: %2 states, %3 steps").arg(seconds, 0, 'f', 1).arg(feed::countText(states), feed::countText(generated)));
+        case Stage::likeness: return m_progress->setText(tr("%1 s: merging equivalent states among %2 node states").arg(seconds, 0, 'f', 1).arg(feed::countText(states)));
+        case Stage::blocking: return m_progress->setText(tr("%1 s: finding blocked nodes in %2 states").arg(seconds, 0, 'f', 1).arg(feed::countText(states)));
         case Stage::states: break;
     }
-    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4 a second, depth %5, %6")
+    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4/s, depth %5, %6")
                             .arg(seconds, 0, 'f', 1).arg(feed::countText(states), feed::countText(generated), perSecond(generated, seconds)).arg(m_run->depth.load()).arg(mebibytes(m_run->memory)));
 }
 
@@ -299,30 +301,30 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     }
     m_found = *answer;
     const auto& report = m_found.report;
-    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4 a second, depth %5, %6")
+    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4/s, depth %5, %6")
                             .arg(report.seconds, 0, 'f', 2).arg(feed::countText(report.states), feed::countText(report.generated), perSecond(report.generated, report.seconds)).arg(report.depth).arg(mebibytes(report.memory_bytes)));
     const QString counts = tr("%1 states, %2 generated.").arg(feed::countText(report.states), feed::countText(report.generated));
-    if (!m_found.violations.empty()) m_verdict->setText(tr("Broken: %1, after %2. %3").arg(violationName(m_found.violations.front().invariant), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
-    else if (report.complete) m_verdict->setText(tr("No violation. Complete within this budget: %1").arg(counts));
-    else if (cancelled) m_verdict->setText(tr("Cancelled: NOT complete. No violation so far. %1").arg(counts));
-    else m_verdict->setText(tr("No violation so far. NOT complete: %1. %2").arg(feed::localized(report.stopped), counts));
+    if (!m_found.violations.empty()) m_verdict->setText(tr("Violated: %1, after %2. %3").arg(violationName(m_found.violations.front().invariant), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
+    else if (report.complete) m_verdict->setText(tr("No violations. The search is complete within this budget: %1").arg(counts));
+    else if (cancelled) m_verdict->setText(tr("Search cancelled and INCOMPLETE. No violations so far. %1").arg(counts));
+    else m_verdict->setText(tr("No violations so far. The search is INCOMPLETE: %1. %2").arg(feed::localized(report.stopped), counts));
     QStringList remarks;
     if (!m_found.violations.empty())
-        if (const QString rule = feed::invariantRule(m_found.violations.front().invariant.english()); !rule.isEmpty()) remarks << tr("What should hold: %1.").arg(rule);
-    if (m_found.likely_states > 0) remarks << tr("Found among %1 states along likely ways. A shorter way may exist.").arg(feed::countText(m_found.likely_states));
-    for (const auto& line : m_found.assumptions) remarks << tr("Assumed: %1").arg(feed::localized(line));
+        if (const QString rule = feed::invariantRule(m_found.violations.front().invariant.english()); !rule.isEmpty()) remarks << tr("Invariant: %1.").arg(rule);
+    if (m_found.likely_states > 0) remarks << tr("Found by a guided search of %1 states. A shorter trace may exist.").arg(feed::countText(m_found.likely_states));
+    for (const auto& line : m_found.assumptions) remarks << tr("Assumption: %1").arg(feed::localized(line));
     if (m_found.violations.empty())  // the way to one is always told state by state
-        for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::localized(line));
-    if (!m_found.classified && m_classify->isChecked() && m_found.violations.empty()) remarks << tr("Who is blocked can be said only once all states are seen.");
-    else if (m_found.classified) remarks << feed::counted(m_found.blocked_states, tr("1 state in which somebody is blocked."), tr("%1 states in which somebody is blocked."));
-    if (m_found.beyond_states > 0) remarks << tr("%1 more in which somebody's decision takes a ballot above the largest that is begun; whether it comes was not searched.").arg(feed::countText(m_found.beyond_states));
+        for (const auto& line : m_found.reductions) remarks << tr("State reduction: %1").arg(feed::localized(line));
+    if (!m_found.classified && m_classify->isChecked() && m_found.violations.empty()) remarks << tr("Blocked nodes are shown only after a complete search.");
+    else if (m_found.classified) remarks << feed::counted(m_found.blocked_states, tr("1 state has a blocked node."), tr("%1 states have a blocked node."));
+    if (m_found.beyond_states > 0) remarks << tr("In %1 more states, a decision needs a ballot above the limit, which was not searched.").arg(feed::countText(m_found.beyond_states));
     m_remarks->setText(remarks.join(QStringLiteral("\n")));
     QList<CellRow> rows;
     const auto add = [&](theme::Glyph glyph, const QString& kind, const QString& what, std::uint64_t count) {
         rows << CellRow{{{kind, widgets::Tone::Text, glyph}, {what}, {feed::countText(count)}}};
     };
     for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), violationName(one.invariant), one.steps.size());
-    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, freed by: %2").arg(qs(one.who), feed::localized(one.freed_by)), one.states);
+    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, unblocked by: %2").arg(qs(one.who), feed::localized(one.freed_by)), one.states);
     m_findings->setRows(rows);
     if (!rows.isEmpty()) m_findingsTable->setCurrentIndex(m_findings->index(0, 0));
     showSteps();
@@ -334,7 +336,7 @@ ExplorePage::Finding ExplorePage::chosen() const {
     const auto& broken = m_found.violations;
     const auto& blocked = m_found.blocking;
     const auto at = static_cast<std::size_t>(row);
-    if (at < broken.size()) return {true, tr("%1 breaks %2").arg(m_explored, violationName(broken[at].invariant)), broken[at].steps, QString::fromStdString(broken[at].scenario), broken[at].shortest};
+    if (at < broken.size()) return {true, tr("%1 violates %2").arg(m_explored, violationName(broken[at].invariant)), broken[at].steps, QString::fromStdString(broken[at].scenario), broken[at].shortest};
     if (at - broken.size() >= blocked.size()) return {};
     const auto& one = blocked[at - broken.size()];
     return {true, tr("%1: %2 is blocked").arg(m_explored, qs(one.who)), one.steps, QString::fromStdString(one.scenario)};
@@ -362,9 +364,9 @@ void ExplorePage::showSteps() {
     const bool scenario = !one.scenario.isEmpty();
     m_replay->setEnabled(scenario);
     m_copy->setEnabled(scenario);
-    const QString why = one.any && !scenario && one.steps.empty() ? tr("No way there was found near the beginning.") : QString();
+    const QString why = one.any && !scenario && one.steps.empty() ? tr("No short trace to this state was found.") : QString();
     m_replay->setToolTip(why);
-    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("a shortest one, step by step") : tr("step by step; it may not be the shortest"));
+    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("shortest") : tr("may not be the shortest"));
     for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::localized(step)}}};
     m_steps->setRows(rows);
 }

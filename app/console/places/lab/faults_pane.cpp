@@ -31,8 +31,8 @@ using widgets::TextLabel;
 FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("labFaults"));
     auto* outer = theme::tight<QVBoxLayout>(this);
-    auto* recipes = new widgets::PaneHead(tr("Bad days"), this);
-    recipes->setRemark(tr("the next payment that comes to it meets it, once"));
+    auto* recipes = new widgets::PaneHead(tr("Fault presets"), this);
+    recipes->setRemark(tr("each triggers once, on the next matching payment"));
     const auto runner = [this, recipes](const QString& label, const QString& name, const QString& command) {
         auto* button = widgets::secondaryButton(label, recipes, true);
         button->setObjectName(name);
@@ -46,15 +46,15 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     outer->addWidget(recipes);
     outer->addWidget(makeRecipes());
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    outer->addWidget(new widgets::PaneHead(tr("A fault of your own"), this));
+    outer->addWidget(new widgets::PaneHead(tr("Custom fault"), this));
     outer->addWidget(makeComposer());
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     auto* set = new widgets::PaneHead(tr("Faults"), this);
-    set->setRemark(tr("set in this cluster"));
-    connect(context.feed, &feed::Feed::timeChanged, this, [this, set] { set->setRemark(m_context.feed->isPast() ? tr("set in this cluster now") : tr("set in this cluster")); });
-    m_clear = widgets::secondaryButton(tr("Take away"), set, true);
+    set->setRemark(tr("injected in this cluster"));
+    connect(context.feed, &feed::Feed::timeChanged, this, [this, set] { set->setRemark(m_context.feed->isPast() ? tr("currently injected in this cluster") : tr("injected in this cluster")); });
+    m_clear = widgets::secondaryButton(tr("Remove"), set, true);
     m_clear->setObjectName(QStringLiteral("clearFault"));
-    m_heal = widgets::secondaryButton(tr("Take away all"), set, true);
+    m_heal = widgets::secondaryButton(tr("Remove all"), set, true);
     m_heal->setObjectName(QStringLiteral("healAll"));
     set->addRight(m_clear);
     set->addRight(m_heal);
@@ -62,15 +62,15 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
                                        {"state", tr("state"), 96},
                                        {"rule", tr("rule"), -1},
-                                       {"struck", tr("struck", "how often"), 72, Qt::AlignRight},
-                                       {"held_back", tr("held back"), 80, Qt::AlignRight}},
+                                       {"struck", tr("triggers"), 72, Qt::AlignRight},
+                                       {"held_back", tr("held"), 80, Qt::AlignRight}},
                                       this);
-    m_table = new widgets::DataTable("faultsTable", tr("Faults set in this cluster"), m_model, this);
+    m_table = new widgets::DataTable("faultsTable", tr("Faults injected in this cluster"), m_model, this);
     m_table->sortByHead();
     outer->addWidget(m_table, 1);
     m_none = new widgets::EmptyState(m_table->viewport());
     m_none->setObjectName(QStringLiteral("noFaults"));
-    m_none->setText(tr("Not known yet: the cluster is asked."), {}, theme::Glyph::Undetermined);
+    m_none->setText(tr("Loading faults…"), {}, theme::Glyph::Undetermined);
     m_none->followParent(0, 120);
     connect(m_heal, &QPushButton::clicked, this, [this] {
         m_context.navigator->run(QStringLiteral("fault.clear"));
@@ -94,11 +94,12 @@ QWidget* FaultsPane::makeRecipes() {
         QString name, see, rule;
     };
     const Recipe list[] = {
-        {tr("T crashes after it decides, before it tells"), tr("Three branches in doubt, money on hold, until T is back: then all commit."), QStringLiteral("crash after force COMMIT at T")},
-        {tr("T crashes before it decides"), tr("Three branches in doubt; T comes back without a decision: presumed abort."), QStringLiteral("crash before force COMMIT at T")},
-        {tr("B's vote is held back"), tr("T still collects: an abort at the coordinator is safe."), QStringLiteral("hold YES from B to T")},
-        {tr("One COMMIT is lost"), tr("B stays in doubt until T, which hears no ACK, sends it again."), QStringLiteral("drop COMMIT from T to B")},
-        {tr("A crashes right after its YES"), tr("A comes back prepared, asks, and learns the outcome."), QStringLiteral("crash after send YES at A")},
+        {tr("T crashes after it decides"), tr("Three branches are in doubt, with funds on hold. All commit when T "
+                                                               "restarts."), QStringLiteral("crash after force COMMIT at T")},
+        {tr("T crashes before it decides"), tr("Three branches are in doubt. T restarts without a decision: presumed abort."), QStringLiteral("crash before force COMMIT at T")},
+        {tr("B's vote is held back"), tr("T is still collecting votes, so an abort at the coordinator is safe."), QStringLiteral("hold YES from B to T")},
+        {tr("One COMMIT is lost"), tr("B stays in doubt until T, having received no ACK, resends it."), QStringLiteral("drop COMMIT from T to B")},
+        {tr("A crashes after voting YES"), tr("A restarts with a prepared branch and asks for the outcome."), QStringLiteral("crash after send YES at A")},
     };
     auto* box = new QWidget(this);
     auto* grid = new QGridLayout(box);
@@ -146,7 +147,7 @@ QWidget* FaultsPane::makeComposer() {
     m_what = combo(tr("Fault"), {QStringLiteral("drop"), QStringLiteral("hold"), QStringLiteral("delay 500ms"), QStringLiteral("duplicate"), QStringLiteral("crash before send"),
                                  QStringLiteral("crash after send"), QStringLiteral("crash before receive"), QStringLiteral("crash after receive"), QStringLiteral("crash before force"), QStringLiteral("crash after force")});
     m_message = combo(tr("Message or record"), {});
-    m_from = combo(tr("From, or at"), {});
+    m_from = combo(tr("From or at"), {});
     m_to = combo(tr("To"), {});
     choices->addStretch();
     lines->addLayout(choices);
@@ -157,13 +158,13 @@ QWidget* FaultsPane::makeComposer() {
     m_rule->setAccessibleName(tr("Fault rule"));
     m_rule->setFont(theme::font(TextRole::Mono));
     m_rule->setPlaceholderText(QStringLiteral("crash after send COMMIT 1 of 3 at T"));
-    m_add = widgets::primaryButton(tr("Set"), box);
+    m_add = widgets::primaryButton(tr("Inject"), box);
     m_add->setObjectName(QStringLiteral("addFault"));
     line->addWidget(m_rule, 1);
     line->addWidget(m_add);
     lines->addLayout(line);
     m_problem = widgets::wrappedLabel("faultProblem", TextRole::Small, Ink::Muted, box);
-    m_problem->setText(tr("Any rule may end with: times N, always, for XID."));
+    m_problem->setText(tr("Optional suffixes: times N, always, for XID."));
     lines->addWidget(m_problem);
     connect(m_add, &QPushButton::clicked, this, [this] { addRule(m_rule->text().trimmed()); });
     connect(m_rule, &QLineEdit::returnPressed, m_add, &QPushButton::click);
@@ -207,16 +208,16 @@ void FaultsPane::compose() {
 
 void FaultsPane::addRule(const QString& rule) {
     if (rule.isEmpty()) return;
-    m_context.executor->run(this, tr("set a fault"), [rule = rule.toStdString(), actor = m_context.session->actor()](client::OperatorClient& c) { return c.add_fault(rule, actor); },
+    m_context.executor->run(this, tr("inject a fault"), [rule = rule.toStdString(), actor = m_context.session->actor()](client::OperatorClient& c) { return c.add_fault(rule, actor); },
                             [this, rule](const base::Result<client::Fault>& answer) {
-                                m_problem->setText(answer.ok() ? tr("Set: %1").arg(rule) : feed::errorText(answer.error()));
+                                m_problem->setText(answer.ok() ? tr("Injected: %1").arg(rule) : feed::errorText(answer.error()));
                                 if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
                                 reload();
                             });
 }
 
 void FaultsPane::clearRule(quint64 id) {
-    m_context.executor->run(this, tr("take a fault away"), [id, actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(id, actor); },
+    m_context.executor->run(this, tr("remove a fault"), [id, actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(id, actor); },
                             [this](const base::Result<std::size_t>& answer) {
                                 if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
                                 reload();
@@ -248,7 +249,7 @@ void FaultsPane::showPossible() {
         if (armed) button->setEnabled(false);
     }
     feed::allow(m_add, whyNot);
-    feed::allow(m_heal, whyNot, tr("Ctrl+Shift+H: takes every fault away; held messages go on"));
+    feed::allow(m_heal, whyNot, tr("Remove all faults and deliver held messages (Ctrl+Shift+H)"));
     feed::allow(m_clear, whyNot);
     if (m_faults.empty()) m_heal->setEnabled(false);
     if (m_faults.empty() || !m_table->currentIndex().isValid()) m_clear->setEnabled(false);
@@ -261,12 +262,14 @@ void FaultsPane::showPossible() {
     if (focused) (runs ? m_noTraffic : m_traffic)->setFocus();
     pressed->setVisible(false);
     feed::allow(m_traffic, whyNot);
-    feed::allow(m_pay, whyNot, tr("Ctrl+N: a payment that meets what is armed"));
+    feed::allow(m_pay, whyNot, tr("Submit a payment to trigger the armed faults (Ctrl+N)"));
     // What the bad days promise is what two-phase commit suffers from.
     const QString own = feed::otherProtocol(m_context.feed->newest());
     if (!own.isEmpty())
-        m_otherwise->setText(tr("So it goes under two-phase commit. This cluster's own protocol is %1: to see the day as told, choose presumed abort in New payment; to compare, pay by the cluster's own.").arg(own));
-    if (lead != QLatin1String("T")) m_otherwise->setText(tr("T stands for whoever leads, now %1: pay by the cluster's own protocol, %2.").arg(lead, own));
+        m_otherwise->setText(tr("The presets describe two-phase commit, but this cluster uses %1. To get the described result, select "
+                                "presumed abort in New payment.").arg(own));
+    if (lead != QLatin1String("T")) m_otherwise->setText(tr("T stands for the leader, currently %1. Submit the payment with the "
+                                                            "cluster's protocol, %2.").arg(lead, own));
     m_otherwise->setVisible(!own.isEmpty());
 }
 
@@ -283,7 +286,7 @@ void FaultsPane::show(const std::vector<client::Fault>& faults) {
     QList<CellRow> rows;
     for (const auto& fault : faults)
         rows << CellRow{{{QString::number(fault.id)},
-                         {fault.active ? tr("armed") : tr("struck"), widgets::Tone::Text, fault.active ? theme::Glyph::FaultTag : theme::Glyph::Check},
+                         {fault.active ? tr("armed") : tr("triggered"), widgets::Tone::Text, fault.active ? theme::Glyph::FaultTag : theme::Glyph::Check},
                          {qs(fault.rule), widgets::Tone::Mono},
                          {feed::countText(fault.hits)},
                          {fault.held ? feed::countText(fault.held) : QString()}},
@@ -291,7 +294,7 @@ void FaultsPane::show(const std::vector<client::Fault>& faults) {
                         QString::number(fault.id)};
     m_model->setRows(rows);
     m_none->setVisible(rows.isEmpty());
-    m_none->setText(tr("No fault is set: every message arrives."), tr("Arm a bad day above, cut a link, or compose a fault of your own. What strikes is counted here."));
+    m_none->setText(tr("No faults are injected."), tr("Arm a preset, cut a link or inject a custom fault."));
     showPossible();
     emit changed(faults);
 }

@@ -25,9 +25,9 @@ LabPlace::LabPlace(const feed::Context& context, QWidget* parent) : Place(contex
     setProperty("leastHeight", break_height);
     auto* outer = theme::tight<QVBoxLayout>(this);
     auto* head = new widgets::PaneHead(tr("Lab"), this);
-    m_pages = new widgets::SegmentedControl({tr("Break"), tr("Protocols"), tr("Explore")}, head);
+    m_pages = new widgets::SegmentedControl({tr("Faults"), tr("Protocols"), tr("Explore")}, head);
     m_pages->setObjectName(QStringLiteral("labPages"));
-    m_pages->setAccessibleName(tr("Page of the Lab"));
+    m_pages->setAccessibleName(tr("Lab page"));
     head->addLeft(m_pages);
     outer->addWidget(head);
     m_stack = new QStackedWidget(this);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lab, three pages: Break (nodes to crash, restart, suspend; links to cut; faults to inject), which acts on the live cluster and says
+// Lab, three pages: Faults (nodes to crash, restart, suspend; links to cut; faults to inject), which acts on the live cluster and says
 // so; Protocols and Explore, which run the same machines aside and touch no payment. Absent in production. Start page of the trainer.
 #pragma once
 #include "feed/stream/place.h"

@@ -34,11 +34,11 @@ NodesPane::NodesPane(const feed::Context& context, QWidget* parent) : Surface(pa
     m_model = new widgets::CellsModel({{"node", {}, 36},
                                        {"title", tr("node"), -1},
                                        {"state", tr("state"), 104},
-                                       {"life", tr("life", "how often a node has started"), 48, Qt::AlignRight},
+                                       {"life", tr("incarnation"), 88, Qt::AlignRight},
                                        {"records", tr("records"), 72, Qt::AlignRight},
                                        {"in_doubt", tr("in doubt"), 68, Qt::AlignRight}},
                                       this);
-    m_table = new widgets::DataTable("labNodesTable", tr("Nodes of the cluster"), m_model, this);
+    m_table = new widgets::DataTable("labNodesTable", tr("Cluster nodes"), m_model, this);
     m_table->setGivingWay({m_table->columnOf("life"), m_table->columnOf("records")});
     m_table->sortByHead();
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -102,7 +102,7 @@ void NodesPane::refresh() {
         Cell plate, name, state;
         plate.plate = qs(node.node.name());
         name.text = node.title.empty() ? plate.plate : feed::localized(events::stored_name(node.title));
-        if (const QString role = tr("coordinator"); node.leads_term > 0) name.tail = tr("leads, term %1").arg(node.leads_term);
+        if (const QString role = tr("coordinator"); node.leads_term > 0) name.tail = tr("leader, term %1").arg(node.leads_term);
         else if (view.shape() && view.shape()->coordinator == node.node && name.text.compare(role, Qt::CaseInsensitive) != 0) name.tail = role;
         switch (node.state) {
             case view::NodeState::up: state.text = tr("up", "a node"), state.glyph = theme::Glyph::Check; break;
@@ -120,9 +120,9 @@ void NodesPane::refresh() {
     if (nodes != m_nodes) buildLinks(nodes);
     showLinks();
     feed::allow(m_links, feed::whyNoOrder(m_context));
-    const QString then = tr("as of %1, read only").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds));
-    m_head->setRemark(m_context.feed->actable() ? tr("acts on the live cluster") : then);
-    m_linksHead->setRemark(m_context.feed->actable() ? tr("press one to cut it in that direction, again to mend it") : then);
+    const QString then = tr("as of %1, read-only").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds));
+    m_head->setRemark(m_context.feed->actable() ? tr("actions apply to the live cluster") : then);
+    m_linksHead->setRemark(m_context.feed->actable() ? tr("click to cut or restore one direction") : then);
     showActions();
 }
 
@@ -131,7 +131,7 @@ void NodesPane::showActions() {
     for (auto* button : m_actions) {
         const QString wanted = QStringLiteral("node.%1.%2").arg(button->property("word").toString(), id);
         const auto command = m_context.commands->find(wanted);
-        feed::allow(button, command ? feed::whyNotRun(m_context, wanted) : tr("choose a node"));
+        feed::allow(button, command ? feed::whyNotRun(m_context, wanted) : tr("select a node"));
         button->setAccessibleName(command ? command->text : button->text());
     }
 }
@@ -150,7 +150,7 @@ void NodesPane::buildLinks(const std::vector<base::NodeId>& nodes) {
         for (std::size_t j = 0; j < nodes.size(); ++j) {
             if (i == j) continue;
             const QString key = QStringLiteral("%1 to %2").arg(qs(nodes[i].name()), qs(nodes[j].name()));
-            auto* link = new QPushButton(tr("flows"), m_links);
+            auto* link = new QPushButton(tr("up", "a link"), m_links);
             link->setCheckable(true);
             link->setObjectName(QStringLiteral("link.") + key);
             link->setAccessibleName(tr("Link %1").arg(key));
@@ -192,7 +192,7 @@ void NodesPane::showLinks() {
     for (auto it = m_switches.begin(); it != m_switches.end(); ++it) {
         const QSignalBlocker quiet(it.value());
         it.value()->setChecked(cuts.contains(it.key()));
-        it.value()->setText(cuts.contains(it.key()) ? tr("cut") : tr("flows"));
+        it.value()->setText(cuts.contains(it.key()) ? tr("cut") : tr("up", "a link"));
     }
 }
 

@@ -52,7 +52,7 @@ int rowOf(Phase phase) {
 
 }  // namespace
 
-QString phaseWord(Phase phase) { return phase == Phase::none ? PhaseCanvas::tr("no machine") : feed::localized(base::term(commit::word(phase))); }
+QString phaseWord(Phase phase) { return phase == Phase::none ? PhaseCanvas::tr("no state") : feed::localized(base::term(commit::word(phase))); }
 
 theme::Glyph phaseGlyph(Phase phase) {
     using theme::Glyph;
@@ -112,7 +112,7 @@ void PhaseCanvas::describe() {
     for (auto it = m_lit.begin(); it != m_lit.end(); ++it)
         for (const auto& node : it.value()) words << (m_silent.contains(node) ? tr("%1: last known %2") : tr("%1: %2")).arg(node, phaseWord(it.key()));
     setAccessibleName(tr("State diagram: %1").arg(m_name));
-    setAccessibleDescription(tr("%1 arrows, listed in the table of arrows. %2").arg(m_steps.size()).arg(words.join(QStringLiteral("; "))));
+    setAccessibleDescription(tr("%1 transitions, listed in the table of transitions. %2").arg(m_steps.size()).arg(words.join(QStringLiteral("; "))));
 }
 
 QSize PhaseCanvas::sizeHint() const { return {720, static_cast<int>(top + 2 * rowPitch + boxHeight + 24)}; }

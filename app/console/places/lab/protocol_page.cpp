@@ -172,12 +172,12 @@ QWidget* ProtocolPage::makeWords() {
     const auto head = [&](const QString& words) { lines->addWidget(new TextLabel(words, TextRole::Strong, Ink::Text, box)); };
     m_title = text("protocol.title", TextRole::Title, Ink::Text);
     m_follow = text("protocol.payment", TextRole::Small, Ink::Muted);
-    head(tr("Its rules, in short"));
+    head(tr("How it works"));
     m_rules = text("protocol.rules", TextRole::Body, Ink::Text);
-    head(tr("What blocks it"));
+    head(tr("When it blocks"));
     m_blocks = text("protocol.blocks", TextRole::Body, Ink::Text);
     m_found = text("protocol.found", TextRole::Small, Ink::Muted);
-    head(tr("What breaks it"));
+    head(tr("What breaks atomicity"));
     m_breaks = text("protocol.breaks", TextRole::Body, Ink::Text);
     lines->addStretch();
     return box;
@@ -207,7 +207,7 @@ QWidget* ProtocolPage::makeMachines() {
         return made;
     };
     m_costsHead = head(tr("Costs"));
-    m_costsHead->setRemark(tr("messages / delays / forced writes, counted from a run beside the formula"));
+    m_costsHead->setRemark(tr("messages / delays / forced writes, measured and by formula"));
     auto* sizes = new QWidget(m_costsHead);
     auto* row = theme::tight<QHBoxLayout>(sizes, 6);
     m_participants = number(1, 8, 3, tr("Participants"), sizes);
@@ -219,23 +219,23 @@ QWidget* ProtocolPage::makeMachines() {
     row->addWidget(new TextLabel(tr("F"), TextRole::Small, Ink::Muted, sizes));
     row->addWidget(m_faults);
     m_costsHead->addRight(sizes);
-    m_costs = new widgets::CellsModel({{"case", tr("case"), -1}, {"measured", tr("measured"), 120, Qt::AlignRight}, {"formula", tr("formula"), 120, Qt::AlignRight}, {"equal", tr("equal"), 220}}, this);
+    m_costs = new widgets::CellsModel({{"case", tr("case"), -1}, {"measured", tr("measured"), 120, Qt::AlignRight}, {"formula", tr("formula"), 120, Qt::AlignRight}, {"match", tr("match"), 220}}, this);
     m_costsTable = table("protocol.costs", tr("Costs, measured and by formula"), m_costs);
-    head(tr("Beside the others"))->setRemark(tr("a commit without faults: messages / delays / forced writes"));
+    head(tr("Comparison"))->setRemark(tr("a commit without faults: messages / delays / forced writes"));
     m_others = new widgets::CellsModel({{"protocol", tr("protocol"), -1},
                                         {"formula", tr("formula"), 170, Qt::AlignRight},
-                                        {"for_these", tr("for these"), 110, Qt::AlignRight},
-                                        {"ends_alone", tr("ends without its coordinator"), 260}},
+                                        {"for_these", tr("cost"), 110, Qt::AlignRight},
+                                        {"ends_alone", tr("survives coordinator failure"), 260}},
                                        this);
-    m_othersTable = table("protocol.others", tr("Costs of all protocols side by side"), m_others);
-    head(tr("Arrows"))->setRemark(tr("every change of phase that was seen, and the inputs that made it"));
+    m_othersTable = table("protocol.others", tr("Costs of all protocols"), m_others);
+    head(tr("Transitions"))->setRemark(tr("every observed state change and the inputs that cause it"));
     m_arrows = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
-                                        {"machine", tr("machine"), 96},
+                                        {"role", tr("role"), 96},
                                         {"from", tr("from", "a state"), 140},
                                         {"to", tr("to", "a state"), 140},
-                                        {"by", tr("by"), -1}},
+                                        {"input", tr("input"), -1}},
                                        this);
-    m_arrowsTable = table("protocol.arrows", tr("Arrows of the state diagrams"), m_arrows);
+    m_arrowsTable = table("protocol.arrows", tr("Transitions of the state diagrams"), m_arrows);
     lines->addStretch();
     return box;
 }
@@ -259,9 +259,9 @@ void ProtocolPage::showProtocol() {
     for (const QString& rule : said(row->explained.rules)) rules += widgets::Markup::of(QStringLiteral("<p style='margin:0 0 6px 0'>%1</p>"), rule);
     m_rules->setMarkup(rules);
     m_blocks->setText(said(row->explained.blocks).join(u' '));
-    m_found->setText(tr("Looking for it: two branches, one crash, one restart ..."));
+    m_found->setText(tr("Exploring two branches, one crash, one restart ..."));
     const QString breaks = said(row->explained.breaks).join(u' ');
-    m_breaks->setText(row->assumptions.empty() ? breaks : tr("It rests on this: %1. %2").arg(feed::localized(base::term(row->assumptions)), breaks));
+    m_breaks->setText(row->assumptions.empty() ? breaks : tr("Assumptions: %1. %2").arg(feed::localized(base::term(row->assumptions)), breaks));
     derive();
     measure();
     lookForBlocking();
@@ -272,7 +272,7 @@ void ProtocolPage::derive() {
     const QString name = protocol();
     if (const auto known = m_diagrams.constFind(name); known != m_diagrams.constEnd()) return showDiagram(*known);
     showDiagram({});
-    m_coordinatorHead->setRemark(tr("its machine is being run ..."));
+    m_coordinatorHead->setRemark(tr("running the state machine ..."));
     m_participantHead->setRemark({});
     m_context.executor->background(this, {}, [name = name.toStdString(), stop = m_stop] { return simulation::explore::phase_diagram({{name, false}}, [stop] { return !*stop; }); },
                                    [this, name, stop = m_stop](const base::Result<PhaseDiagram>& answer) {
@@ -285,7 +285,7 @@ void ProtocolPage::derive() {
 void ProtocolPage::showDiagram(const PhaseDiagram& diagram) {
     m_coordinator->setSteps(diagram.coordinator);
     m_participant->setSteps(diagram.participant, 1 + static_cast<int>(diagram.coordinator.size()));
-    const QString remark = diagram.complete ? tr("drawn from its machine, run through all %1 states of small clusters") : tr("drawn from its machine, run through the first %1 states of small clusters");
+    const QString remark = diagram.complete ? tr("generated from all %1 states of small clusters") : tr("generated from the first %1 states of small clusters");
     for (auto* head : {m_coordinatorHead, m_participantHead}) head->setRemark(remark.arg(feed::countText(diagram.states)));
     QList<CellRow> rows;
     for (const bool coordinator : {true, false})
@@ -315,10 +315,10 @@ void ProtocolPage::compare() {
         formula.text = qs(one.declared.formula);
         if (const auto due = commit::cost_due(std::string(one.name), n, several ? f : 0, 0, 0)) here.text = figures(*due);
         switch (one.declared.keepers) {
-            case commit::Keepers::coordinator: alone.text = tr("no: its branches wait"); break;
-            case commit::Keepers::managers: alone.text = f > 0 ? tr("yes, with %1 of %2 managers down").arg(f).arg(2 * f + 1) : tr("no: with F = 0 it is the only one"); break;
-            case commit::Keepers::branches: alone.text = tr("yes, by a majority of the branches"); break;
-            case commit::Keepers::operational_branches: alone.text = tr("yes, while there is no partition"); break;
+            case commit::Keepers::coordinator: alone.text = tr("no, the branches block"); break;
+            case commit::Keepers::managers: alone.text = f > 0 ? tr("yes, with %1 of %2 nodes down").arg(f).arg(2 * f + 1) : tr("no, not with F = 0"); break;
+            case commit::Keepers::branches: alone.text = tr("yes, with a majority of the branches"); break;
+            case commit::Keepers::operational_branches: alone.text = tr("yes, if there is no partition"); break;
         }
         rows << CellRow{{name, formula, here, alone}};
     }
@@ -341,7 +341,7 @@ void ProtocolPage::showCosts(const base::Result<std::vector<simulation::Measured
     QList<CellRow> rows;
     const auto remark = [&](const QString& text) { rows << CellRow{{{text, widgets::Tone::Muted}, {}, {}, {}}}; };
     if (!measured.ok()) remark(feed::errorText(measured.error()));
-    else if (measured->empty()) remark(tr("The table of costs has no row for it."));
+    else if (measured->empty()) remark(tr("No cost formula for this protocol."));
     else
         for (const auto& one : *measured) {
             const QString equal = one.equal ? tr("yes") : one.remark.empty() ? tr("NO") : tr("NO: %1").arg(feed::localized(one.remark));
@@ -383,14 +383,14 @@ void ProtocolPage::lookForBlocking() {
 }
 
 void ProtocolPage::showBlocking(const simulation::explore::Exploration& found, std::uint32_t faults) {
-    const QString what = faults > 0 ? tr("Explored: two branches, %1 managers, one crash, %2 states%3.").arg(2 * faults + 1) : tr("Explored: two branches, one crash, one restart, %1 states%2.");
-    const QString seen = what.arg(feed::countText(found.report.states), found.report.complete ? tr(", all there are") : tr(", not all there are"));
-    if (!found.violations.empty()) return m_found->setText(seen + u' ' + tr("It breaks %1 there: see Explore.").arg(violationName(found.violations.front().invariant)));
-    if (!found.classified) return m_found->setText(seen + u' ' + tr("They are too many here to say who is blocked: see Explore."));
-    if (found.blocking.empty() && found.beyond_states > 0) return m_found->setText(seen + u' ' + tr("Nobody is blocked there within the ballots that were searched."));
-    if (found.blocking.empty()) return m_found->setText(seen + u' ' + tr("Nobody is ever blocked there."));
+    const QString what = faults > 0 ? tr("Explored: two branches, %1 acceptors or replicas, one crash, %2 states%3.").arg(2 * faults + 1) : tr("Explored: two branches, one crash, one restart, %1 states%2.");
+    const QString seen = what.arg(feed::countText(found.report.states), found.report.complete ? tr(" (complete)") : tr(" (incomplete)"));
+    if (!found.violations.empty()) return m_found->setText(seen + u' ' + tr("It violates %1; see Explore.").arg(violationName(found.violations.front().invariant)));
+    if (!found.classified) return m_found->setText(seen + u' ' + tr("Too many states to list blocked nodes here; see Explore."));
+    if (found.blocking.empty() && found.beyond_states > 0) return m_found->setText(seen + u' ' + tr("No node blocks within the ballots that were searched."));
+    if (found.blocking.empty()) return m_found->setText(seen + u' ' + tr("No node blocks."));
     QStringList who;
-    for (const auto& one : found.blocking) who << tr("%1 in %2, freed by %3").arg(qs(one.who), feed::counted(one.states, tr("1 state"), tr("%1 states")), feed::localized(one.freed_by));
+    for (const auto& one : found.blocking) who << tr("%1 in %2, unblocked by %3").arg(qs(one.who), feed::counted(one.states, tr("1 state"), tr("%1 states")), feed::localized(one.freed_by));
     m_found->setText(seen + u' ' + tr("Blocked: %1.").arg(who.join(QStringLiteral("; "))));
 }
 
@@ -401,11 +401,11 @@ void ProtocolPage::light() {
     QMap<Phase, QStringList> coordinator, participant;
     QStringList silent;
     if (!t) {
-        m_follow->setText(tr("No payment is selected. One that runs this protocol is lit in the diagrams."));
+        m_follow->setText(tr("Select a payment that uses this protocol to highlight its state in the diagrams."));
     } else if (qs(t->protocol.name) != protocol()) {
-        m_follow->setText(tr("%1 runs %2: nothing of it is lit here.").arg(feed::referenceText(*t), qs(t->protocol.name)));
+        m_follow->setText(tr("%1 uses %2, so nothing is highlighted.").arg(feed::referenceText(*t), qs(t->protocol.name)));
     } else {
-        m_follow->setText(tr("Lit: where %1 stands.").arg(feed::referenceText(*t)));
+        m_follow->setText(tr("Highlighted: the state of %1.").arg(feed::referenceText(*t)));
         const QString leader = qs(t->xid.coordinator.name());
         const auto drawn = [this](Phase phase) { return !m_coordinator->box(phase).isEmpty(); };
         Phase stands = t->pre_committed ? Phase::pre_committed : Phase::preparing;
@@ -422,7 +422,7 @@ void ProtocolPage::light() {
         // Where a node that does not answer stands now, nobody knows: it may have gone on, and forgotten.
         for (const auto& node : view.nodes())
             if (node.state != view::NodeState::up && (node.node == t->xid.coordinator || t->branch(node.node))) silent << qs(node.node.name());
-        if (!silent.isEmpty()) m_follow->setText(tr("Lit: where %1 stands; %2 as last known, for no answer comes from there.").arg(feed::referenceText(*t), feed::listed(silent)));
+        if (!silent.isEmpty()) m_follow->setText(tr("Highlighted: the state of %1. Not responding, shown as last known: %2.").arg(feed::referenceText(*t), feed::listed(silent)));
     }
     m_coordinator->setLit(coordinator, silent);
     m_participant->setLit(participant, silent);

@@ -27,7 +27,7 @@ ReplayWindow::ReplayWindow(const feed::Context& around, const QString& words, st
     setWindowTitle(widgets::titleText(tr("Simulated: %1").arg(words)));
     resize(1100, 760);
     auto* lines = theme::tight<QVBoxLayout>(this);
-    auto* label = new widgets::TextLabel(tr("SIMULATED, no live payment: %1").arg(words), theme::TextRole::SmallStrong, widgets::Ink::Text, this);
+    auto* label = new widgets::TextLabel(tr("SIMULATION, not a live payment: %1").arg(words), theme::TextRole::SmallStrong, widgets::Ink::Text, this);
     label->setObjectName(QStringLiteral("replayWords"));
     label->setContentsMargins(12, 6, 12, 6);
     label->setWordWrap(true);
