@@ -354,7 +354,7 @@ class ScreensAgreeTest : public QObject {
                 std::find_if(rows.begin(), rows.end(), [](const auto& one) { return one.cells[0].plate == QStringLiteral("B"); });
             return row == rows.end() ? QStringLiteral("no row") : row->cells[4].text;
         };
-        QCOMPARE(meansAtB(), QStringLiteral("may still refuse"));
+        QCOMPARE(meansAtB(), QStringLiteral("can still vote NO"));
         s.decide_abort(s.xid(1), pay, events::Refusal::timeout, "no vote from B within 10000 ms");
         for (const auto node : {s.A, s.C}) s.take_abort(s.xid(1), pay, node, s.send_decision(s.xid(1), node, MessageKind::abort));
         QVERIFY(!fold(s.log).find(s.xid(1))->open());

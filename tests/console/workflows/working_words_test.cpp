@@ -148,21 +148,21 @@ class WorkingWordsTest : public QObject {
     void the_customer_hears_what_happened_later() {
         const base::Xid transfer = paid("INV-1", "transfer"), card = paid("CARD-1", "card-authorise");
         QVERIFY(!followed(transfer, "return", 2'000).empty());
-        QCOMPARE(toCustomer(transfer), QString("Your payment went through. Of that, 20.00 EUR was sent back."));
+        QCOMPARE(toCustomer(transfer), QString("Your payment was successful. Of that, 20.00 EUR was returned."));
         QVERIFY(!followed(transfer, "return", 10'000).empty());
-        QCOMPARE(toCustomer(transfer), QString("Your payment of 120.00 EUR was sent back in full."));
-        QVERIFY(reported(transfer).contains("Your payment of 120.00 EUR was sent back in full."));
+        QCOMPARE(toCustomer(transfer), QString("Your payment of 120.00 EUR was returned in full."));
+        QVERIFY(reported(transfer).contains("Your payment of 120.00 EUR was returned in full."));
 
-        QCOMPARE(toCustomer(card), QString("Your card was accepted. The shop takes the money when it delivers."));
+        QCOMPARE(toCustomer(card), QString("Your card payment was authorised. You will be charged when the merchant delivers."));
         const base::Xid part = followed(card, "card-capture-part", 5'000);
-        QCOMPARE(toCustomer(card), QString("The shop has taken 50.00 EUR from your card. Another 70.00 EUR is still reserved."));
+        QCOMPARE(toCustomer(card), QString("The merchant has charged 50.00 EUR to your card. The remaining 70.00 EUR is still reserved."));
         const base::Xid refund = followed(part, "refund", 3'000);
         QVERIFY(!refund.empty() && !followed(card, "card-capture", 3'000).empty());
-        QCOMPARE(toCustomer(card), QString("The shop has taken 80.00 EUR from your card. Of that, 30.00 EUR was sent back. "
-                                           "The other 40.00 EUR is no longer reserved."));
+        QCOMPARE(toCustomer(card), QString("The merchant has charged 80.00 EUR to your card. Of that, 30.00 EUR was returned. "
+                                           "The remaining 40.00 EUR is no longer reserved."));
         QVERIFY(!followed(refund, "return", 1'000).empty());
-        QCOMPARE(toCustomer(refund), QString("An amount of 30.00 EUR was sent back. Of that, 10.00 EUR was paid once more."));
-        QVERIFY(reported(card).contains("Of that, 20.00 EUR was sent back."));
+        QCOMPARE(toCustomer(refund), QString("An amount of 30.00 EUR was returned. Of that, 10.00 EUR was paid again."));
+        QVERIFY(reported(card).contains("Of that, 20.00 EUR was returned."));
     }
 
     void payments_of_one_reference_say_their_types() {
@@ -216,7 +216,7 @@ class WorkingWordsTest : public QObject {
         QVERIFY(m_console->row("positionsTable", "B").contains("receives 119.40 EUR"));
         auto* field = m_console->find<console::widgets::FilterField>("positionsFilter");
         field->setText("is:open age>3s");
-        QVERIFY(field->verdict().message.contains("positions are filtered by") && field->verdict().errorFrom == 8);
+        QVERIFY(field->verdict().message.contains("positions can be filtered by") && field->verdict().errorFrom == 8);
         QVERIFY(!console::feed::accountsLanguage()->check("node:B age>3s").ok && console::feed::accountsLanguage()->check("held 1200").ok);
         field->clear();
         QTRY_COMPARE(banks(), 3);

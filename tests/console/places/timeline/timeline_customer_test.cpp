@@ -34,8 +34,8 @@ class TimelineCustomerTest : public QObject {
         QCOMPARE(tell->visibleRegion().boundingRect(), tell->rect());
         QSignalSpy said(s.navigator.get(), &feed::Navigator::noticeRequested);
         QTest::mouseClick(tell, Qt::LeftButton);
-        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment went through."));
-        QVERIFY(said.first().first().toString().contains(QStringLiteral("Your payment went through.")));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment was successful."));
+        QVERIFY(said.first().first().toString().contains(QStringLiteral("Your payment was successful.")));
         s.feed->pause();  // what could be said then is not told now
         QTRY_VERIFY(!tell->isEnabled());
     }
@@ -71,7 +71,7 @@ class TimelineCustomerTest : public QObject {
         QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("of another payment"));
         s.selection->selectPayment(trace.xid);
         QVERIFY(s.commands->run(QLatin1String(command)));
-        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment went through."));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment was successful."));
     }
 };
 
