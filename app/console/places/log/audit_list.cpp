@@ -91,9 +91,12 @@ void putAuditInOrder(AuditList& list, AuditSort sort) {
         rows.push_back({static_cast<std::uint32_t>(list.orders.size() + list.heads.size()), &press.orders});
         list.heads.push_back(headOf(press, list.orders[press.orders.front()]));
     }
+    std::vector<std::string> keys(list.orders.size() + list.heads.size());
+    if (sort.column != AuditColumn::Time && sort.column != AuditColumn::Node)
+        for (const Row& row : rows) keys[row.place] = auditKey(auditOrderAt(list, row.place), sort.column);
     const auto less = [&](const Row& a, const Row& b) {
-        const view::GivenOrder &x = auditOrderAt(list, a.place), &y = auditOrderAt(list, b.place);
-        return sort.column == AuditColumn::Node ? view::node_of(x) < view::node_of(y) : auditKey(x, sort.column) < auditKey(y, sort.column);
+        if (sort.column != AuditColumn::Node) return keys[a.place] < keys[b.place];
+        return view::node_of(auditOrderAt(list, a.place)) < view::node_of(auditOrderAt(list, b.place));
     };
     if (sort.column != AuditColumn::Time)  // among equal rows, the newest stays first
         std::stable_sort(rows.begin(), rows.end(), [&](const Row& a, const Row& b) { return sort.down ? less(b, a) : less(a, b); });
