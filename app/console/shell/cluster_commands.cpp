@@ -158,7 +158,7 @@ void ClusterCommands::sayOrdered() {
     feed::ManyOrders::LeftOut left = m_many.leftOut();
     for (const auto& [payment, outcome] : m_many.results()) {
         if (outcome.end == batch::End::done) ++done;
-        else left.add(outcome.text.empty() ? base::term(batch::word(outcome.end)) : outcome.text, 1);
+        else left.add(outcome.text.empty() ? batch::label(outcome.end) : outcome.text, 1);
     }
     const bool asks = m_ordered == client::Action::retry;
     if (left.payments > 0)

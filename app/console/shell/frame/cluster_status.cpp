@@ -68,13 +68,13 @@ void ClusterStatus::nameWindows() {
     m_places->setTitleTail(tail);
 }
 
-// "all 4 nodes answer", or for a time in the past "12:04:31: A did not answer".
+// "all 4 nodes up", or for a time in the past "12:04:31: A not responding".
 QString ClusterStatus::answersText() const {
     const auto nodes = feed::nodesShown(m_feed);
     const bool live = m_cluster.live(), past = m_feed.isPast();
     if (live && m_feed.partly()) return tr("loading");
     if (!live || nodes.empty()) return {};
-    if (!past && !m_feed.connected()) return tr("offline");
+    if (!past && !m_feed.connected()) return tr("disconnected");
     if (!past && m_feed.behind()) return tr("this view is %1 s behind the cluster").arg(m_feed.lagNs() / 1'000'000'000);
     QStringList silent;
     for (const auto node : feed::silentNodes(m_feed)) silent << qs(node.name());
@@ -116,7 +116,7 @@ void ClusterStatus::showHealth() {
     if (lost) {
         const QString at = feed::timeText(m_feed.liveHlc(), m_session.zone(), feed::Precision::Seconds);
         if (m_feed.rejectedCount())
-            m_noContact->setText(tr("The cluster denied access."), m_feed.connection());
+            m_noContact->setText(tr("The cluster denied access:"), m_feed.connection());
         else
             m_noContact->setText(tr("Connection to the cluster lost."),
                                  m_feed.newest().last_hlc() == 0 ? tr("No data has been loaded yet.")
