@@ -73,7 +73,8 @@ class ShellApprovalNotifierTest : public QObject {
         console.window().speak(console::shell::Language::Chinese);  // all parts are built anew
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("TWO-1")));
         console.window().speak(console::shell::Language::English);
-        QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("asks you")));
+        QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) &&
+                    news->text().contains(QStringLiteral("requests your approval")));
         console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("requestBox")));
         QCOMPARE(console.context().selection->xid(), xid);
@@ -85,7 +86,7 @@ class ShellApprovalNotifierTest : public QObject {
         console.go(6);
         QVERIFY(client.order(orderOf(xid, events::OrderKind::decline_request, "Ana Ruiz", "T is back in ten minutes")).ok());
         QTRY_VERIFY(news->isVisible());
-        QVERIFY2(news->text().contains(QStringLiteral("Ana Ruiz has declined")) && news->text().contains(QStringLiteral("TWO-1")) &&
+        QVERIFY2(news->text().contains(QStringLiteral("Ana Ruiz declined")) && news->text().contains(QStringLiteral("TWO-1")) &&
                      news->text().contains(QStringLiteral("T is back in ten minutes")),
                  qPrintable(news->text()));
     }
@@ -159,7 +160,7 @@ class ShellApprovalNotifierTest : public QObject {
         const console::shell::ApprovalNotifier again(fed.context(), &news);
         QTRY_COMPARE(notified.size(), 1);
         const QString text = notified[0][0].toString();
-        QVERIFY2(text.contains(QStringLiteral("Ben Roth has approved")) && text.contains(QStringLiteral("I have called her")),
+        QVERIFY2(text.contains(QStringLiteral("Ben Roth approved")) && text.contains(QStringLiteral("I have called her")),
                  qPrintable(text));
         QTRY_VERIFY(news.notice()->isVisibleTo(&window));
     }
@@ -188,7 +189,7 @@ class ShellApprovalNotifierTest : public QObject {
         }
         QCOMPARE(notified.size(), 1);
         const QString text = notified[0][0].toString();
-        QVERIFY2(text.contains(QStringLiteral("Ben Roth has declined")) && text.contains(QStringLiteral("T is back in ten minutes")),
+        QVERIFY2(text.contains(QStringLiteral("Ben Roth declined")) && text.contains(QStringLiteral("T is back in ten minutes")),
                  qPrintable(text));
     }
 

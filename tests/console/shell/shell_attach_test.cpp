@@ -92,7 +92,7 @@ class ShellAttachTest : public QObject {
         dialog.findChild<QComboBox*>(QStringLiteral("attach.way"))->setCurrentIndex(2);
         dialog.findChild<QLineEdit*>(QStringLiteral("attach.name"))->setText(QStringLiteral("bank"));
         dialog.findChild<QAbstractButton*>(QStringLiteral("attach.go"))->click();
-        QCOMPARE(dialog.findChild<QLabel*>(QStringLiteral("attach.said"))->text(), QStringLiteral("Where is it?"));
+        QCOMPARE(dialog.findChild<QLabel*>(QStringLiteral("attach.said"))->text(), QStringLiteral("Specify the server."));
     }
 
     // It was typed for the same address, which has another name in this list.

@@ -42,15 +42,15 @@ class ShellContactTest : public QObject {
         cluster.stop();
         QTRY_VERIFY_WITH_TIMEOUT(feed.outOfTouch(), 10000);
         QTRY_VERIFY_WITH_TIMEOUT(bar->isVisible(), 3000);
-        QVERIFY2(bar->text().contains(QStringLiteral("No contact")) && bar->text().contains(QStringLiteral("As of ")), qPrintable(bar->text()));
+        QVERIFY2(bar->text().contains(QStringLiteral("Connection to the cluster lost")) && bar->text().contains(QStringLiteral("Showing data as of ")), qPrintable(bar->text()));
         const auto at = feed.nowHlc();
         const auto claims = [&] {
             for (const auto* label : window.findChildren<QLabel*>())
-                if (label->isVisible() && (label->text().contains(QStringLiteral("Nothing is stuck")) || label->text().contains(QStringLiteral("live, newest")))) return label->text();
+                if (label->isVisible() && (label->text().contains(QStringLiteral("No stuck payments")) || label->text().contains(QStringLiteral("live, newest")))) return label->text();
             return QString();
         };
         QTRY_COMPARE_WITH_TIMEOUT(claims(), QString(), 3000);
-        QTRY_VERIFY2_WITH_TIMEOUT(map->asText().count(QStringLiteral("not known")) == 4, qPrintable(map->asText()), 3000);
+        QTRY_VERIFY2_WITH_TIMEOUT(map->asText().count(QStringLiteral("unknown")) == 4, qPrintable(map->asText()), 3000);
         QVERIFY(window.context().commands->run(QStringLiteral("payments.export")));
         QVERIFY(!window.findChild<QWidget*>(QStringLiteral("exportDialog")));
         QCOMPARE(window.findChild<console::widgets::Notice*>(QStringLiteral("notice"))->text(),
@@ -86,7 +86,7 @@ class ShellContactTest : public QObject {
         QVERIFY(cluster.client().change_users({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", ""}).ok());
         QTRY_VERIFY_WITH_TIMEOUT(feed.rejectedCount(), 10000);
         const auto* bar = window.findChild<console::widgets::AlertBar*>(QStringLiteral("noContactBar"));
-        QTRY_VERIFY2_WITH_TIMEOUT(bar->isVisible() && bar->text() == QStringLiteral("The cluster no longer lets you in. Ana Ruiz was removed from the people of this cluster, and their token is worth nothing any more"),
+        QTRY_VERIFY2_WITH_TIMEOUT(bar->isVisible() && bar->text() == QStringLiteral("The cluster denied access: user Ana Ruiz was removed from this cluster, and the token is revoked"),
                                   qPrintable(bar->text()), 10000);
     }
 
@@ -95,7 +95,7 @@ class ShellContactTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto* band = console.window().findChild<console::widgets::EnvironmentBand*>();
-        QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes answer"));
+        QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes up"));
         tests::Script s;
         const std::size_t begin = s.log.size();
         s.now = console.feed().nowHlc() - 10'000'000'000;
@@ -105,8 +105,8 @@ class ShellContactTest : public QObject {
         console.feed().inject(std::move(reported));
         console.go(1);
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
-        QTRY_VERIFY2_WITH_TIMEOUT(alert->text().contains(QStringLiteral("T is up but does not answer")), qPrintable(alert->text()), 5000);
-        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("T does not answer"), 3000);
+        QTRY_VERIFY2_WITH_TIMEOUT(alert->text().contains(QStringLiteral("T is up but not responding")), qPrintable(alert->text()), 5000);
+        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("T is not responding"), 3000);
         QCOMPARE(console.window().findChild<console::widgets::Rail*>()->accessibleDescription(), QStringLiteral("live 3 of 4"));
     }
 };

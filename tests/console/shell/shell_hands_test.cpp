@@ -90,7 +90,7 @@ class ShellHandsTest : public QObject {
             palette->open(query);
             return list->currentIndex().data().toString();
         };
-        QVERIFY2(first(QStringLiteral("settle")).contains(QStringLiteral("settle")), qPrintable(first(QStringLiteral("settle"))));
+        QVERIFY2(first(QStringLiteral("resolve")).contains(QStringLiteral("resolve")), qPrintable(first(QStringLiteral("resolve"))));
         QVERIFY2(first(QStringLiteral("traffic")).contains(QStringLiteral("traffic"), Qt::CaseInsensitive), qPrintable(first(QStringLiteral("traffic"))));
         QVERIFY2(!first({}).contains(QStringLiteral("axis")), qPrintable(first({})));
         QTest::keyClick(palette->findChild<QLineEdit*>(), Qt::Key_Escape);

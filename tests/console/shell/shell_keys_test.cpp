@@ -129,7 +129,7 @@ class ShellKeysTest : public QObject {
         QVERIFY(!run_from_the_palette(console, QStringLiteral("approve")));
         const auto why = console.context().commands->find(QStringLiteral("request.approve"));
         QVERIFY(why);
-        QCOMPARE(why->whyNot(), QStringLiteral("nobody asks to force its outcome"));
+        QCOMPARE(why->whyNot(), QStringLiteral("it has no pending approval request"));
         QString menu;
         QTimer popup;  // it holds up whoever opens it
         connect(&popup, &QTimer::timeout, this, [&] {
@@ -299,7 +299,7 @@ class ShellKeysTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive() && several_undelivered(console, 3));
         console.go(2);
-        QVERIFY(run_from_the_palette(console, QStringLiteral("list together")));
+        QVERIFY(run_from_the_palette(console, QStringLiteral("select all payments")));
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("manyAct.0")));
         console.keys(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
         const QString copied = QApplication::clipboard()->text();
@@ -327,7 +327,7 @@ class ShellKeysTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive() && several_undelivered(console, 3));
         console.go(2);
-        QVERIFY(run_from_the_palette(console, QStringLiteral("list together")));
+        QVERIFY(run_from_the_palette(console, QStringLiteral("select all payments")));
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("manyAct.0")));
         console.find<QPushButton>(QStringLiteral("manyClaim"))->click();
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("manyRelease")) && console.find<QWidget>(QStringLiteral("manyResults")));

@@ -45,7 +45,7 @@ struct WatchWithAlert {
 // The part of the process that will be killed.
 [[noreturn]] void acknowledgeAndWait() {
     WatchWithAlert watch;
-    if (QTest::qWaitFor([&] { return watch.alert->text().contains(QStringLiteral("does not reach B")); })) {
+    if (QTest::qWaitFor([&] { return watch.alert->text().contains(QStringLiteral("has not reached B")); })) {
         emit watch.alert->acknowledged();
         QCoreApplication::processEvents();
         std::puts("acknowledged");
@@ -85,10 +85,10 @@ class ShellKilledTest : public QObject {
         const QTemporaryDir fresh;
         keepSettingsIn(fresh.path());
         const WatchWithAlert stranger;
-        QTRY_VERIFY(stranger.alert->text().contains(QStringLiteral("does not reach B")));
+        QTRY_VERIFY(stranger.alert->text().contains(QStringLiteral("has not reached B")));
         keepSettingsIn(directory.path());
         const WatchWithAlert again;
-        QTRY_VERIFY2(again.alert->text().contains(QStringLiteral("1 that you acknowledged")), qPrintable(again.alert->text()));
+        QTRY_VERIFY2(again.alert->text().contains(QStringLiteral("1 acknowledged alert")), qPrintable(again.alert->text()));
         QVERIFY(again.alert->isCalm());
     }
 

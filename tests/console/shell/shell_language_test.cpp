@@ -64,7 +64,7 @@ class ShellLanguageTest : public QObject {
             const auto labels = pane() ? pane()->findChildren<QLabel*>() : QList<QLabel*>();
             return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->isVisible() && label->text().contains(words); });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last cause: T down since")) && says(QStringLiteral("1 payment waited. It was aborted.")), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last cause: T down from")) && says(QStringLiteral("1 payment affected. It was aborted.")), 30000);
 
         console.window().speak(Language::Chinese);
         const auto english = qScopeGuard([&] { console.window().speak(Language::English); });
@@ -90,7 +90,7 @@ class ShellLanguageTest : public QObject {
         QVERIFY(undelivered("MANY-3", 3));
         QAbstractButton* more = nullptr;
         QTRY_VERIFY((more = console.find<QAbstractButton>(QStringLiteral("manyMore"))));
-        QCOMPARE(more->text(), QStringLiteral("1 more waits: take it in"));
+        QCOMPARE(more->text(), QStringLiteral("Add 1 new payment"));
         QTest::mouseClick(more, Qt::LeftButton);
         QTRY_COMPARE(title(), QStringLiteral("3 payments"));
         QVERIFY(!console.find<QAbstractButton>(QStringLiteral("manyMore")));

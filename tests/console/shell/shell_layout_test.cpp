@@ -115,7 +115,7 @@ class ShellLayoutTest : public QObject {
             QCOMPARE(window->places()->current(), QStringLiteral("watch"));
             QVERIFY(window->firstRun()->unfinished());
             auto* notice = window->findChild<widgets::Notice*>(QStringLiteral("notice"));
-            QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("waits")));
+            QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("The tour is paused")));
             notice->findChild<QAbstractButton*>()->click();
             QCOMPARE(window->places()->current(), QStringLiteral("story"));
             QVERIFY(act(*window));
@@ -263,7 +263,7 @@ class ShellLayoutTest : public QObject {
         QStringList entries;
         for (auto* entry : menu->actions())
             if (entry->isCheckable()) entries << entry->text();
-        QCOMPARE(entries, (QStringList{QStringLiteral("one"), QStringLiteral("two (left out here)")}));
+        QCOMPARE(entries, (QStringList{QStringLiteral("one"), QStringLiteral("two (does not fit)")}));
         menu->actions().front()->setChecked(false);
         QVERIFY(table.isColumnHidden(0));
         table.setColumnHidden(0, false);  // the layout has room for it; the person does not want it
@@ -309,7 +309,7 @@ class ShellLayoutTest : public QObject {
         QCOMPARE(order(*table), QStringLiteral("3102"));
         const std::unique_ptr<QMenu> menu(table->columnsMenu(nullptr));
         for (auto* entry : menu->actions())
-            if (entry->text() == QLatin1String("Order as it was")) entry->trigger();
+            if (entry->text() == QLatin1String("Reset column order")) entry->trigger();
         QCOMPARE(order(*table), QStringLiteral("3012"));
         QCOMPARE(order(*made()), QStringLiteral("3012"));
     }
@@ -349,7 +349,7 @@ class ShellLayoutTest : public QObject {
         QCOMPARE(made(QStringLiteral("other"))->columnWidth(1), 60);
         const std::unique_ptr<QMenu> menu(table->columnsMenu(nullptr));
         for (auto* entry : menu->actions())
-            if (entry->text() == QLatin1String("Widths as they were")) entry->trigger();
+            if (entry->text() == QLatin1String("Reset column widths")) entry->trigger();
         QCOMPARE(table->columnWidth(1), 60);
         QCOMPARE(made(QStringLiteral("widths"))->columnWidth(1), 60);
 

@@ -127,8 +127,9 @@ class ShellManyBenchTest : public QObject {
             QTRY_VERIFY_WITH_TIMEOUT(report->report(), 300'000);
             const double seconds = static_cast<double>(clock.elapsed()) / 1000;
             const auto text = QString::fromStdString(report::plain_text(*report->report()));
-            QVERIFY2(text.contains(console::feed::countText(static_cast<std::uint64_t>(m_stuck.all)) + QStringLiteral(" payments of ")),
-                     qPrintable(text.left(2000)));
+            QVERIFY2(
+                text.contains(console::feed::countText(static_cast<std::uint64_t>(m_stuck.all)) + QStringLiteral(" payments totalling ")),
+                qPrintable(text.left(2000)));
             QTemporaryDir directory;
             QList<qint64> kilobytes;
             for (const char* name : {"report.pdf", "report.html"}) {
@@ -164,7 +165,7 @@ class ShellManyBenchTest : public QObject {
         if (QTest::currentTestFailed()) return;
         press(QStringLiteral("Roll back %1").arg(stuck.none + stuck.held), stuck.none + stuck.held);
         if (QTest::currentTestFailed()) return;
-        QTRY_COMPARE(verdicts(), (QStringList{QStringLiteral("Over: %1").arg(stuck.all - stuck.late),
+        QTRY_COMPARE(verdicts(), (QStringList{QStringLiteral("Finished: %1").arg(stuck.all - stuck.late),
                                               QStringLiteral("Undetermined: %1").arg(stuck.late)}));
 
         // Back again it holds no decision for them: they were never committed.

@@ -148,8 +148,7 @@ class ShellNotificationsTest : public QObject {
         QVERIFY(take_over(console, xids[0], "Ana is at lunch"));
         Notice* news = nullptr;
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))));
-        QVERIFY2(news->text().contains(QStringLiteral("Ben Roth has taken over NEWS-0 from you: Ana is at lunch")),
-                 qPrintable(news->text()));
+        QVERIFY2(news->text().contains(QStringLiteral("Ben Roth took over NEWS-0 from you: Ana is at lunch")), qPrintable(news->text()));
         QCOMPARE(QApplication::focusWidget(), focus.data());
         for (const auto* timer : news->findChildren<QTimer*>()) QVERIFY(!timer->isActive());  // it does not go by itself
 
@@ -158,7 +157,7 @@ class ShellNotificationsTest : public QObject {
         const auto all = console.window().findChildren<Notice*>();
         for (const auto* other : all) QVERIFY(other == news || !other->isVisible() || !other->geometry().intersects(news->geometry()));
         QVERIFY(take_over(console, xids[1], ""));
-        QTRY_VERIFY(news->text().contains(QStringLiteral("NEWS-1 from you, without a remark")) &&
+        QTRY_VERIFY(news->text().contains(QStringLiteral("NEWS-1 from you, without a note")) &&
                     news->text().contains(QStringLiteral("NEWS-0")));
         console.shoot(QStringLiteral("news"));
 
@@ -184,7 +183,7 @@ class ShellNotificationsTest : public QObject {
         QVERIFY(!console.find<QAbstractButton>(QStringLiteral("band.news")));  // there has been none
         const auto paid = console.client().submit(tests::story_payment("NEWS-5"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok() && console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
-        const QString text = QStringLiteral("Ben Roth has released NEWS-5 and names you: <b>Ana</b> calls her");
+        const QString text = QStringLiteral("Ben Roth released NEWS-5 and mentioned you: <b>Ana</b> calls her");
         console.context().navigator->tell(text, paid->xid);
         QTRY_VERIFY(console.find<Notice>(QStringLiteral("news")));
         console.keys(Qt::Key_Escape, {});
@@ -213,7 +212,7 @@ class ShellNotificationsTest : public QObject {
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("hand-over"));
         const auto* found = console.find<QListView>(QStringLiteral("palette.list"));
         const auto reached = [&] {
-            if (found->currentIndex().data().toString().startsWith(QStringLiteral("News for you"))) return true;
+            if (found->currentIndex().data().toString().startsWith(QStringLiteral("Show all notifications"))) return true;
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
             return false;
         };
@@ -304,7 +303,7 @@ class ShellNotificationsTest : public QObject {
             QVERIFY(client.order(release).ok());
             QTRY_COMPARE(notified.size(), 1);
             const QString text = textOf(notified);
-            QVERIFY2(text.contains(QStringLiteral("Ben Roth has released HAND-1 and names you")), qPrintable(text));
+            QVERIFY2(text.contains(QStringLiteral("Ben Roth released HAND-1 and mentioned you")), qPrintable(text));
         }
         // While nobody looks another one is released, which is over, and somebody writes a note on it.
         QVERIFY(client.clear_faults(std::nullopt, "test").ok());
@@ -324,7 +323,7 @@ class ShellNotificationsTest : public QObject {
         const console::shell::HandedTo again(fed.context(), nullptr);
         const QSignalSpy notified(&again, &console::shell::HandedTo::notified);
         QTRY_COMPARE(notified.size(), 1);
-        QVERIFY2(textOf(notified).contains(QStringLiteral("Ben Roth has released HAND-2 and names you")), qPrintable(textOf(notified)));
+        QVERIFY2(textOf(notified).contains(QStringLiteral("Ben Roth released HAND-2 and mentioned you")), qPrintable(textOf(notified)));
         QVERIFY(tests::passSeconds(fed.context(), 5));
         QCOMPARE(notified.size(), 1);
     }
@@ -388,7 +387,7 @@ class ShellNotificationsTest : public QObject {
         const console::shell::TakenOver again(rhein.context(), nullptr);
         const QSignalSpy notified(&again, &console::shell::TakenOver::notified);
         QTRY_COMPARE(notified.size(), 1);
-        QVERIFY(textOf(notified).contains(QStringLiteral("Ben Roth has taken over NEWS-1 from you")));
+        QVERIFY(textOf(notified).contains(QStringLiteral("Ben Roth took over NEWS-1 from you")));
     }
 
     void news_waits_for_its_reader_by_cluster_also_when_its_payment_is_out_of_memory() {

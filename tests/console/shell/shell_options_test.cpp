@@ -16,7 +16,7 @@ class ShellOptionsTest : public QObject {
         row("no participants", {"--participants", "0"}, "--participants");
         row("words for a number", {"--participants", "three"}, "three");
         row("unknown protocol", {"--protocol", "4pc"}, "4pc");
-        row("a counter-example", {"--protocol", "x-majority-2pc"}, "counter-example");
+        row("a counter-example", {"--protocol", "x-majority-2pc"}, "counterexample");
         row("too many faults", {"--faults", "3"}, "--faults");
         row("too little memory", {"--memory", "20"}, "--memory");
         row("unknown role", {"--role", "king"}, "king");

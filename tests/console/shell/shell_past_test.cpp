@@ -24,29 +24,29 @@ class ShellPastTest : public QObject {
         const auto title = console.window().windowTitle();
         const auto* band = console.window().findChild<console::widgets::EnvironmentBand*>();
         const auto* rail = console.window().findChild<console::widgets::Rail*>();
-        QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes answer"));
+        QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes up"));
         const auto cut = console.client().add_fault("cut T to B", "ana");
         QVERIFY(cut.ok() && console.client().node(A, client::NodeAction::crash, "ana").ok());
         QTRY_VERIFY(feed.newest().node(A)->state == view::NodeState::down && !feed.newest().cuts().empty());
-        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("A does not answer"), 3000);
+        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("A is not responding"), 3000);
         const auto then = feed.totalEvents();
         QVERIFY(console.client().node(A, client::NodeAction::restart, "ana").ok() &&
                 console.client().clear_faults(std::nullopt, "ana").ok());
         QTRY_VERIFY_WITH_TIMEOUT(feed.newest().node(A)->state == view::NodeState::up && feed.newest().cuts().empty(), 10000);
-        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("all 4 nodes answer"), 3000);
+        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("all 4 nodes up"), 3000);
 
         console.go(1);
         feed.scrubTo(then);
         QTRY_COMPARE(feed.shownEvents(), then);
-        QTRY_VERIFY2(band->accessibleDescription().endsWith(QStringLiteral(": A did not answer")),
+        QTRY_VERIFY2(band->accessibleDescription().endsWith(QStringLiteral(": A not responding")),
                      qPrintable(band->accessibleDescription()));
         QCOMPARE(rail->accessibleDescription(), QStringLiteral("paused 3 of 4"));
         QVERIFY2(console.window().windowTitle().contains(QStringLiteral(", as of ")), qPrintable(console.window().windowTitle()));
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
-        QTRY_VERIFY2(alert->text().contains(QStringLiteral("Now: No alert.")) && alert->text().contains(QStringLiteral(": A down since")),
+        QTRY_VERIFY2(alert->text().contains(QStringLiteral("Now: No alerts.")) && alert->text().contains(QStringLiteral(": A down since")),
                      qPrintable(alert->text()));
         const auto map = console.find<console::watch::ClusterMap>(QStringLiteral("clusterMap"))->asText();
-        QVERIFY2(map.contains(QStringLiteral("A Hafenbank: no answer")) && map.contains(QStringLiteral("T → B cut")), qPrintable(map));
+        QVERIFY2(map.contains(QStringLiteral("A Hafenbank: no response")) && map.contains(QStringLiteral("T → B cut")), qPrintable(map));
         const auto* badge = console.find<console::widgets::Chip>(QStringLiteral("invariantsBadge"));
         QVERIFY2(!badge || badge->text().startsWith(QStringLiteral("Now: ")), qPrintable(badge ? badge->text() : QString()));
         // A place that was not open before comes up as of then as well.
@@ -58,9 +58,9 @@ class ShellPastTest : public QObject {
         QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
 
         feed.setLive();
-        QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes answer"));
+        QTRY_COMPARE(band->accessibleDescription(), QStringLiteral("all 4 nodes up"));
         QCOMPARE(console.window().windowTitle(), title);
-        QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("flows"));
+        QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("up"));
     }
 };
 

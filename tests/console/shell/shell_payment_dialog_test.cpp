@@ -173,7 +173,7 @@ class ShellPaymentDialogTest : public QObject {
         emit from->lineEdit()->editingFinished();
         QCOMPARE(from->currentText(), text);
         QCOMPARE(from->currentIndex(), wanted);
-        QVERIFY2(!d.problem().contains(QStringLiteral("not one of the accounts")), qPrintable(d.problem()));
+        QVERIFY2(!d.problem().contains(QStringLiteral("no account matches")), qPrintable(d.problem()));
     }
 
     void an_account_is_offered_and_meant_in_whatever_spelling() {

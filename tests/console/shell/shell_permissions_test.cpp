@@ -43,7 +43,7 @@ class ShellPermissionsTest : public QObject {
                 if (!button || button->isEnabled() != may) return false;
                 QString why;
                 for (const QWidget* at = button; at && why.isEmpty(); at = at->parentWidget()) why = at->toolTip();  // as Qt looks for it
-                return may || why.contains(QStringLiteral("right to act"));
+                return may || why.contains(QStringLiteral("the act permission is required"));
             };
             if (!QTest::qWaitFor(asWanted, 4000))
                 all << QStringLiteral("%1 in %2: %3")
@@ -74,7 +74,7 @@ class ShellPermissionsTest : public QObject {
         const view::Users looker{{{"Ben Roth", true, false, false}, {"Chen Li"}}, {}, {"Chen Li"}, false, false};
         QCOMPARE(session.roleWord(), QStringLiteral("owner"));
         session.setUsers(looker);
-        QCOMPARE(session.roleWord(), QStringLiteral("may look"));
+        QCOMPARE(session.roleWord(), QStringLiteral("read-only"));
         // The window reads again and again who may do what, and learns each time that the owner sits here.
         const auto stays =
             connect(&session, &console::feed::Session::personChanged, this, [&session, looker] { session.setUsers(looker); });
@@ -87,8 +87,7 @@ class ShellPermissionsTest : public QObject {
             if (command.id == QLatin1String("payment.file.show")) continue;
             for (const char* order : orders)
                 if (command.id.startsWith(QLatin1String(order)) &&
-                    (!command.whyNot ||
-                     !command.whyNot().contains(QStringLiteral("you do not have the right to act"), Qt::CaseInsensitive)))
+                    (!command.whyNot || !command.whyNot().contains(QStringLiteral("the act permission is required"), Qt::CaseInsensitive)))
                     open << command.id + QStringLiteral(": ") + (command.whyNot ? command.whyNot() : QString());
         }
         QCOMPARE(open.join(u'\n'), QString());

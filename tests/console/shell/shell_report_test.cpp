@@ -96,7 +96,7 @@ class ShellReportTest : public QObject {
             QCOMPARE(QApplication::clipboard()->text(), textOf(*window->report()));
             // The window behind has a place for notices, too, and this one covers it.
             const auto* notice = window->findChild<console::widgets::Notice*>(QStringLiteral("reportNotice"));
-            QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("on the clipboard")));
+            QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("copied to the clipboard")));
             QVERIFY(!console.find<console::widgets::Notice>(QStringLiteral("notice")));
             if (place == 2) keep(*window, QStringLiteral("report-payment"));
             for (const int width : {780, 805, 820, 861}) {
@@ -132,7 +132,7 @@ class ShellReportTest : public QObject {
         const auto now = console::feed::reportNow(console.context(), xid);
         QVERIFY(now);
         console.keys(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
-        QTRY_VERIFY(QApplication::clipboard()->text().contains(QStringLiteral("Tell the customer:")));
+        QTRY_VERIFY(QApplication::clipboard()->text().contains(QStringLiteral("Customer message:")));
         QCOMPARE(QApplication::clipboard()->text().section(u'\n', 0, 0), textOf(*now).section(u'\n', 0, 0));
         QCOMPARE(now->tables.size(), std::size_t{4});
         QVERIFY(!textOf(*now).contains(QString::fromStdString(payer)));
@@ -152,7 +152,7 @@ class ShellReportTest : public QObject {
         ReportWindow* window = made(console);
         QVERIFY(window);
         const QString text = textOf(*window->report());
-        QVERIFY2(text.contains(QStringLiteral("T does not answer")) && text.contains(QStringLiteral("INV-8")) &&
+        QVERIFY2(text.contains(QStringLiteral("T is not responding")) && text.contains(QStringLiteral("INV-8")) &&
                      text.contains(QStringLiteral("Payments by outcome")),
                  qPrintable(text));
         keep(*window, QStringLiteral("report-incident"));
@@ -198,7 +198,7 @@ class ShellReportTest : public QObject {
         from->setText(QStringLiteral("soon"));
         emit from->editingFinished();
         QVERIFY(!window->report());
-        QVERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("is no time")));
+        QVERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("is not a valid time")));
         // The old time again: that is a question, too.
         from->setText(typed);
         emit from->editingFinished();
@@ -224,7 +224,7 @@ class ShellReportTest : public QObject {
         from = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"));
         from->setText(QStringLiteral("21 min"));
         emit from->editingFinished();
-        QTRY_VERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("There is no report")));
+        QTRY_VERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("Cannot create the report")));
         QSignalSpy asked(console.context().executor, &console::feed::Executor::started);
         emit from->editingFinished();
         QCOMPARE(asked.size(), 1);
@@ -307,8 +307,8 @@ class ShellReportTest : public QObject {
         QTRY_VERIFY(busy->stopped);
         QVERIFY(!window->report());
         busy->quiet = true;
-        QVERIFY(console.press(QStringLiteral("reportStop")));  // "Read it all"
-        QVERIFY(made(console) && textOf(*window->report()).contains(QStringLiteral("What was wrong")));
+        QVERIFY(console.press(QStringLiteral("reportStop")));  // "Retry"
+        QVERIFY(made(console) && textOf(*window->report()).contains(QStringLiteral("Causes")));
         console.context().executor->setClient(nullptr);
         // The console ends with its report open, and the focus in a field.
         auto* from = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"));
@@ -344,7 +344,7 @@ class ShellReportTest : public QObject {
             QVERIFY2(window, command);
             qInfo("%s of %d payments: %lld ms", command, count, clock.elapsed());
             const QString text = textOf(*window->report());
-            QVERIFY2(text.contains(QStringLiteral("%1 payments of ").arg(count)), qPrintable(text));
+            QVERIFY2(text.contains(QStringLiteral("%1 payments totalling ").arg(count)), qPrintable(text));
             keep(*window, QStringLiteral("%1-%2").arg(QLatin1String(command)).arg(count).replace(u'.', u'-'));
             QTemporaryDir directory;
             window->saveAs(directory.filePath(QStringLiteral("report.pdf")));

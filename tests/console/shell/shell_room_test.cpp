@@ -203,7 +203,7 @@ class ShellRoomTest : public QObject {
         const auto saysWho = [&] {
             const auto texts = tests::paintedTexts(console.window());
             return std::any_of(texts.begin(), texts.end(),
-                               [](const auto& one) { return one.text.endsWith(QStringLiteral("do not answer")); });
+                               [](const auto& one) { return one.text.endsWith(QStringLiteral("are not responding")); });
         };
         QTRY_VERIFY(saysWho());
     }

@@ -33,12 +33,12 @@ class ShellRunningTest : public QObject {
         QVERIFY(paid.ok());
         console::shell::MainWindow window(asTyped({}));
         window.show();
-        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("A cluster of yours is running"));
+        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("A cluster is already running"));
         QVERIFY(!window.host()->busy() && runningButton(window, "oneMore")->isVisible() && !runningButton(window, "retry")->isVisible());
         auto* watch = runningButton(window, "running.1");
         QVERIFY(watch && watch->isVisible() && watch->accessibleName().contains(QString::fromStdString(cluster.path())));
         window.speak(console::shell::Language::Chinese);
-        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("您有一个集群正在运行"));
+        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("已有一个集群正在运行"));
         window.speak(console::shell::Language::English);
         QTest::mouseClick(runningButton(window, "running.1"), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(window.live(), 10000);

@@ -102,7 +102,7 @@ class ShellServersTest : public QObject {
         QVERIFY(!titles.join(QString()).contains(u'\n'));
         // The session has given up, and nobody has touched the window.
         QTRY_VERIFY_WITH_TIMEOUT(!reported().contains(QStringLiteral("LOCK TABLE orders")), 10'000);
-        QVERIFY(reported().contains(QStringLiteral("nobody")));
+        QVERIFY(reported().contains(QStringLiteral("no waiting sessions")));
     }
 
     // The advice rests on its manager's log, whatever people write down later.
@@ -119,7 +119,7 @@ class ShellServersTest : public QObject {
             30'000);
         m_console->context().selection->selectPayment(undecided->xid);
         const auto title = [this] { return m_console->text(QStringLiteral("adviceTitle")); };
-        QTRY_COMPARE(title(), QStringLiteral("Most likely: roll it back"));
+        QTRY_COMPARE(title(), QStringLiteral("Probably roll back"));
         client::OrderRequest note;
         note.xid = undecided->xid;
         note.action = client::Action::note;
@@ -129,7 +129,7 @@ class ShellServersTest : public QObject {
         QVERIFY(m_console->client().order(note).ok());
         QTRY_VERIFY(m_console->feed().view().find(undecided->xid)->order->actor == "ana");
         QVERIFY(tests::passSeconds(m_console->context(), 1));
-        QCOMPARE(title(), QStringLiteral("Most likely: roll it back"));
+        QCOMPARE(title(), QStringLiteral("Probably roll back"));
     }
 
     void cleanupTestCase() { m_console.reset(); }

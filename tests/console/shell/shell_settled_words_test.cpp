@@ -69,7 +69,7 @@ class ShellSettledWordsTest : public QObject {
         QStringList said;
         for (const auto* label : card->findChildren<QLabel*>()) said << label->text();
         const QString all = said.join(u'\n');
-        QVERIFY2(all.contains(QStringLiteral("Leave them alone")) && !all.contains(QStringLiteral("pg-subs")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("No action needed")) && !all.contains(QStringLiteral("pg-subs")), qPrintable(all));
         for (const auto* button : card->actions())
             QVERIFY2(!button->objectName().contains(QStringLiteral("settle")), qPrintable(button->text()));
         m_console->shoot(QStringLiteral("databases-subscription"));
@@ -79,9 +79,9 @@ class ShellSettledWordsTest : public QObject {
         m_console->go(2);
         m_console->context().selection->selectPayment(of("atomikos", events::Outcome::commit)->xid);
         QVERIFY(tests::passSeconds(m_console->context(), 1));
-        QTRY_VERIFY(painted().contains(QStringLiteral("not carried out")));
+        QTRY_VERIFY(painted().contains(QStringLiteral("not applied")));
         const QString all = painted();
-        QVERIFY2(all.contains(QStringLiteral("not carried out")) && !all.contains(QStringLiteral("committing")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("not applied")) && !all.contains(QStringLiteral("committing")), qPrintable(all));
         m_console->shoot(QStringLiteral("databases-decided"));
         // Who waits for it there may have changed all the same.
         QVERIFY(m_console->press(QStringLiteral("readAgain")));
@@ -118,12 +118,12 @@ class ShellSettledWordsTest : public QObject {
         }
         QTRY_VERIFY_WITH_TIMEOUT(over(xid), 20'000);
         const auto result = [this] { return m_console->text(QStringLiteral("adviceResult")); };
-        QTRY_VERIFY2(result().startsWith(QStringLiteral("Done and checked")), qPrintable(result()));
+        QTRY_VERIFY2(result().startsWith(QStringLiteral("Verified")), qPrintable(result()));
         QVERIFY2(!result().contains(QStringLiteral("hold")) && !result().contains(QStringLiteral("sums")), qPrintable(result()));
         QTRY_VERIFY(!m_console->find<QWidget>(QStringLiteral("actOver")));
         // The report says who decided, and has the id under which PostgreSQL knew it.
         const QString report = console::feed::ticketText(m_console->context(), xid).simplified();
-        QVERIFY2(report.contains(decided ? "wrote down COMMIT: its manager decided" : "wrote down ROLLBACK: "), qPrintable(report));
+        QVERIFY2(report.contains(decided ? "logged COMMIT: the transaction manager decided" : "logged ROLLBACK: "), qPrintable(report));
         QVERIFY2(report.contains(decided ? "1096044365_" : "131077_"), qPrintable(report));
         m_console->shoot(decided ? QStringLiteral("databases-carried-out") : QStringLiteral("databases-rolled-back"));
     }
@@ -151,9 +151,9 @@ class ShellSettledWordsTest : public QObject {
                  qPrintable(said.join(u'\n')));
         QVERIFY(m_console->type(QStringLiteral("forgetReason"), QStringLiteral("row 3 updated by hand")));
         QVERIFY(m_console->press(QStringLiteral("forgetConfirm")));
-        QTRY_COMPARE_WITH_TIMEOUT(m_console->text(QStringLiteral("adviceTitle")), QStringLiteral("Ended both ways, put right"), 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->text(QStringLiteral("adviceTitle")), QStringLiteral("Mixed outcome, repaired"), 20'000);
         const QString reason = m_console->text(QStringLiteral("adviceReason"));
-        QVERIFY2(reason.contains(QStringLiteral("row 3 updated by hand")) && !reason.contains(QStringLiteral("put the data right")),
+        QVERIFY2(reason.contains(QStringLiteral("row 3 updated by hand")) && !reason.contains(QStringLiteral("correct the data")),
                  qPrintable(reason));
         QVERIFY(tests::passSeconds(m_console->context(), 1));
         // The outcome at the other server may still be in transit.

@@ -26,7 +26,7 @@ class Started {
   public:
     explicit Started(const std::string& directory) : m_options(optionsOf(directory)), m_window(m_options) { m_window.show(); }
     bool failed() {
-        return QTest::qWaitFor([this] { return label("title") == QLatin1String("The cluster did not start"); }, 10000);
+        return QTest::qWaitFor([this] { return label("title") == QLatin1String("The cluster failed to start"); }, 10000);
     }
     bool live() {
         return QTest::qWaitFor([this] { return m_window.live(); }, 10000);
@@ -130,7 +130,7 @@ class ShellStartTest : public QObject {
         Started console(path);
         QVERIFY(console.failed());
         QVERIFY2(console.label("words").contains(QStringLiteral("schema version 99")), qPrintable(console.label("words")));
-        QCOMPARE(console.label("advice"), QStringLiteral("A newer Indoubt has written this data. Nothing was changed. Use that version, or open another directory."));
+        QCOMPARE(console.label("advice"), QStringLiteral("This data was written by a newer version of Indoubt. Nothing was changed. Use that version, or open another directory."));
         QVERIFY(!console.button("retry")->isVisible() && console.button("elsewhere")->isVisible());
     }
 
@@ -141,7 +141,7 @@ class ShellStartTest : public QObject {
         Started console(path);
         QVERIFY(console.failed());
         QVERIFY2(console.label("words").contains(QStringLiteral("-newer")), qPrintable(console.label("words")));
-        QCOMPARE(console.label("advice"), QStringLiteral("Free some space and retry. Nothing that was acknowledged is lost."));
+        QCOMPARE(console.label("advice"), QStringLiteral("Free some disk space and retry. No acknowledged data is lost."));
         QVERIFY(console.button("retry")->isVisible());
     }
 
@@ -151,7 +151,7 @@ class ShellStartTest : public QObject {
         Started console(cluster.path());
         QVERIFY(console.failed());
         QVERIFY2(console.label("words").contains(QStringLiteral("disk is full")), qPrintable(console.label("words")));
-        QCOMPARE(console.label("advice"), QStringLiteral("Free some space and retry. Nothing that was acknowledged is lost."));
+        QCOMPARE(console.label("advice"), QStringLiteral("Free some disk space and retry. No acknowledged data is lost."));
         QVERIFY(console.button("retry")->isVisible());
         disk.makeRoom();
         QTest::mouseClick(console.button("retry"), Qt::LeftButton);
@@ -174,8 +174,8 @@ class ShellStartTest : public QObject {
             const bool failed = console.failed();
             if (root) QCOMPARE(::seteuid(0), 0);
             QVERIFY(failed);
-            QVERIFY2(console.label("words").startsWith(QStringLiteral("Cannot write in ") + QString::fromStdString(path)), qPrintable(console.label("words")));
-            QCOMPARE(console.label("advice"), QStringLiteral("Check who owns %1, or open another directory.").arg(QString::fromStdString(path)));
+            QVERIFY2(console.label("words").startsWith(QStringLiteral("Cannot write to ") + QString::fromStdString(path)), qPrintable(console.label("words")));
+            QCOMPARE(console.label("advice"), QStringLiteral("Check the owner and permissions of %1, or open another directory.").arg(QString::fromStdString(path)));
             QVERIFY(console.button("retry")->isVisible() && console.button("elsewhere")->isVisible());
         }
         QCOMPARE(::chmod(path.c_str(), 0700), 0);

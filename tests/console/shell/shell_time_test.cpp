@@ -94,7 +94,7 @@ class ShellTimeTest : public QObject {
         QTRY_VERIFY2(bar->accessibleDescription().contains(typed), qPrintable(bar->accessibleDescription()));
         const std::int64_t shown = console.feed().nowHlc();
         QVERIFY(ask(QStringLiteral("soon"), Qt::Key_Return));
-        QTRY_VERIFY2(console.said().contains(QStringLiteral("\"soon\" is no time")), qPrintable(console.said()));
+        QTRY_VERIFY2(console.said().contains(QStringLiteral("\"soon\" is not a valid time")), qPrintable(console.said()));
         QCOMPARE(console.feed().nowHlc(), shown);  // where one was
         console.keys(Qt::Key_End, {});
         QVERIFY(console.feed().isLive());
@@ -167,7 +167,7 @@ class ShellTimeTest : public QObject {
         QTRY_VERIFY(parts.feed.isFar() && !parts.feed.loading());
         QVERIFY(parts.feed.view().find(s.xid(2)) != nullptr);
         QVERIFY(!parts.feed.view().find(s.xid(3)));
-        QVERIFY2(bar.accessibleDescription().contains(QStringLiteral("read only")), qPrintable(bar.accessibleDescription()));
+        QVERIFY2(bar.accessibleDescription().contains(QStringLiteral("read-only")), qPrintable(bar.accessibleDescription()));
         // That moment, and not the last one before it at which something happened, hours ago.
         const std::int64_t first = s.log.front().hlc, clicked = first + (s.now - first) * 3 / 10;
         QVERIFY2(std::abs(parts.feed.nowHlc() - clicked) < a_second,

@@ -99,7 +99,7 @@ class ShellTypingTest : public QObject {
             return order && order->actor == "Ben Roth" && !order->facts.informed.empty();
         };
         QTRY_VERIFY(reported());
-        QTRY_VERIFY(m_console->text(QStringLiteral("customerInformed")).contains(QStringLiteral("Ben Roth told them")));
+        QTRY_VERIFY(m_console->text(QStringLiteral("customerInformed")).contains(QStringLiteral("Ben Roth gave the customer")));
         QVERIFY(run("person.ana"));
     }
 

@@ -45,7 +45,7 @@ class ShellUsersTest : public QObject {
         QVERIFY(opened(console, QStringLiteral("second person")));
         const auto now = [&] { return console.find<QLabel>(QStringLiteral("peopleLimits"))->text(); };
         auto* set = console.find<QPushButton>(QStringLiteral("secondSet"));
-        QVERIFY(now().startsWith(QStringLiteral("No forced outcome needs a second person")) && !set->isEnabled());
+        QVERIFY(now().startsWith(QStringLiteral("Four-eyes approval is off")) && !set->isEnabled());
         QVERIFY(console.type(QStringLiteral("secondAbove"), QStringLiteral("ten")) && !set->isEnabled());
         QVERIFY(console.type(QStringLiteral("secondAbove"), QStringLiteral("1,000.00")));
         QVERIFY(console.press(QStringLiteral("secondSet")));
@@ -79,7 +79,8 @@ class ShellUsersTest : public QObject {
         QVERIFY(!console.find<QPushButton>(QStringLiteral("secondSet"))->isEnabled());
         auto* amount = console.find<QLineEdit>(QStringLiteral("secondAbove"));
         QVERIFY(!amount->isEnabled());
-        QCOMPARE(amount->toolTip(), QStringLiteral("You do not have the right to administer; Ben Roth and the owner of the cluster do"));
+        QCOMPARE(amount->toolTip(),
+                 QStringLiteral("Permission denied: the administer permission is required; Ben Roth and the cluster owner have it"));
         QVERIFY(console.find<QLabel>(QStringLiteral("peopleLimits"))->text().contains(QStringLiteral("500.00 CHF")));
         const auto* people = console.find<QAbstractItemView>(QStringLiteral("peopleTable"))->model();
         QCOMPARE(people->rowCount(), 3);

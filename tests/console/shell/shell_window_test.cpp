@@ -70,7 +70,7 @@ class ShellWindowTest : public QObject {
         QVERIFY(console.type(QStringLiteral("newPayment.amount"), QStringLiteral("999999")) && console.type(QStringLiteral("newPayment.reference"), QStringLiteral("BIG-1")));
         QVERIFY(console.press(QStringLiteral("newPayment.pay")));
         QTRY_VERIFY_WITH_TIMEOUT(!console.said().isEmpty(), 8000);
-        QVERIFY2(console.said().startsWith(QStringLiteral("BIG-1 was aborted: ")) && console.said().contains(QStringLiteral("2480.00 EUR available, 999999.00 EUR is asked")), qPrintable(console.said()));
+        QVERIFY2(console.said().startsWith(QStringLiteral("BIG-1 was aborted: ")) && console.said().contains(QStringLiteral("2480.00 EUR available, 999999.00 EUR requested")), qPrintable(console.said()));
         QVERIFY(!console.find<QWidget>(QStringLiteral("newPayment")));
         const auto refused = console.context().selection->xid();
         QTRY_COMPARE(console.feed().newest().find(refused)->state, view::PaymentState::aborted);  // the cluster answers before its events come
@@ -117,7 +117,7 @@ class ShellWindowTest : public QObject {
         console::shell::MainWindow window(options);
         window.show();
         auto* title = window.findChild<QLabel*>(QStringLiteral("startPage.title"));
-        QTRY_COMPARE_WITH_TIMEOUT(title->text(), QStringLiteral("The cluster did not start"), 10000);
+        QTRY_COMPARE_WITH_TIMEOUT(title->text(), QStringLiteral("The cluster failed to start"), 10000);
         QVERIFY(!window.findChild<QLabel*>(QStringLiteral("startPage.words"))->text().isEmpty());
         QVERIFY(window.findChild<QPushButton*>(QStringLiteral("startPage.retry"))->isVisible());
         QCOMPARE(window.findChild<QPushButton*>(QStringLiteral("startPage.elsewhere"))->text(), QStringLiteral("Open another directory..."));
@@ -144,7 +144,7 @@ class ShellWindowTest : public QObject {
         claimsNothing();
         const QString advice = window.findChild<QLabel*>(QStringLiteral("startPage.advice"))->text();
         QVERIFY2(!advice.contains(QStringLiteral("directory")) && advice.contains(QStringLiteral("--token-file")), qPrintable(advice));
-        QCOMPARE(window.findChild<QPushButton*>(QStringLiteral("startPage.elsewhere"))->text(), QStringLiteral("Start my own cluster"));
+        QCOMPARE(window.findChild<QPushButton*>(QStringLiteral("startPage.elsewhere"))->text(), QStringLiteral("Start a local cluster"));
     }
 
     void only_ways_out_that_exist_are_offered() {
@@ -155,7 +155,7 @@ class ShellWindowTest : public QObject {
             QVERIFY2(!failure.advice.contains(QStringLiteral("directory")), qPrintable(failure.advice));
             QVERIFY(failure.retry && failure.title.contains(remote));
         }
-        QVERIFY(startFailure(base::unavailable("no route"), remote, data).title.contains(QStringLiteral("does not answer")));
+        QVERIFY(startFailure(base::unavailable("no route"), remote, data).title.contains(QStringLiteral("is not responding")));
         const auto newer = startFailure(base::failed_precondition("schema 9 of a newer version", base::ReasonCode::data_too_new), {}, data);
         QVERIFY2(!newer.retry && !newer.elsewhere.isEmpty(), "a second try ends as the first");
         const auto port = startFailure(base::failed_precondition("port 7300 is in use by another program", base::ReasonCode::port_in_use), {}, data);
@@ -166,7 +166,7 @@ class ShellWindowTest : public QObject {
         console::shell::Parts parts;
         console::widgets::TimeBar bar;
         console::shell::TimeBarLink link(parts.context, &bar, nullptr);
-        QCOMPARE(bar.accessibleDescription(), QStringLiteral("No contact"));
+        QCOMPARE(bar.accessibleDescription(), QStringLiteral("Disconnected"));
     }
 };
 

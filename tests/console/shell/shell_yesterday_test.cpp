@@ -168,11 +168,11 @@ class ShellYesterdayTest : public QObject {
         panel.showPayment(stuck);
         const auto* counts = panel.findChild<console::widgets::ElidedLabel*>(QStringLiteral("timelineCounts"));
         QVERIFY(counts);
-        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral("; from before the last start only the nodes' records")),
+        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral("; only log records before the last cluster start")),
                      qPrintable(counts->text()));
         // The cluster does know who was down then; it is only not drawn here.
         panel.showPayment(over);
-        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral(", from the nodes' logs: without messages, crashes and faults")),
+        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral(", from node logs (no messages, crashes or faults)")),
                      qPrintable(counts->text()));
         parts.feed.detach();
     }
