@@ -72,25 +72,6 @@ bool alike(const batch::Group& one, const batch::Group& other) {
 bool byItself(const batch::Outcome& outcome) { return outcome.by_itself != events::Outcome::none; }
 bool isFine(const batch::Outcome& outcome) { return outcome.end == batch::End::done || byItself(outcome); }
 
-QString resultWord(const batch::Outcome& outcome) {
-    if (outcome.ended || byItself(outcome)) return tr("already finished");
-    switch (outcome.end) {
-        case batch::End::done:
-            return tr("done");
-        case batch::End::in_part:
-            return tr("partly done");
-        case batch::End::refused:
-            return tr("rejected");
-        case batch::End::changed:
-            return tr("state changed");
-        case batch::End::not_known:
-            return tr("result unknown");
-        case batch::End::not_tried:
-            break;
-    }
-    return tr("not attempted");
-}
-
 }  // namespace
 
 bool ManyAction::asks() const { return groups.front().order->order == client::Action::abort; }
@@ -280,7 +261,8 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             why{known ? tr("Finished earlier; no action is needed.") : tr("Older payments; details are not loaded."), widgets::Tone::Muted};
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
-            stands = {resultWord(outcome), isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
+            stands = {byItself(outcome) ? tr("already finished") : feed::localized(batch::label(outcome.end)),
+                      isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
             why.text = once(outcome.text);
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;

@@ -26,8 +26,8 @@ class DeskAdviceTest : public QObject {
         QCOMPARE(read.advice().verdict, Verdict::undetermined);
         const auto words = read.words();
         QCOMPARE(words.title, QStringLiteral("Undetermined"));
-        QVERIFY(words.reason.plain().contains(QStringLiteral("How long it has waited is not evidence.")));
-        QCOMPARE(words.settles, QStringLiteral("an answer from T."));
+        QVERIFY(words.reason.plain().contains(QStringLiteral("Elapsed time is not evidence.")));
+        QCOMPARE(words.settles, QStringLiteral("a response from T."));
         QCOMPARE(words.actions.first().act, Act::Restart);
         QCOMPARE(desk::wordsOf(read.view, *read.payment, read.advice(), false).actions.first().act, Act::TellMe);  // T answers nobody
         QVERIFY(has(words, Act::TellMe));
@@ -40,9 +40,9 @@ class DeskAdviceTest : public QObject {
         const auto T = base::NodeId::of("T"), A = base::NodeId::of("A"), C = base::NodeId::of("C");
         const std::vector<commit::Reading> readings{{.node = T, .coordinator = true, .reached = false, .fact = commit::Fact::unknown}, {.node = A, .reached = true, .fact = commit::Fact::prepared}, {.node = C, .reached = false, .fact = commit::Fact::unknown}};
         const auto advised = commit::advise(readings);
-        QCOMPARE(advice::settled_by(advised), std::string("an answer from T, or a refusal at C"));
+        QCOMPARE(advice::settled_by(advised), std::string("a response from T, or a NO vote from C"));
         const DeskRead read(*undetermined());
-        QCOMPARE(desk::wordsOf(read.view, *read.payment, advised, true).settles, QStringLiteral("an answer from T, or a refusal at C."));
+        QCOMPARE(desk::wordsOf(read.view, *read.payment, advised, true).settles, QStringLiteral("a response from T, or a NO vote from C."));
     }
 
     void in_production_restarting_a_node_is_not_offered() {
@@ -148,7 +148,7 @@ class DeskAdviceTest : public QObject {
         made->passMs(5000);
         read.more(*made);
         QCOMPARE(read.checked(Action::deliver).text,  // who has refused did not roll back
-                 QStringLiteral("Done and checked: no branch has booked anything, hold released, sums agree."));
+                 QStringLiteral("Verified: nothing was posted, hold released, legs balanced."));
     }
 
     // A refusal there would make the forced COMMIT damage.
@@ -158,8 +158,8 @@ class DeskAdviceTest : public QObject {
         const DeskRead read(*made);
         const auto words = read.words();
         QCOMPARE(words.title, QStringLiteral("Undetermined"));
-        QVERIFY2(words.reason.plain().contains(QStringLiteral("what was forced at A would be damage then")), qPrintable(words.reason.plain()));
-        QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR at stake")), qPrintable(words.reason.plain()));
+        QVERIFY2(words.reason.plain().contains(QStringLiteral("the outcome forced at A would then cause heuristic damage")), qPrintable(words.reason.plain()));
+        QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR at risk")), qPrintable(words.reason.plain()));
         QVERIFY(!has(words, Act::AskToRefuse) && !has(words, Act::AskCoordinator));
         QCOMPARE(words.actions.first().act, Act::TellMe);
         QCOMPARE(advice::next_command(read.view, *read.payment, read.advice()), std::string());
@@ -220,10 +220,10 @@ class DeskAdviceTest : public QObject {
         made->passMs(3000);
         read.more(*made);
         QVERIFY(!read.payment->open());
-        QCOMPARE(read.words().title, QStringLiteral("Rolled back"));
+        QCOMPARE(read.words().title, QStringLiteral("Aborted"));
         const auto checked = read.checked(Action::retry);
         QVERIFY(checked.final && checked.good);
-        QCOMPARE(checked.text, QStringLiteral("Done and checked: 3 of 3 branches say rolled back, hold released, sums agree."));
+        QCOMPARE(checked.text, QStringLiteral("Verified: 3 of 3 branches rolled back, hold released, legs balanced."));
     }
 
     void evidence_is_one_durable_fact_per_node() {
@@ -231,11 +231,11 @@ class DeskAdviceTest : public QObject {
         const DeskRead read(*made);
         const auto rows = desk::evidenceRows(read.view, *read.payment, read.view.last_hlc(), feed::Session());
         QCOMPARE(rows.size(), 4);
-        QCOMPARE(rows[0].cells[2].text, QStringLiteral("no answer"));
+        QCOMPARE(rows[0].cells[2].text, QStringLiteral("not responding"));
         for (int i = 1; i < 4; ++i) {
             QCOMPARE(rows[i].cells[2].text, QStringLiteral("prepared"));
             QVERIFY(rows[i].cells[3].text.startsWith(QStringLiteral("PREPARED, record ")));
-            QCOMPARE(rows[i].cells[4].text, QStringLiteral("may not decide alone"));
+            QCOMPARE(rows[i].cells[4].text, QStringLiteral("cannot decide alone"));
         }
     }
 
@@ -248,7 +248,7 @@ class DeskAdviceTest : public QObject {
         read.more(*made);
         const auto checked = read.checked(Action::deliver);
         QVERIFY(checked.final && checked.good);
-        QCOMPARE(checked.text, QStringLiteral("Done and checked: 3 of 3 branches say committed, hold released, sums agree."));
+        QCOMPARE(checked.text, QStringLiteral("Verified: 3 of 3 branches committed, hold released, legs balanced."));
     }
 
     void a_branch_that_does_not_answer_keeps_the_case_open() {
@@ -259,7 +259,7 @@ class DeskAdviceTest : public QObject {
         const DeskRead read(*made);
         const auto checked = read.checked(Action::deliver);
         QVERIFY(!checked.final);
-        QCOMPARE(checked.text, QStringLiteral("2 of 3. B did not answer; the case stays open until it does."));
+        QCOMPARE(checked.text, QStringLiteral("2 of 3 branches verified. No response from B; the payment stays open."));
     }
 
     void a_node_down_with_nothing_waiting_is_a_cause_that_offers_its_restart() {
@@ -270,7 +270,7 @@ class DeskAdviceTest : public QObject {
         cause.node = base::NodeId::of("T");
         const DeskRead read(*made);
         const auto words = feed::wordsOf(read.view, cause, read.view.last_hlc(), feed::Session());
-        QCOMPARE(words.size, QStringLiteral("nothing waits"));
+        QCOMPARE(words.size, QStringLiteral("no payments waiting"));
         QCOMPARE(words.steps.size(), 1);
         QCOMPARE(words.steps[0].command, QStringLiteral("node.restart.T"));
     }
@@ -284,7 +284,7 @@ class DeskAdviceTest : public QObject {
         const auto causes = read.view.causes(read.view.last_hlc());
         QVERIFY(!causes.empty());
         QCOMPARE(causes[0].kind, view::Cause::Kind::damage);
-        QCOMPARE(feed::wordsOf(read.view, causes[0], read.view.last_hlc(), feed::Session()).size, QStringLiteral("1 payment, 120.00 EUR at stake"));
+        QCOMPARE(feed::wordsOf(read.view, causes[0], read.view.last_hlc(), feed::Session()).size, QStringLiteral("1 payment, 120.00 EUR at risk"));
     }
 
     void asking_a_dead_coordinator_changes_nothing_and_says_so() {
@@ -293,7 +293,7 @@ class DeskAdviceTest : public QObject {
         QVERIFY(!read.checked(Action::retry, nullptr, 0).final);
         const auto checked = read.checked(Action::retry);
         QVERIFY(checked.final && !checked.good);
-        QCOMPARE(checked.text, QStringLiteral("T was asked and did not answer. Nothing has changed; nothing was forced."));
+        QCOMPARE(checked.text, QStringLiteral("T did not respond. Nothing changed."));
     }
 };
 

@@ -140,7 +140,7 @@ class DeskApprovalTest : public QObject {
         QVERIFY(queue->isHidden());      // what she asks for herself is nothing that she could approve
         QVERIFY(!approve->isVisible());  // she asked for it herself
         const QString note = seat.find<QLabel>("requestNote")->text();
-        QVERIFY2(note.startsWith(QStringLiteral("You asked for this, so someone else must approve")), qPrintable(note));
+        QVERIFY2(note.startsWith(QStringLiteral("You cannot approve your own request")), qPrintable(note));
 
         seat.parts.session.setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Operator);
         seat.desk.activate();
@@ -156,7 +156,7 @@ class DeskApprovalTest : public QObject {
         QCOMPARE(box->nextStep(), approve);
         session.setCluster(session.environment(), session.cluster(), true);
         const QString words = seat.find<QLabel>("requestWords")->text();
-        QVERIFY2(words.contains(QStringLiteral("Above 100.00 EUR it takes two people.")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("Amounts above 100.00 EUR require four-eyes approval.")), qPrintable(words));
         QVERIFY2(words.contains(QStringLiteral("the customer waits")) && words.contains(QStringLiteral("Ticket: CASE-77")) &&
                      words.contains(QStringLiteral("A prepared")) && words.contains(QStringLiteral("T down")),
                  qPrintable(words));
@@ -216,13 +216,13 @@ class DeskApprovalTest : public QObject {
         QStringList words;
         for (const auto* label : dialog->findChildren<QLabel*>())
             if (label->isVisible()) words << label->text();
-        QVERIFY2(words.join(u'\n').contains(QStringLiteral("another request")), qPrintable(words.join(u'\n')));
+        QVERIFY2(words.join(u'\n').contains(QStringLiteral("replaced by a newer one")), qPrintable(words.join(u'\n')));
         QVERIFY(cluster.show(xid)->branch(NodeId::of("A"))->in_doubt());
 
         // She takes it back herself: nobody has declined anything.
         QVERIFY(ana(events::OrderKind::decline_request).ok());
         const auto* title = seat.find<QLabel>("requestTitle");
-        QTRY_COMPARE(title->text(), QStringLiteral("Ana Ruiz has withdrawn the request to force COMMIT at Hafenbank."));
+        QTRY_COMPARE(title->text(), QStringLiteral("Ana Ruiz withdrew the request to force COMMIT at Hafenbank."));
     }
     // She withdrew one request and made another: once that is approved, "withdrawn" no longer stands beside what was forced.
     void what_was_said_of_one_request_goes_with_the_next() {
@@ -289,26 +289,26 @@ class DeskApprovalTest : public QObject {
                 if (label->isVisible()) all += label->text() + u'\n';
             return all;
         };
-        QVERIFY2(words().contains(QStringLiteral("a second person has to approve this: you, as somebody else")), qPrintable(words()));
-        QCOMPARE(dialog.actButton()->text(), QStringLiteral("Ask for ROLLBACK"));
+        QVERIFY2(words().contains(QStringLiteral("require four-eyes approval. Approvers: you, after switching user")), qPrintable(words()));
+        QCOMPARE(dialog.actButton()->text(), QStringLiteral("Request ROLLBACK"));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("the customer waits"));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"))->setText(QStringLiteral("120.00"));
         QTRY_VERIFY(dialog.actButton()->isEnabled());
         QTest::mouseClick(dialog.actButton(), Qt::LeftButton);
-        QVERIFY2(words().contains(QStringLiteral("Asking for a second person's approval")), qPrintable(words()));  // nothing is carried out
+        QVERIFY2(words().contains(QStringLiteral("Requesting approval")), qPrintable(words()));  // nothing is carried out
         // The usual way, and no failure: the window goes, and it is said who answers, and how long the request holds.
         QTRY_VERIFY(!dialog.isVisible());
         QCOMPARE(notices.size(), 1);
         const QString notice = notices[0][0].toString();
-        QVERIFY2(notice.startsWith(QStringLiteral("The request for ASK is made")) &&
-                     notice.contains(QStringLiteral("you, as somebody else")) && notice.contains(QStringLiteral("A prepared")) &&
+        QVERIFY2(notice.startsWith(QStringLiteral("Approval requested for ASK")) &&
+                     notice.contains(QStringLiteral("you, after switching user")) && notice.contains(QStringLiteral("A prepared")) &&
                      notice.contains(QStringLiteral("T down")),
                  qPrintable(notice));
         QVERIFY(!notices[0][1].toBool());
         seat.parts.selection.selectPayment(*xid);
         QVERIFY(seat.sees(*xid, [](const view::Transaction& t) { return t.to_approve(); }));
-        QTRY_VERIFY(seat.find<QLabel>("requestTitle")->text().contains(QStringLiteral("The request is made")));
-        QVERIFY(seat.find<QLabel>("requestWords")->text().contains(QStringLiteral("It holds until one of these facts changes")));
+        QTRY_VERIFY(seat.find<QLabel>("requestTitle")->text().contains(QStringLiteral("You requested approval")));
+        QVERIFY(seat.find<QLabel>("requestWords")->text().contains(QStringLiteral("Expires if this evidence changes")));
     }
     // The console has read people and limits when it connected; what counts is how they are when somebody forces an outcome.
     void a_limit_that_is_gone_or_new_is_known_before_an_outcome_is_forced() {
@@ -322,18 +322,18 @@ class DeskApprovalTest : public QObject {
         OpenForce open(seat, xid);
         QTRY_VERIFY(open.dialog.actButton()->isEnabled());
         QCOMPARE(open.dialog.actButton()->text(), QStringLiteral("Force ROLLBACK"));
-        QVERIFY2(!open.words().contains(QStringLiteral("second person")), qPrintable(open.words()));
+        QVERIFY2(!open.words().contains(QStringLiteral("four-eyes approval")), qPrintable(open.words()));
 
         // While the reason was written it has changed again: that is said, and nothing is ordered yet.
         QVERIFY(set_limit(cluster, 10000));
         QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
-        QTRY_COMPARE(open.dialog.actButton()->text(), QStringLiteral("Ask for ROLLBACK"));
-        QVERIFY2(open.words().contains(QStringLiteral("a second person has to approve this")), qPrintable(open.words()));
+        QTRY_COMPARE(open.dialog.actButton()->text(), QStringLiteral("Request ROLLBACK"));
+        QVERIFY2(open.words().contains(QStringLiteral("require four-eyes approval")), qPrintable(open.words()));
         QVERIFY(set_limit(cluster, -1));
         QTRY_VERIFY(open.dialog.actButton()->isEnabled());
         QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
         QTRY_COMPARE(open.dialog.actButton()->text(), QStringLiteral("Force ROLLBACK"));
-        QVERIFY2(open.words().contains(QStringLiteral("forces it at once")), qPrintable(open.words()));
+        QVERIFY2(open.words().contains(QStringLiteral("forced immediately")), qPrintable(open.words()));
         const auto payment = cluster.show(xid);
         QVERIFY(payment->branch(NodeId::of("A"))->in_doubt() && !payment->request);
         QTRY_VERIFY(open.dialog.actButton()->isEnabled());
@@ -399,11 +399,11 @@ class DeskApprovalTest : public QObject {
         QVERIFY(client.node(NodeId::of("T"), client::NodeAction::restart, "Ana Ruiz").ok());
         QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return !t.open(); }));
         auto* title = seat.find<QLabel>("requestTitle");
-        QTRY_VERIFY(title->isVisible() && title->text().contains(QStringLiteral("has lapsed")));
+        QTRY_VERIFY(title->isVisible() && title->text().contains(QStringLiteral("expired and was not carried out")));
         const auto* history = seat.find<console::widgets::DataTable>("historyTable")->model();
         QStringList orders;
         for (int row = 0; row < history->rowCount(); ++row) orders << history->index(row, 3).data().toString();
-        QVERIFY2(orders.contains(QStringLiteral("the request has lapsed")), qPrintable(orders.join(u'\n')));
+        QVERIFY2(orders.contains(QStringLiteral("request expired")), qPrintable(orders.join(u'\n')));
     }
     void whoever_may_only_look_finds_the_buttons_off_and_why() {
         tests::LiveCluster cluster;
@@ -420,7 +420,7 @@ class DeskApprovalTest : public QObject {
         auto* note = seat.find<QPushButton>("note");
         QTRY_VERIFY(!note->toolTip().isEmpty());
         QVERIFY(!note->isEnabled());
-        QVERIFY2(note->toolTip().contains(QStringLiteral("right to act")) && note->toolTip().contains(QStringLiteral("Ben Roth")),
+        QVERIFY2(note->toolTip().contains(QStringLiteral("act permission")) && note->toolTip().contains(QStringLiteral("Ben Roth")),
                  qPrintable(note->toolTip()));
     }
 };

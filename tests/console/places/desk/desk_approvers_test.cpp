@@ -11,9 +11,9 @@ class DeskApproversTest : public QObject {
     void any_one_of_them_is_enough_data() {
         QTest::addColumn<QStringList>("names");
         QTest::addColumn<QString>("text");
-        QTest::newRow("nobody else") << QStringList{"Ana Ruiz"} << "the owner of the cluster";
-        QTest::newRow("one") << QStringList{"Ana Ruiz", "Ben Roth"} << "Ben Roth or the owner of the cluster";
-        QTest::newRow("two") << QStringList{"Ana Ruiz", "Ben Roth", "Cem Kaya"} << "Ben Roth, Cem Kaya or the owner of the cluster";
+        QTest::newRow("nobody else") << QStringList{"Ana Ruiz"} << "the cluster owner";
+        QTest::newRow("one") << QStringList{"Ana Ruiz", "Ben Roth"} << "Ben Roth or the cluster owner";
+        QTest::newRow("two") << QStringList{"Ana Ruiz", "Ben Roth", "Cem Kaya"} << "Ben Roth, Cem Kaya or the cluster owner";
     }
     void any_one_of_them_is_enough() {
         QFETCH(QStringList, names);

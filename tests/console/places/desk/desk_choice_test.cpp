@@ -207,7 +207,7 @@ class DeskChoiceTest : public QObject {
         QCOMPARE(desk.model->index(0, desk::QueueModel::OnHold).data().toString(), QStringLiteral("120.00 EUR"));
         QCOMPARE(head(), QStringLiteral("amount"));
         desk.place.setFilter({});
-        QCOMPARE(head(), QStringLiteral("held"));
+        QCOMPARE(head(), QStringLiteral("on hold"));
         QTRY_VERIFY(pane->findChild<widgets::CountRow*>(QStringLiteral("queue.0"))->isVisible());
         QCOMPARE(search->mapTo(pane, QPoint()), searchAt);
     }

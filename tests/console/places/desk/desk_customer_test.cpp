@@ -29,7 +29,7 @@ class DeskCustomerTest : public QObject {
   private slots:
     // A's damage is made good while C, down, has not booked: nobody may hear that it went through.
     void a_corrected_booking_is_not_yet_a_payment_that_went_through() {
-        const QString corrected = QStringLiteral("A booking of this payment was wrong on our side and has been corrected. ");
+        const QString corrected = QStringLiteral("We posted part of this payment incorrectly and have corrected it. ");
         auto made = decidedNotTold();
         made->order("A", Order::ForceRollback);
         made->fault("C", "crash before receive COMMIT at C");
@@ -39,11 +39,11 @@ class DeskCustomerTest : public QObject {
         Read read;
         read.more(*made);
         QVERIFY(read.payment->open() && !read.payment->damage_open());
-        QCOMPARE(read.words(), corrected + QStringLiteral("Your payment is going through; the booking is late. Please do not pay again."));
+        QCOMPARE(read.words(), corrected + QStringLiteral("Your payment is confirmed, but its posting is delayed. Please do not pay again."));
         made->restart("C");
         made->passMs(3000);
         read.more(*made);
-        QCOMPARE(read.words(), corrected + QStringLiteral("Your payment went through."));
+        QCOMPARE(read.words(), corrected + QStringLiteral("Your payment was successful."));
     }
 
     // The payee's bank was forced, T aborts, that damage is made good; the payer's bank has heard nothing and keeps the amount.
@@ -59,7 +59,7 @@ class DeskCustomerTest : public QObject {
         QVERIFY(read.payment->damage && !read.payment->damage_open() && read.payment->open());
         QCOMPARE(read.payment->held_minor(), 12000);
         const QString words = read.words();
-        QVERIFY2(words.contains(QStringLiteral("has been corrected")) && words.contains(QStringLiteral("still reserved")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("have corrected it")) && words.contains(QStringLiteral("still reserved")), qPrintable(words));
         QVERIFY2(words.contains(QStringLiteral("do not pay again until we confirm")) && !words.contains(QStringLiteral("may pay again")), qPrintable(words));
     }
 
@@ -96,7 +96,7 @@ class DeskCustomerTest : public QObject {
         read.more(*made);
         QCOMPARE(read.payment->decision, Outcome::none);
         QCOMPARE(advice::forced_against(read.view, *read.payment).proved, Outcome::abort);
-        QVERIFY2(read.words().contains(QStringLiteral("was not carried out: please do not pay again")) && !read.words().contains(QStringLiteral("counts")), qPrintable(read.words()));
+        QVERIFY2(read.words().contains(QStringLiteral("was not carried out: please do not pay again")) && !read.words().contains(QStringLiteral("is valid")), qPrintable(read.words()));
     }
 };
 

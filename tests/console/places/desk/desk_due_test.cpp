@@ -138,7 +138,7 @@ class DeskDueTest : public QObject {
             const auto zone = all.context().session->zone();
             QCOMPARE(list->index(0, desk::QueueModel::Due).data(Qt::ToolTipRole).toString(),
                      dueIn != 0 ? feed::dueText(payment->due_at_ns, now, zone)
-                                : QStringLiteral("look at it again: %1").arg(feed::hourText(again, now, zone)));
+                                : QStringLiteral("reminder: %1").arg(feed::hourText(again, now, zone)));
         }
     }
 

@@ -76,7 +76,7 @@ class DeskFirstTest : public QObject {
         QVERIFY(client.node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
         QTRY_VERIFY(!reported.isEmpty());
         const QString text = reported[0][0].toString();
-        QVERIFY2(text.contains(QStringLiteral("answers again")) && text.contains(QStringLiteral("WAITS")), qPrintable(text));
+        QVERIFY2(text.contains(QStringLiteral("is responding again")) && text.contains(QStringLiteral("WAITS")), qPrintable(text));
         QVERIFY(fed.session().watches(*xid));  // and it is told when it is settled
     }
 };

@@ -52,7 +52,7 @@ class DeskFocusTest : public QObject {
         reported()->setFocus(Qt::TabFocusReason);
         QTest::keyClick(reported(), Qt::Key_Return);
         QCOMPARE(focused(), QStringLiteral("customerInformed"));  // where Enter does nothing
-        QTRY_VERIFY(console.text(QStringLiteral("customerInformed")).contains(QStringLiteral("told them")));
+        QTRY_VERIFY(console.text(QStringLiteral("customerInformed")).contains(QStringLiteral("gave the customer this message")));
         QCOMPARE(focused(), QStringLiteral("customerInformed"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         const auto* advice = console.find<QWidget>(QStringLiteral("advicePane"));

@@ -41,7 +41,7 @@ class DeskForcedTest : public QObject {
         QCOMPARE(eur(what.ifRollback), 0);
         QCOMPARE(what.lines[0].commit, 248000);
         QCOMPARE(desk::differenceText(eur(what.ifCommit), what.currency), QStringLiteral("120.00 EUR too much"));
-        QCOMPARE(desk::differenceText(eur(what.ifRollback), what.currency), QStringLiteral("all agree, 0.00"));
+        QCOMPARE(desk::differenceText(eur(what.ifRollback), what.currency), QStringLiteral("balanced, 0.00"));
         const QString words = desk::consequenceText(read.view, *read.payment, force("A", Outcome::abort), Outcome::commit);
         QVERIFY2(words.contains(QStringLiteral("DE1 is not debited")) && words.contains(QStringLiteral("are credited")), qPrintable(words));
     }
@@ -83,7 +83,7 @@ class DeskForcedTest : public QObject {
         QCOMPARE(words.actions.front().act, Act::TellMe);
         for (const auto& action : words.actions) QCOMPARE(action.mayHarm, action.act == Act::Restart);
         QVERIFY2(words.reason.plain().contains(
-                     QStringLiteral("What was forced at B is damage if it was decided the other way. 119.40 EUR at stake.")),
+                     QStringLiteral("If the decision differs, the outcome forced at B is heuristic damage. 119.40 EUR at risk.")),
                  qPrintable(words.reason.plain()));
         QCOMPARE(advice::next_command(read.view, *read.payment, read.advice()), std::string());
         QVERIFY(!advice::at_stake(*read.payment, read.advice()).empty());
@@ -107,7 +107,7 @@ class DeskForcedTest : public QObject {
             reported({{"A", DeskCase::Order::ForceRollback}, {"B", DeskCase::Order::ForceRollback}, {"C", DeskCase::Order::ForceRollback}});
         QVERIFY2(all.contains(QStringLiteral("no longer reserved")), qPrintable(all));
         const QString taken = reported({{"A", DeskCase::Order::ForceCommit}});
-        QVERIFY2(taken.contains(QStringLiteral("has been taken")) && !taken.contains(QStringLiteral("reserved")), qPrintable(taken));
+        QVERIFY2(taken.contains(QStringLiteral("has been debited")) && !taken.contains(QStringLiteral("reserved")), qPrintable(taken));
     }
 
     void what_was_forced_against_a_proved_decision_is_said_with_its_amount_before_the_branch_hears_it() {
@@ -120,10 +120,12 @@ class DeskForcedTest : public QObject {
             const auto words = read.words();
             return words.title + QStringLiteral(" | ") + words.reason.plain() + QStringLiteral(" | ") + words.customer;
         };
-        QVERIFY2(said().startsWith(QStringLiteral("Commits with damage")) && said().contains(QStringLiteral("120.00 EUR at stake")),
-                 qPrintable(said()));
-        QVERIFY2(!said().contains(QStringLiteral("going through")) && said().contains(QStringLiteral("wrong on our side")),
-                 qPrintable(said()));
+        QVERIFY2(
+            said().startsWith(QStringLiteral("Commits with heuristic damage")) && said().contains(QStringLiteral("120.00 EUR at risk")),
+            qPrintable(said()));
+        QVERIFY2(
+            !said().contains(QStringLiteral("is confirmed")) && said().contains(QStringLiteral("posted part of this payment incorrectly")),
+            qPrintable(said()));
         QVERIFY(has(read.words(), Act::Deliver));  // the others still only need to be told
         QCOMPARE(desk::evidenceRows(read.view, *read.payment, read.view.last_hlc(), feed::Session())[1].cells[4].text,
                  QStringLiteral("contradicts the decision"));
@@ -132,7 +134,8 @@ class DeskForcedTest : public QObject {
         made->order("C", DeskCase::Order::ForceCommit);
         read.more(*made);
         QCOMPARE(read.advice().verdict, Verdict::settled);  // nobody is left to tell
-        QVERIFY2(said().startsWith(QStringLiteral("Damage")) && said().contains(QStringLiteral("120.00 EUR at stake")), qPrintable(said()));
+        QVERIFY2(said().startsWith(QStringLiteral("Heuristic damage")) && said().contains(QStringLiteral("120.00 EUR at risk")),
+                 qPrintable(said()));
     }
 
     void a_force_that_agrees_with_the_proved_decision_is_no_damage() {
@@ -153,7 +156,7 @@ class DeskForcedTest : public QObject {
         read.more(*made);
         QVERIFY(read.payment->damage);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Damage"));
+        QCOMPARE(words.title, QStringLiteral("Heuristic damage"));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR")), qPrintable(words.reason.plain()));
         QVERIFY(has(words, Act::Forget));
         made->order("A", DeskCase::Order::Forget);
@@ -178,10 +181,10 @@ class DeskForcedTest : public QObject {
         QCOMPARE(words.title, QStringLiteral("Damage compensated"));
         QVERIFY(!has(words, Act::Compensate) && !has(words, Act::Forget));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("By Ana: customer waits.")), qPrintable(words.reason.plain()));
-        QVERIFY2(words.customer.contains(QStringLiteral("has been corrected")), qPrintable(words.customer));
+        QVERIFY2(words.customer.contains(QStringLiteral("have corrected it")), qPrintable(words.customer));
         const auto checked = read.checked(Action::compensate, "A");
-        QVERIFY2(checked.good && checked.text.contains(QStringLiteral("3 of 3 branches say committed")) &&
-                     checked.text.contains(QStringLiteral("sums agree")),
+        QVERIFY2(checked.good && checked.text.contains(QStringLiteral("3 of 3 branches committed")) &&
+                     checked.text.contains(QStringLiteral("legs balanced")),
                  qPrintable(checked.text));
         QCOMPARE(desk::evidenceRows(read.view, *read.payment, read.view.last_hlc(), feed::Session())[1].cells[2].text,
                  QStringLiteral("committed"));
@@ -199,9 +202,9 @@ class DeskForcedTest : public QObject {
         QVERIFY(read.payment->damage_open() && read.payment->open());
         QCOMPARE(read.advice().verdict, Verdict::safe_to_commit);
         const auto words = read.words();
-        QCOMPARE(words.title, QStringLiteral("Commits with damage"));
+        QCOMPARE(words.title, QStringLiteral("Commits with heuristic damage"));
         QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR too much.")) &&
-                     !words.reason.plain().contains(QStringLiteral("as soon as the decision reaches it")),
+                     !words.reason.plain().contains(QStringLiteral("when the decision is delivered there")),
                  qPrintable(words.reason.plain()));
         QVERIFY(has(words, Act::Compensate) && has(words, Act::Deliver));
         QCOMPARE(desk::referenceRows(*read.payment, feed::Session())[1].cells[1].text, QStringLiteral("PDNG"));
@@ -210,7 +213,7 @@ class DeskForcedTest : public QObject {
         QVERIFY(read.payment->open());
         QVERIFY(!has(read.words(), Act::Compensate));
         QCOMPARE(read.words().title, QStringLiteral("Safe to commit"));
-        QVERIFY2(read.words().customer.contains(QStringLiteral("has been corrected")), qPrintable(read.words().customer));
+        QVERIFY2(read.words().customer.contains(QStringLiteral("have corrected it")), qPrintable(read.words().customer));
     }
 
     void a_forced_branch_that_has_not_heard_the_decision_cannot_be_forgotten_yet_and_says_why() {
@@ -227,7 +230,7 @@ class DeskForcedTest : public QObject {
                 if (action.act == Act::Forget) return action.whyNot;
             return QStringLiteral("no button");
         };
-        QVERIFY2(whyNot().contains(QStringLiteral("has not heard")), qPrintable(whyNot()));
+        QVERIFY2(whyNot().contains(QStringLiteral("has not received the decision")), qPrintable(whyNot()));
         made->heal("T");
         made->passMs(20000);
         read.more(*made);

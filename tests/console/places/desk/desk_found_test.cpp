@@ -118,7 +118,7 @@ class DeskFoundTest : public QObject {
     void all_means_all_that_match() {
         Desk pane(m_parts->context);
         pane.setFilter(QStringLiteral("amount>1"));
-        QTRY_VERIFY2(pane.words("deskFound").contains(QStringLiteral(" of 1,800 are listed")), qPrintable(pane.words("deskFound")));
+        QTRY_VERIFY2(pane.words("deskFound").contains(QStringLiteral(" of 1,800. ")), qPrintable(pane.words("deskFound")));
         pane.chooseAll();
         QTRY_COMPARE_WITH_TIMEOUT(pane.chosen.size(), std::size_t{reported + shown}, 30'000);
         for (std::size_t i = 0; i < pane.chosen.size(); ++i) QCOMPARE(pane.chosen[i].counter, std::uint64_t{reported + shown - i});
@@ -140,9 +140,9 @@ class DeskFoundTest : public QObject {
         pane.setFilter(QStringLiteral("ref:ABSENT"));
         QCOMPARE(pane.words("deskQueueEmpty"), QStringLiteral("Searching..."));
         QTRY_COMPARE(pane.words("deskQueueEmpty"),
-                     QStringLiteral("None found yet. This result is incomplete: the history is being rebuilt from the logs (40% done)."));
+                     QStringLiteral("No results yet. This result is incomplete: the history is being rebuilt from the logs (40% done)."));
         m_cluster->rebuilt_percent = 100;
-        QTRY_COMPARE_WITH_TIMEOUT(pane.words("deskQueueEmpty"), QStringLiteral("0 match."), 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(pane.words("deskQueueEmpty"), QStringLiteral("No results."), 30'000);
     }
 
     // Another customer's payment stayed open beside it, until Enter was pressed twice.

@@ -58,14 +58,15 @@ class DeskGivesUpTest : public QObject {
         pane.show();
         QStringList next;
         for (const auto& [what, when] : pane.findChild<desk::FactsList*>(QStringLiteral("adviceNext"))->facts()) next << what + u'|' + when;
-        QVERIFY2(!next.filter(QRegularExpression(QStringLiteral("^T gives up by itself, and aborts\\|in 1[01] s$"))).isEmpty(),
+        QVERIFY2(!next.filter(QRegularExpression(QStringLiteral("^T times out and aborts\\|in 1[01] s$"))).isEmpty(),
                  qPrintable(next.join(u'\n')));
         auto* abort = pane.findChild<QPushButton*>(QStringLiteral("act.%1").arg(int(desk::Act::AbortAtCoordinator)));
         QVERIFY(abort);
         abort->click();
         const auto* dialog = pane.findChild<desk::AbortDialog*>();
         QVERIFY(dialog);
-        QVERIFY2(wordsOf(dialog).contains(QStringLiteral("gives up by itself 12 s after a payment began")), qPrintable(wordsOf(dialog)));
+        QVERIFY2(wordsOf(dialog).contains(QStringLiteral("aborts a payment automatically 12 s after it started")),
+                 qPrintable(wordsOf(dialog)));
     }
 
     void beside_the_button_for_many_payments_and_in_its_dialog() {
@@ -78,7 +79,7 @@ class DeskGivesUpTest : public QObject {
         QTRY_VERIFY((abort = pane.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) != nullptr);
         QCOMPARE(abort->text(), QStringLiteral("Abort 2 at the coordinator..."));
         const auto says = [](const QWidget* part) {
-            return wordsOf(part).contains(QStringLiteral("gives up by itself 12 s after a payment began"));
+            return wordsOf(part).contains(QStringLiteral("aborts a payment automatically 12 s after it started"));
         };
         QVERIFY2(says(&pane), qPrintable(wordsOf(&pane)));
         abort->click();
@@ -90,7 +91,7 @@ class DeskGivesUpTest : public QObject {
     void without_a_time_none_is_claimed() {
         Collecting at;
         feed::setVoteTime(*at.session, 0);
-        QVERIFY(feed::givesUpText(*at.session).contains(QStringLiteral("when its time for votes runs out")));
+        QVERIFY(feed::givesUpText(*at.session).contains(QStringLiteral("when the vote timeout expires")));
     }
 };
 

@@ -40,7 +40,8 @@ class DeskInformedTest : public QObject {
         const auto words = advice::customer_words(m_fed.feed().view(), *m_fed.feed().view().find(paid->xid));
         QTest::mouseClick(button, Qt::LeftButton);
         const QString me = QString::fromStdString(m_fed.session().actor());
-        QTRY_VERIFY_WITH_TIMEOUT(informed->isVisible() && informed->text().contains(me + QStringLiteral(" told them")), 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT(informed->isVisible() && informed->text().contains(me + QStringLiteral(" gave the customer this message")),
+                                 10'000);
         QTRY_COMPARE(tests::cutTexts(pane), QStringList());  // the column scrolls to its new length a moment later
         tests::keepPicture(pane.grab().toImage(), QStringLiteral("told"));
         const auto shown = m_fed.cluster().client().show(paid->xid);

@@ -128,7 +128,7 @@ class DeskManyCalmTest : public QObject {
         m_pane->refresh();
         QTRY_VERIFY(offers(QStringLiteral("Commit 2")));
         QCoreApplication::processEvents();
-        QVERIFY2(words->heightForWidth(words->width()) >= lines && words->text().contains(QStringLiteral("left out")),
+        QVERIFY2(words->heightForWidth(words->width()) >= lines && words->text().contains(QStringLiteral("skipped")),
                  qPrintable(words->text()));
         QVERIFY(words->height() >= words->heightForWidth(words->width()));
         QCOMPARE(top(), before);
@@ -160,10 +160,11 @@ class DeskManyCalmTest : public QObject {
             summary.add({}, one);
         }
         QCOMPARE(desk::nothingLeftText(summary, &came),
-                 QStringLiteral("1 is over. 1 has had its order. 1 is left out, with the reason beside it."));
-        QCOMPARE(desk::nothingLeftText(summary, nullptr), QStringLiteral("1 is over. 2 are left out, with the reason beside it."));
+                 QStringLiteral("1 has finished. The action was applied to 1. 1 is skipped; see the table for the reason."));
+        QCOMPARE(desk::nothingLeftText(summary, nullptr), QStringLiteral("1 has finished. 2 are skipped; see the table for the reasons."));
         // Those that only the cluster's logs know are counted beside it, too.
-        QCOMPARE(desk::nothingLeftText(summary, nullptr, 2), QStringLiteral("3 are over. 2 are left out, with the reason beside it."));
+        QCOMPARE(desk::nothingLeftText(summary, nullptr, 2),
+                 QStringLiteral("3 have finished. 2 are skipped; see the table for the reasons."));
     }
 
     void a_result_accounts_for_every_payment() {
@@ -202,8 +203,7 @@ class DeskManyCalmTest : public QObject {
         }
         const auto rows = desk::verdictRows(summary, 0);
         QCOMPARE(rows.size(), qsizetype{1});
-        QCOMPARE(rows.front().cells[3].text,
-                 QStringLiteral("2: it is committed, nothing is left to do. 1: it is aborted, nothing is left to do."));
+        QCOMPARE(rows.front().cells[3].text, QStringLiteral("2: already committed. 1: already aborted."));
     }
 
   private:

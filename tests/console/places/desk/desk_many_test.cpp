@@ -121,13 +121,13 @@ class DeskManyTest : public QObject {
         place.activate();
         fed.context().navigator->openCause(feed::keyOf(fed.feed().causes().at(0)));
         const auto* advice = place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"));
-        QTRY_VERIFY2(advice->text().contains(QStringLiteral("3 are left out")), qPrintable(advice->text()));
+        QTRY_VERIFY2(advice->text().contains(QStringLiteral("3 are skipped")), qPrintable(advice->text()));
         const auto namesBoth = [](const QString& text) {
-            return text.contains(QStringLiteral("Ben has claimed it (2)")) && text.contains(QStringLiteral("Cara has claimed it (1)"));
+            return text.contains(QStringLiteral("claimed by Ben (2)")) && text.contains(QStringLiteral("claimed by Cara (1)"));
         };
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("manyClaim")), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(result->text().contains(QStringLiteral("2 of 5 done. 3 left out")), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(result->text().contains(QStringLiteral("2 of 5 done. 3 skipped")), 20'000);
         QVERIFY2(namesBoth(result->text()), qPrintable(result->text()));
 
         // The buttons of a card, on Watch and on the Desk, and the same in Ctrl+K.
@@ -138,7 +138,7 @@ class DeskManyTest : public QObject {
             QVERIFY(fed.context().commands->run(QLatin1String(command)));
             QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 20'000);
             const QString text = said.last().at(0).toString();
-            QVERIFY2(text.contains(QStringLiteral("for 2; 3 not possible")) && namesBoth(text), qPrintable(text));
+            QVERIFY2(text.contains(QStringLiteral(" 2; 3 not possible")) && namesBoth(text), qPrintable(text));
         }
     }
 
@@ -326,13 +326,13 @@ class DeskManyTest : public QObject {
         QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("manyReason")), QStringLiteral("B is cut off"));
         dialog->actButton()->click();
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
-        QTRY_COMPARE_WITH_TIMEOUT(result->text(),
-                                  QStringLiteral("Abort 4 at the coordinator: 2 of 4 done. 2 had ended by themselves: committed."), 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Abort 4 at the coordinator: 2 of 4 done. 2 had already committed."),
+                                  20'000);
         const auto* results = place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->model();
         const auto ended = [&] {
             int rows = 0;
             for (int row = 0; row < results->rowCount(); ++row)
-                rows += results->index(row, 2).data().toString() == QStringLiteral("ended by itself");
+                rows += results->index(row, 2).data().toString() == QStringLiteral("already finished");
             return rows;
         };
         QTRY_COMPARE_WITH_TIMEOUT(ended(), 2, 20'000);
@@ -355,7 +355,7 @@ class DeskManyTest : public QObject {
         connect(fed.context().navigator, &feed::Navigator::noticeRequested, this, [&](const QString& text) { said = text; });
         QVERIFY(fed.context().commands->run(QStringLiteral("cause.deliver")));
         QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 60'000);  // whatever it is: what went wrong is not waited for
-        QCOMPARE(said, QStringLiteral("Delivered for 1,200 payments."));
+        QCOMPARE(said, QStringLiteral("Delivered the decisions for 1,200 payments."));
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(0), 20'000);
     }
 
@@ -391,11 +391,11 @@ class DeskManyTest : public QObject {
         connect(fed.context().navigator, &feed::Navigator::noticeRequested, this, [&](const QString& text) { said = text; });
         fed.context().navigator->runFor(QStringLiteral("cause.deliver"), key);
         QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 20'000);
-        QCOMPARE(said, QStringLiteral("Delivered for 2 payments."));
+        QCOMPARE(said, QStringLiteral("Delivered the decisions for 2 payments."));
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(3), 20'000);
         said.clear();
         fed.context().navigator->runFor(QStringLiteral("cause.deliver"), QStringLiteral("over"));
-        QCOMPARE(said, QStringLiteral("Nothing waits for it any more."));
+        QCOMPARE(said, QStringLiteral("No payments are affected any more."));
     }
 };
 

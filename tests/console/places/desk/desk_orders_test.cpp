@@ -257,7 +257,7 @@ class DeskOrdersTest : public QObject {
         QVERIFY(dialog && dialog->isVisible());
         QCOMPARE(words->text(), QStringLiteral("she calls back at six"));
         QTest::qWait(5);  // "10 min" from now is another time
-        QVERIFY(press("in the log"));
+        QVERIFY(press("Note added"));
         QTRY_VERIFY(!dialog);
         const auto taken = here.cluster->taken();
         QCOMPARE(taken.size(), std::size_t{2});

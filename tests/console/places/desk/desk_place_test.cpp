@@ -268,7 +268,7 @@ class DeskPlaceTest : public QObject {
         QCOMPARE(what->headerData(1, Qt::Horizontal).toString(), QStringLiteral("now"));
         fed.feed->pause();
         QTRY_VERIFY(fed.feed->isPast());
-        QTRY_COMPARE(words(place, "customerHead"), QStringLiteral("TO TELL THEN"));
+        QTRY_COMPARE(words(place, "customerHead"), QStringLiteral("MESSAGE AT THE TIME"));
         QVERIFY(!part<QPushButton>(place, "copyCustomer")->isEnabled());
         QVERIFY(!part<QPushButton>(place, "readAgain")->isEnabled());
         QVERIFY2(evidence->index(1, 5).data().toString() != QStringLiteral("now"), "nothing of then is read now");
@@ -282,7 +282,7 @@ class DeskPlaceTest : public QObject {
                 QVERIFY2(!step || !button->isEnabled(), qPrintable(button->objectName()));
             }
         fed.feed->setLive();
-        QTRY_COMPARE(words(place, "customerHead"), QStringLiteral("TELL THE CUSTOMER"));
+        QTRY_COMPARE(words(place, "customerHead"), QStringLiteral("CUSTOMER MESSAGE"));
         QVERIFY(part<QPushButton>(place, "copyCustomer")->isEnabled());
     }
 
@@ -313,9 +313,9 @@ class DeskPlaceTest : public QObject {
         choice->setCurrentIndex(1);  // ROLLBACK at A
         const auto* what = part<widgets::DataTable>(place, "whatIfTable")->model();
         QCOMPARE(what->index(3, 2).data().toString(), QStringLiteral("120.00 EUR too much"));
-        QCOMPARE(what->index(3, 3).data().toString(), QStringLiteral("all agree, 0.00"));
+        QCOMPARE(what->index(3, 3).data().toString(), QStringLiteral("balanced, 0.00"));
         QTest::mouseClick(part<QPushButton>(place, "copyCustomer"), Qt::LeftButton);
-        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Not completed, not cancelled. The amount is reserved. Please do not pay again until we confirm."));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment is pending. The amount is reserved. Please do not pay again until we confirm."));
         QTest::mouseClick(part<QPushButton>(place, "copyTicket"), Qt::LeftButton);
         QVERIFY(QApplication::clipboard()->text().contains(QStringLiteral("INV-2042")));
         shoot(place, QStringLiteral("desk-hand-made"));
@@ -353,11 +353,11 @@ class DeskPlaceTest : public QObject {
         pane.show();
         auto* tell = part<QPushButton>(pane, "act.3");
         QVERIFY(tell && !tell->isEnabled());
-        QVERIFY(words(pane, "adviceOff").contains(QStringLiteral("nothing here can be acted on")));
+        QVERIFY(words(pane, "adviceOff").contains(QStringLiteral("Read-only")));
         fed.feed->pause();
         QTRY_VERIFY(fed.feed->isPast());
         pane.refresh();
-        QVERIFY2(words(pane, "adviceOff").contains(QStringLiteral("read only")), qPrintable(words(pane, "adviceOff")));
+        QVERIFY2(words(pane, "adviceOff").contains(QStringLiteral("Past states are read-only")), qPrintable(words(pane, "adviceOff")));
         QVERIFY(!part<QPushButton>(pane, "forceLink")->isEnabled());
     }
 
@@ -383,8 +383,8 @@ class DeskPlaceTest : public QObject {
         dialog.show();
         QStringList said;
         for (const auto* label : dialog.findChildren<QLabel*>()) said << label->text();
-        QVERIFY2(said.join(u'|').contains(QStringLiteral("120.00 EUR at stake")), qPrintable(said.join(u'|')));
-        QVERIFY2(said.join(u'|').contains(QStringLiteral("cannot be compensated here any more")), qPrintable(said.join(u'|')));
+        QVERIFY2(said.join(u'|').contains(QStringLiteral("120.00 EUR at risk")), qPrintable(said.join(u'|')));
+        QVERIFY2(said.join(u'|').contains(QStringLiteral("can no longer be compensated here")), qPrintable(said.join(u'|')));
         QVERIFY(!dialog.actButton()->isEnabled());
         QTest::keyClicks(part<QLineEdit>(dialog, "forgetReason"), QStringLiteral("   "));
         QVERIFY(!dialog.actButton()->isEnabled());
@@ -416,7 +416,7 @@ class DeskPlaceTest : public QObject {
             QTest::keyClick(part<QLineEdit>(dialog, "forceAmount"), key == Qt::Key_Space ? Qt::Key_Return : key);
         }
         QCOMPARE(acted.count(), 0);
-        QVERIFY(wordsIn(dialog).contains(QStringLiteral("Ctrl+Enter does, or a click")));  // and it says why, and what does
+        QVERIFY(wordsIn(dialog).contains(QStringLiteral("press Ctrl+Enter or click the button")));  // and it says why, and what does
         QTest::mouseClick(dialog.actButton(), Qt::LeftButton);
         QCOMPARE(acted.count(), 1);
     }
@@ -428,16 +428,16 @@ class DeskPlaceTest : public QObject {
         const QString all = wordsIn(dialog);
         QVERIFY2(all.contains(QStringLiteral("A prepared (PREPARED, record ")), qPrintable(all));
         QVERIFY(all.contains(QStringLiteral("120.00 EUR too much")));
-        QVERIFY(all.contains(QStringLiteral("all agree, difference 0.00 EUR")));
+        QVERIFY(all.contains(QStringLiteral("consistent, difference 0.00 EUR")));
         // Whose payment, at which branch, what happens there and at the others, what it may cost and whose it is then.
         QVERIFY2(all.contains(QStringLiteral("INV-2042</b>, 120.00 EUR, Mara Lindholm → Velo Atelier, xid ")), qPrintable(all));
-        QVERIFY2(all.contains(QStringLiteral("A: the hold of 120.00 EUR on DE1 is released, nothing is taken.")), qPrintable(all));
-        QVERIFY2(all.contains(QStringLiteral("B and C stay in doubt and will follow T.")), qPrintable(all));
-        QVERIFY2(all.contains(QStringLiteral("a damage case opens in your name")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("A: the hold of 120.00 EUR on DE1 is released; nothing is debited.")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("B and C stay in doubt and wait for T's decision.")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("heuristic damage is recorded under your name")), qPrintable(all));
         const auto* books = part<widgets::DataTable>(dialog, "forceBooks")->model();
         QCOMPARE(books->rowCount(), 4);
         QCOMPARE(books->index(3, 2).data().toString(), QStringLiteral("120.00 EUR too much"));
-        QCOMPARE(books->index(3, 3).data().toString(), QStringLiteral("all agree, 0.00"));
+        QCOMPARE(books->index(3, 3).data().toString(), QStringLiteral("balanced, 0.00"));
     }
 
     void evidence_that_changes_under_an_open_dialog_blocks_it() {
@@ -453,7 +453,7 @@ class DeskPlaceTest : public QObject {
         fed.catchUp();
         QTRY_VERIFY(!dialog.actButton()->isEnabled());
         const QString all = wordsIn(dialog);
-        QVERIFY2(all.contains(QStringLiteral("Not possible any more")) || all.contains(QStringLiteral("Evidence has changed")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("no longer prepared")) || all.contains(QStringLiteral("The evidence has changed")), qPrintable(all));
     }
 
     void nothing_stuck_says_so_and_an_empty_queue_says_why() {
@@ -466,9 +466,9 @@ class DeskPlaceTest : public QObject {
         place.show();
         place.activate();
         QVERIFY(part<widgets::EmptyState>(place, "deskNothingStuck")->isVisible());
-        QCOMPARE(words(place, "deskQueueEmpty"), QStringLiteral("No payment is in doubt for longer than 2 s."));
+        QCOMPARE(words(place, "deskQueueEmpty"), QStringLiteral("No payment has been in doubt for more than 2 s."));
         place.setFilter(QStringLiteral("amount:9999EUR"));
-        QTRY_VERIFY2(words(place, "deskQueueEmpty").startsWith(QStringLiteral("0 match.")), qPrintable(words(place, "deskQueueEmpty")));
+        QTRY_VERIFY2(words(place, "deskQueueEmpty").startsWith(QStringLiteral("No results.")), qPrintable(words(place, "deskQueueEmpty")));
         place.setFilter(QStringLiteral("ref:INV-2041"));
         QTRY_COMPARE(part<widgets::DataTable>(place, "queueTable")->model()->rowCount(), 1);
     }

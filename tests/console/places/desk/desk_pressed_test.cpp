@@ -104,8 +104,8 @@ class DeskPressedTest : public QObject {
         QVERIFY(at.speaksOf("node-down.T"));
         at.goOn();
         QVERIFY(at.speaksOf("node-down.T"));  // nobody has pressed yet: its place is kept
-        QVERIFY2(at.words().contains(QStringLiteral("Over")), qPrintable(at.words()));
-        QVERIFY2(!at.words().contains(QStringLiteral("nothing waits")) && !at.words().contains(QStringLiteral("Nothing")),
+        QVERIFY2(at.words().contains(QStringLiteral("Resolved")), qPrintable(at.words()));
+        QVERIFY2(!at.words().contains(QStringLiteral("no payments waiting")) && !at.words().contains(QStringLiteral("No action")),
                  qPrintable(at.words()));
     }
 
@@ -165,7 +165,7 @@ class DeskPressedTest : public QObject {
         QTest::mouseDClick(other, Qt::LeftButton, {}, there);
         QTest::mouseRelease(other, Qt::LeftButton, {}, there);
         QCOMPARE(ordered.size(), 0);
-        QVERIFY(!said.isEmpty() && said.last().at(0).toString().startsWith(QStringLiteral("Nothing was ordered")));
+        QVERIFY(!said.isEmpty() && said.last().at(0).toString().startsWith(QStringLiteral("Click ignored")));
         QTest::mouseClick(other, Qt::LeftButton, {}, there);  // now it is meant
         QCOMPARE(ordered.size(), 1);
         QCOMPARE(ordered.first().at(0).toString(), QStringLiteral("node.restart.C"));
@@ -230,8 +230,8 @@ class DeskPressedTest : public QObject {
         for (const std::uint64_t number : {3, 4}) tellB(number);
         s.wait_ns(second / 10);
         look();
-        QTRY_VERIFY2((look(), text("manyAdvice").contains(QStringLiteral("over"))), qPrintable(text("manyAdvice")));
-        QVERIFY2(text("manyAdvice").contains(QStringLiteral("others wait")), qPrintable(text("manyAdvice")));
+        QTRY_VERIFY2((look(), text("manyAdvice").contains(QStringLiteral("All have finished"))), qPrintable(text("manyAdvice")));
+        QVERIFY2(text("manyAdvice").contains(QStringLiteral("Other payments are still waiting")), qPrintable(text("manyAdvice")));
         QString card;
         for (const auto* one : desk.findChild<QWidget*>(QStringLiteral("deskCauses"))->findChildren<widgets::CauseCard*>())
             if (one->isVisible()) card = one->objectName();

@@ -72,7 +72,7 @@ class DeskProtocolsTest : public QObject {
         for (const auto& event : made.later) view.fold(event);
         payment = view.find(made.xid);
         QCOMPARE(payment->state, commits ? view::PaymentState::committed : view::PaymentState::aborted);
-        QCOMPARE(customerWords(view, *payment), commits ? QStringLiteral("Your payment went through.") : QStringLiteral("Your payment was not carried out. You may pay again."));
+        QCOMPARE(customerWords(view, *payment), commits ? QStringLiteral("Your payment was successful.") : QStringLiteral("Your payment was not carried out. You may pay again."));
     }
     // In a three-phase termination the first question is told as one, and each election asks again.
     void every_question_to_a_coordinator_that_is_away_is_counted_data() {

@@ -102,11 +102,11 @@ class DeskStartFirstTest : public QObject {
         catchUp();
         QCOMPARE(view.node(base::NodeId::of("C"))->state, view::NodeState::down);
         const auto words = desk::wordsOf(view, *view.find(first), advice::advise(view, *view.find(first)), true);
-        QCOMPARE(words.title, QStringLiteral("Rolled back"));
+        QCOMPARE(words.title, QStringLiteral("Aborted"));
         QVERIFY(words.actions.isEmpty());
         QVERIFY(judged().left == batch::Left::over);
         for (const auto& row : desk::evidenceRows(view, *view.find(first), view.last_hlc(), feed::Session(), false))
-            QVERIFY2(!row.cells[4].text.contains(QStringLiteral("may have voted")), qPrintable(row.cells[4].text));
+            QVERIFY2(!row.cells[4].text.contains(QStringLiteral("vote unknown")), qPrintable(row.cells[4].text));
     }
 
     // C waited for a lock when the others ended it: its part leaves no record, and is over all the same.
@@ -182,14 +182,15 @@ class DeskStartFirstTest : public QObject {
                  std::string("indoubtctl node restart T"));  // it has no decision, and says so
         const auto words = desk::wordsOf(view, *payment, advice, true);
         const QString reason = words.reason.plain();
-        QVERIFY2(reason.contains(QStringLiteral("was down before this payment began")) && !reason.contains(QStringLiteral("both endings")),
-                 qPrintable(reason));
+        QVERIFY2(
+            reason.contains(QStringLiteral("went down before this payment began")) && !reason.contains(QStringLiteral("Either outcome")),
+            qPrintable(reason));
         QCOMPARE(words.actions[0].label, QStringLiteral("Restart T"));
         const auto judged = batch::judge(view, *payment, {std::nullopt, "ana"});
         QVERIFY(!judged.order && judged.left == batch::Left::out_of_reach);
         QCOMPARE(judged.start, base::NodeId::of("T"));
         for (const auto& row : desk::evidenceRows(view, *payment, view.last_hlc(), feed::Session(), false))
-            QVERIFY2(!row.cells[4].text.contains(QStringLiteral("may have voted")), qPrintable(row.cells[4].text));
+            QVERIFY2(!row.cells[4].text.contains(QStringLiteral("vote unknown")), qPrintable(row.cells[4].text));
     }
 
     // A suspended node reads nothing: no more can it have voted.
@@ -227,7 +228,7 @@ class DeskStartFirstTest : public QObject {
                  qPrintable(words));
     }
 
-    // Payments at the door leave no event, and "nothing waits" hid them.
+    // Payments at the door leave no event, and "no payments waiting" hid them.
     void a_coordinator_that_is_down_is_said_to_turn_payments_away() {
         auto made = undetermined();
         view::View view;
@@ -237,14 +238,14 @@ class DeskStartFirstTest : public QObject {
         catchUp();
         const auto size = [&](const view::Cause& cause) { return feed::wordsOf(view, cause, view.last_hlc(), feed::Session()).allSize; };
         view::Cause cause = view.causes(view.last_hlc()).front();
-        QVERIFY2(size(cause).endsWith(QStringLiteral(" on hold; new ones are turned away")), qPrintable(size(cause)));
+        QVERIFY2(size(cause).endsWith(QStringLiteral(" on hold; new payments are rejected")), qPrintable(size(cause)));
         cause.payments.clear();
         cause.node = base::NodeId::of("T");
-        QVERIFY2(size(cause).endsWith(QStringLiteral("turned away")), qPrintable(size(cause)));
+        QVERIFY2(size(cause).endsWith(QStringLiteral("are rejected")), qPrintable(size(cause)));
         made->restart("T");
         made->passMs(3000);
         catchUp();
-        QCOMPARE(size(cause), QStringLiteral("nothing waits"));
+        QCOMPARE(size(cause), QStringLiteral("no payments waiting"));
     }
 
     void why_an_order_was_refused_stays_until_the_payment_moves_on() {

@@ -80,7 +80,7 @@ struct ThreeToRefuse {
     }
     QString advice() const { return pane->findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text(); }
     void press() {
-        QTRY_VERIFY2(offers(QStringLiteral("Ask C to refuse 3")), qPrintable(advice()));
+        QTRY_VERIFY2(offers(QStringLiteral("Ask C to vote NO on 3")), qPrintable(advice()));
         const QPointer<QPushButton> main = button();
         QTest::mouseClick(main, Qt::LeftButton);
         QTRY_VERIFY(cluster->refused == payments && parts.executor.ordersToGo() == 0);
@@ -110,7 +110,7 @@ class DeskTwoStepsTest : public QObject {
         at.tell();
         QTRY_VERIFY2((at.pane->refresh(), at.offers(QStringLiteral("Roll back 3"))), qPrintable(at.advice()));
         QCOMPARE(at.button(), main.data());
-        QVERIFY2(at.advice().startsWith(QStringLiteral("That was the first of two steps")), qPrintable(at.advice()));
+        QVERIFY2(at.advice().startsWith(QStringLiteral("Step 1 of 2")), qPrintable(at.advice()));
         QCOMPARE(at.pane->findChildren<QPushButton*>(QRegularExpression(QStringLiteral("^manyAct"))).size(), 1);
     }
 
@@ -130,10 +130,10 @@ class DeskTwoStepsTest : public QObject {
                 at.s.take_abort(xid, at.s.payment("MANY"), node, at.s.send_decision(xid, node, tests::MessageKind::abort));
         }
         at.tell();
-        QTRY_VERIFY2((at.pane->refresh(), at.advice().contains(QStringLiteral("1 can safely be ended"))), qPrintable(at.advice()));
+        QTRY_VERIFY2((at.pane->refresh(), at.advice().contains(QStringLiteral("1 can be resolved safely"))), qPrintable(at.advice()));
         QVERIFY(second && second->isEnabled());
         QCOMPARE(second->text(), QStringLiteral("Roll back 1"));
-        QVERIFY2(!at.advice().contains(QStringLiteral("first of two steps")), qPrintable(at.advice()));
+        QVERIFY2(!at.advice().contains(QStringLiteral("Step 1 of 2")), qPrintable(at.advice()));
         QVERIFY(!main->isVisible());
     }
 };

@@ -42,11 +42,11 @@ class DeskWhatIfTest : public QObject {
         QVERIFY(what.agrees(Outcome::commit));
         QVERIFY(!what.agrees(Outcome::abort));
         const auto total = desk::whatIfRows(what).last();
-        QCOMPARE(total.cells[2].text, QStringLiteral("all agree, 0.00"));
+        QCOMPARE(total.cells[2].text, QStringLiteral("balanced, 0.00"));
         QCOMPARE(total.cells[3].text, QStringLiteral("damage at 3 branches"));
         QCOMPARE(total.cells[3].glyph, theme::Glyph::Damage);
         const QString words = desk::consequenceText(read.view, *read.payment, force, Outcome::abort);
-        QVERIFY2(words.contains(QStringLiteral("committed against it")) && words.contains(QStringLiteral("damage")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("committed against the decision")) && words.contains(QStringLiteral("damage")), qPrintable(words));
     }
 
     void money_says_what_was_booked_and_of_an_aborted_payment_that_nothing_moved() {
@@ -58,8 +58,8 @@ class DeskWhatIfTest : public QObject {
         made->passMs(3000);
         read.more(*made);
         QCOMPARE(read.payment->state, view::PaymentState::aborted);
-        for (const auto& row : rows().first(3)) QCOMPARE(row.cells[2].text, QStringLiteral("not booked"));
-        QCOMPARE(rows().last().cells[0].text, QStringLiteral("Nothing moved"));
+        for (const auto& row : rows().first(3)) QCOMPARE(row.cells[2].text, QStringLiteral("not posted"));
+        QCOMPARE(rows().last().cells[0].text, QStringLiteral("No funds moved"));
         QCOMPARE(rows().last().cells[2].amount->minor, qint64{0});
 
         // Committed, and rolled back by force at one branch: there nothing moved.
@@ -88,8 +88,8 @@ class DeskWhatIfTest : public QObject {
         const auto what = desk::whatIf(read.view, other, force);
         QCOMPARE(what.lines[0].commit, what.lines[0].now);
         QCOMPARE(eur(what.ifCommit), 60);
-        QCOMPARE(desk::whatIfRows(what).last().cells[2].text, QStringLiteral("120.00 EUR at stake"));
-        QVERIFY(desk::consequenceText(read.view, other, force, Outcome::commit).contains(QStringLiteral("120.00 EUR at stake")));
+        QCOMPARE(desk::whatIfRows(what).last().cells[2].text, QStringLiteral("120.00 EUR at risk"));
+        QVERIFY(desk::consequenceText(read.view, other, force, Outcome::commit).contains(QStringLiteral("120.00 EUR at risk")));
     }
 
     // An account with 25.00 EUR would have stood at -214.16, and "all agree".
@@ -98,8 +98,8 @@ class DeskWhatIfTest : public QObject {
         const Weighed read(*made);
         const auto commits = [](const desk::WhatIf& what) { return desk::whatIfRows(what).last().cells[2]; };
         const auto open = desk::whatIf(read.view, *read.payment, std::nullopt);
-        QCOMPARE(commits(open).text, QStringLiteral("needs the YES of C"));
-        QVERIFY2(desk::toVoteText(read.view, open).contains(QStringLiteral("a refusal there means ROLLBACK")), qPrintable(desk::toVoteText(read.view, open)));
+        QCOMPARE(commits(open).text, QStringLiteral("needs YES from C"));
+        QVERIFY2(desk::toVoteText(read.view, open).contains(QStringLiteral("A NO vote means ROLLBACK")), qPrintable(desk::toVoteText(read.view, open)));
         auto poor = *read.payment;
         auto payment = *poor.payment;
         std::erase_if(payment.legs, [](const events::Leg& leg) { return leg.node == base::NodeId::of("A"); });
@@ -109,12 +109,12 @@ class DeskWhatIfTest : public QObject {
         }
         poor.payment = std::make_shared<const events::Payment>(payment);
         const auto unable = desk::whatIf(read.view, poor, std::nullopt);
-        QCOMPARE(commits(unable).text, QStringLiteral("C cannot say YES"));
-        QVERIFY2(desk::toVoteText(read.view, unable).contains(QStringLiteral("too little money")), qPrintable(desk::toVoteText(read.view, unable)));
+        QCOMPARE(commits(unable).text, QStringLiteral("C cannot vote YES"));
+        QVERIFY2(desk::toVoteText(read.view, unable).contains(QStringLiteral("funds are insufficient")), qPrintable(desk::toVoteText(read.view, unable)));
         auto all = undetermined();
         const Weighed voted(*all);
         const auto sure = desk::whatIf(voted.view, *voted.payment, std::nullopt);
-        QCOMPARE(commits(sure).text, QStringLiteral("all agree, 0.00"));
+        QCOMPARE(commits(sure).text, QStringLiteral("balanced, 0.00"));
         QCOMPARE(desk::toVoteText(voted.view, sure), QString());
     }
 
@@ -124,11 +124,11 @@ class DeskWhatIfTest : public QObject {
         made->restart("T");
         made->passMs(3000);
         Weighed read(*made);
-        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("Forget it")), qPrintable(read.words().reason.plain()));
+        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("forget the branch")), qPrintable(read.words().reason.plain()));
         made->order("A", DeskCase::Order::Forget);
         read.more(*made);
         QVERIFY2(read.words().reason.plain().contains(QStringLiteral("no damage")), qPrintable(read.words().reason.plain()));
-        QVERIFY2(!read.words().reason.plain().contains(QStringLiteral("Forget it")), qPrintable(read.words().reason.plain()));
+        QVERIFY2(!read.words().reason.plain().contains(QStringLiteral("forget the branch")), qPrintable(read.words().reason.plain()));
     }
 
     // A pays 100 EUR to B, which pays 16,000 JPY to C for them.
@@ -186,11 +186,11 @@ class DeskWhatIfTest : public QObject {
         Weighed read(*made);
         QVERIFY(read.payment->damage_open());
         QVERIFY2(!read.words().rule.contains(QStringLiteral("agree")), qPrintable(read.words().rule));
-        QVERIFY(read.words().customer.contains(QStringLiteral("We are correcting it")));
+        QVERIFY(read.words().customer.contains(QStringLiteral("and are correcting it")));
         made->order("A", DeskCase::Order::Forget);
         read.more(*made);
         QVERIFY(!read.payment->damage_open());
-        QVERIFY2(read.words().customer.contains(QStringLiteral("was wrong on our side")) && !read.words().customer.contains(QStringLiteral("corrected")), qPrintable(read.words().customer));
+        QVERIFY2(read.words().customer.contains(QStringLiteral("posted part of this payment incorrectly")) && !read.words().customer.contains(QStringLiteral("have corrected")), qPrintable(read.words().customer));
         QVERIFY2(read.words().reason.plain().contains(QStringLiteral("can no longer be compensated here")) && read.words().reason.plain().contains(QStringLiteral("By Ana: customer waits.")), qPrintable(read.words().reason.plain()));
     }
 
@@ -206,7 +206,7 @@ class DeskWhatIfTest : public QObject {
         cause.payments = {made->xid()};
         const auto words = feed::wordsOf(read.view, cause, read.view.last_hlc(), feed::Session());
         QVERIFY2(words.title.startsWith(QStringLiteral("Link T - B cut since")), qPrintable(words.title));
-        QCOMPARE(words.size, QStringLiteral("1 payment waits"));
+        QCOMPARE(words.size, QStringLiteral("1 payment waiting"));
         QCOMPARE(words.steps[0].command, QStringLiteral("fault.clear"));
         QVERIFY(!words.best.contains(QStringLiteral("ask")));
     }

@@ -45,25 +45,27 @@ class DeskReader {
         };
         const auto titled = [&](const char* title) { return words.title == QLatin1String(title); };
         check(!words.title.isEmpty() && !words.reason.isEmpty() && !words.rule.isEmpty(), "nothing is said");
-        if (titled("Safe to commit") || titled("Commits with damage") || titled("Committed") || says("The decision is COMMIT."))
+        if (titled("Safe to commit") || titled("Commits with heuristic damage") || titled("Committed") || says("The decision is COMMIT."))
             check(end != Outcome::abort, "it commits, and it aborts");
-        if (titled("Safe to roll back") || titled("Rolls back with damage") || titled("Rolled back") || says("The decision is ABORT."))
+        if (titled("Safe to roll back") || titled("Rolls back with heuristic damage") || titled("Aborted") ||
+            says("The decision is ABORT."))
             check(end != Outcome::commit, "it rolls back, and it commits");
-        if (says("still collects votes")) check(!decided(story), "votes are collected, and it is decided");
+        if (says("still collecting votes")) check(!decided(story), "votes are collected, and it is decided");
         if (says("has not voted:")) check(!m_truth.any(story.prepared, advice.node, m_hlc), "who has not voted has its YES on disk");
         if (says(" (record ")) check(holds(story, advice.node, advice.lsn, says("COMMIT (record ")), "a record that is not there");
         bool forced = false;
         for (const view::Branch& branch : tx.branches) {
             const bool doubt = m_truth.in_doubt(story, branch.node, m_hlc), was_forced = m_truth.any(story.heuristics, branch.node, m_hlc);
             forced = forced || was_forced;
-            if (says("Every branch says committed")) check(!doubt && !was_forced, "every branch says committed, and one does not");
-            if (says("No branch has booked anything"))
+            if (says("Every branch has committed")) check(!doubt && !was_forced, "every branch says committed, and one does not");
+            if (says("Nothing was posted"))
                 check(!doubt && !committed(story, branch.node), "nothing is booked or on hold, and something is");
-            if (says("Every account now says what was decided")) check(!doubt, "every account is right, and a branch is in doubt");
+            if (says("All accounts now match the decision")) check(!doubt, "every account is right, and a branch is in doubt");
         }
-        if (says("was forced") || says("A forced outcome") || says("branches were forced both ways"))
+        if ((says("was forced") && !says("none was forced")) || says("forced outcome") || says("outcome forced") ||
+            says("branches were forced to different outcomes"))
             check(forced || !story.heuristics.empty(), "forced, and nobody was");
-        if (says("nobody was forced")) check(!forced, "nobody was forced, and somebody was");
+        if (says("none was forced")) check(!forced, "nobody was forced, and somebody was");
     }
 
     bool decided(const checks::Story& story) const {
