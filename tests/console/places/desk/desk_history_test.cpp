@@ -137,6 +137,20 @@ class DeskHistoryTest : public QObject {
         QCOMPARE(console::feed::localized(msg("%1 was suspended", "C")), QStringLiteral("C 曾被挂起"));
         QCOMPARE(console::feed::localized(msg("%1 came back", "T")), QStringLiteral("T 恢复了运行"));
     }
+
+    void the_reason_for_a_rejection_is_in_the_wide_column() {
+        events::Event event;
+        event.kind = events::EventKind::refuse;
+        events::Note rejection;
+        rejection.text = base::verbatim("the branch is not prepared");
+        rejection.order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"Ana", "deadline", "", "forget", "", 0});
+        event.payload = std::make_shared<const events::Note>(rejection);
+        const console::shell::Parts parts;
+        const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
+        QCOMPARE(rows.size(), qsizetype{1});
+        QCOMPARE(rows.front().cells[3].text, QStringLiteral("rejected"));
+        QCOMPARE(rows.front().cells[4].text, QStringLiteral("The branch is not prepared. deadline"));
+    }
 };
 
 INDOUBT_TEST(DeskHistoryTest);

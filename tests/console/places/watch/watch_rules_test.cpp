@@ -6,6 +6,7 @@
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
 #include "feed/text/cause_words.h"
+#include "places/desk/causes_box.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
@@ -100,6 +101,7 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("queueTable")));
         QTRY_COMPARE(console.find<QAbstractItemView>(QStringLiteral("queueTable"))->model()->rowCount(), 12);
         QVERIFY(console.find<QAbstractItemView>(QStringLiteral("queueTable"))->hasFocus());
+        QVERIFY(console::desk::stuckCauses(console.feed()).empty());
         console.shoot(QStringLiteral("rules-desk"));
         console.context().navigator->runFor(QStringLiteral("watch.rules"), console::feed::keyOf(causes.front()));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("rulesPage")));
