@@ -10,6 +10,7 @@
 
 #include "base/reason_code.h"
 #include "base/written_amount.h"
+#include "events/notes.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
