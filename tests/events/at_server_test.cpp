@@ -39,13 +39,13 @@ class AtServerTest : public QObject {
         Event event;
         event.kind = EventKind::note;
         event.payload = std::shared_ptr<const Note>(note);
-        QCOMPARE(QString::fromStdString(title(event)), QStringLiteral("note asked the server: 1 table is locked, nobody waits for it"));
+        QCOMPARE(QString::fromStdString(title(event)), QStringLiteral("note asked the server: 1 locked table, no waiting sessions"));
     }
 
     void what_nobody_could_look_at_is_not_called_free() {
         AtServer silent;
         silent.looked = false;
-        QVERIFY(text({silent}).starts_with("asked the server: it does not tell who waits\n"));
+        QVERIFY(text({silent}).starts_with("asked the server: waiting sessions are not reported\n"));
     }
 
     // There may be hundreds, and an event is kept in memory.
@@ -53,7 +53,7 @@ class AtServerTest : public QObject {
         AtServer shop;
         for (int i = 0; i < 300; ++i) shop.waiters.push_back({std::to_string(i), "ana", "SELECT 1", i});
         const std::string evidence = text({shop});
-        QVERIFY(evidence.starts_with("asked the server: 300 sessions wait for it\n"));
+        QVERIFY(evidence.starts_with("asked the server: 300 waiting sessions\n"));
         const auto known = report_of({shop}).branches;
         QVERIFY(legacy_server_report(evidence)->branches == known);
         QCOMPARE(known.front().waiters.size() + known.front().more_wait, std::size_t{300});

@@ -35,12 +35,12 @@ class PaymentTest : public QObject {
     void legs_that_do_not_sum_to_zero_are_named_with_the_difference() {
         Payment payment = wheel();
         payment.legs[1].amount.minor -= 1;
-        QCOMPARE(why(payment), QString("the legs do not sum to zero: -0.01 EUR is left over"));
+        QCOMPARE(why(payment), QString("the legs are not balanced: they sum to -0.01 EUR"));
     }
     void each_currency_sums_to_zero_on_its_own() {
         Payment payment = wheel();
         payment.legs[2].amount = {60, Currency::of("USD")};
-        QVERIFY(why(payment).contains("do not sum to zero"));
+        QVERIFY(why(payment).contains("are not balanced"));
     }
     void a_check_leg_moves_nothing() {
         Payment payment = wheel();
@@ -61,10 +61,10 @@ class PaymentTest : public QObject {
         QVERIFY(why(payment).contains("leg 1"));
         payment = wheel();
         payment.legs[1].account.clear();
-        QCOMPARE(why(payment), QString("leg 2 names no account"));
+        QCOMPARE(why(payment), QString("leg 2 has no account"));
         payment = wheel();
         payment.legs[1].node = {};
-        QCOMPARE(why(payment), QString("leg 2 names no participant"));
+        QCOMPARE(why(payment), QString("leg 2 has no participant"));
         payment.legs.clear();
         QCOMPARE(why(payment), QString("a payment needs at least one leg"));
     }
@@ -75,7 +75,7 @@ class PaymentTest : public QObject {
         payment.amount = {0, euro};
         QVERIFY(why(payment).contains("sum to 120.00 EUR"));
         payment.amount = {0, Currency::of("USD")};
-        QVERIFY(why(payment).contains("none of the debit legs'"));
+        QVERIFY(why(payment).contains("no debit leg is in the payment's currency"));
         payment.amount = {};
         QCOMPARE(why(payment), QString("the amount has no currency"));
         payment = wheel();  // two who pay
@@ -102,7 +102,7 @@ class PaymentTest : public QObject {
             payment.legs.push_back({node("A"), LegKind::debit, "X", {std::int64_t{1} << 62, euro}});
             payment.legs.push_back({node("B"), LegKind::credit, "Y", {std::int64_t{1} << 62, euro}});
         }
-        QCOMPARE(why(payment), QString("the debit legs sum to more than an amount can hold"));
+        QCOMPARE(why(payment), QString("the sum of the debit legs is too large"));
     }
     void sums_that_overflow_are_refused() {
         Payment payment = wheel();
@@ -113,12 +113,12 @@ class PaymentTest : public QObject {
     void limits_hold_for_legs_participants_and_texts() {
         Payment payment = wheel();
         payment.refs.end_to_end_id = std::string(141, 'x');
-        QCOMPARE(why(payment), QString("refs.end_to_end_id has 141 bytes, at most 140 are allowed"));
+        QCOMPARE(why(payment), QString("refs.end_to_end_id is 141 bytes long; the maximum is 140"));
         payment.refs.end_to_end_id.clear();
         for (int i = 0; i < 140; ++i) payment.refs.reference += "\xe6\x9c\x88";  // 140 characters are legal in every script
         QCOMPARE(why(payment), QString());
         payment.refs.reference.resize(indoubt::base::limits::reference_bytes_max + 1, 'x');
-        QCOMPARE(why(payment), QString("refs.reference has 2241 bytes, at most 2240 are allowed"));
+        QCOMPARE(why(payment), QString("refs.reference is 2241 bytes long; the maximum is 2240"));
         payment = wheel();
         for (int i = 0; i < indoubt::base::limits::legs_max; ++i) payment.legs.push_back({node("A"), LegKind::check, "X", {1, euro}});
         QVERIFY(why(payment).contains("at most 64 legs"));
@@ -136,7 +136,7 @@ class PaymentTest : public QObject {
         QCOMPARE(branch.refs.reference, std::string("INV-2042"));
         QCOMPARE(branch.elsewhere, (std::vector<Leg>{wheel().legs[0], wheel().legs[2]}));
         QVERIFY(branch_of(wheel(), node("Z")).legs.empty());
-        QVERIFY(why(branch).contains("elsewhere is set by the coordinator"));
+        QVERIFY(why(branch).contains("\"elsewhere\" is set by the coordinator"));
     }
     void equal_payments_hash_equal_and_any_change_shows() {
         QCOMPARE(hash_value(wheel()), hash_value(wheel()));

@@ -34,7 +34,7 @@ class BulkActionsTest : public QObject {
         QVERIFY((bulk_actions[0].orders == std::vector<std::uint32_t>{0, 2, 3}));
         QCOMPARE(bulk_actions[0].payments, std::size_t{2});
         QCOMPARE(view::subject_of(bulk_actions[0]), std::string("2 payments, 121.00 EUR"));
-        QCOMPARE(view::result_of(bulk_actions[0]), std::string("1 done, 1 without effect"));
+        QCOMPARE(view::result_of(bulk_actions[0]), std::string("1 done, 1 no effect"));
         QVERIFY((bulk_actions[1].orders == std::vector<std::uint32_t>{1}));
         QCOMPARE(bulk_actions[1].payments, std::size_t{0});
     }
@@ -49,7 +49,7 @@ class BulkActionsTest : public QObject {
         const auto bulk_actions = view::bulk_actions_in(orders);
         QCOMPARE(bulk_actions.size(), std::size_t{2});
         QCOMPARE(view::result_of(bulk_actions[0]), std::string("done"));
-        QCOMPARE(view::result_of(bulk_actions[1]), std::string("refused"));
+        QCOMPARE(view::result_of(bulk_actions[1]), std::string("rejected"));
         QCOMPARE(bulk_actions[1].payments, std::size_t{2});
     }
     void what_is_not_written_down_is_counted_all_the_same() {

@@ -76,7 +76,7 @@ class CauseFilterTest : public QObject {
     void what_no_cause_is_called_is_a_mistake() {
         const Waiting s;
         for (const char* wrong : {"cut", "no-answer.Aamount>5", "cut-link.B.T.1700000000000000001.amount>5"})
-            QVERIFY2(s.found(std::string("cause:") + wrong).contains(QStringLiteral("no cause is called \"%1\"").arg(QLatin1String(wrong))),
+            QVERIFY2(s.found(std::string("cause:") + wrong).contains(QStringLiteral("unknown cause \"%1\"").arg(QLatin1String(wrong))),
                      wrong);
     }
 
@@ -121,7 +121,7 @@ class CauseFilterTest : public QObject {
         const view::View view = fold(s.log);
         for (const char* written : {"cause:rule", "cause:\"rule.many refusals\""}) {
             const QString said = s.found(written, view);
-            QVERIFY2(said.contains(QStringLiteral("a filter of its own")), qPrintable(said));
+            QVERIFY2(said.contains(QStringLiteral("the rule's own filter")), qPrintable(said));
         }
         const std::string typed = "is:open cause:rule.ma";
         const auto completion = view::complete_filter(typed, typed.size(), &view);
@@ -181,7 +181,7 @@ class CauseFilterTest : public QObject {
         cause.node = base::NodeId::of("D");
         QCOMPARE(found("cause:" + view::ended_id(cause, s.now)), QString());
         cause.kind = view::Cause::Kind::lock_wait;  // no payment tells afterwards that it waited there
-        QVERIFY(found("cause:" + view::ended_id(cause, s.now)).contains(QStringLiteral("no cause is called")));
+        QVERIFY(found("cause:" + view::ended_id(cause, s.now)).contains(QStringLiteral("unknown cause")));
     }
 
     void it_is_completed_with_what_is_wrong_now() {
@@ -193,7 +193,7 @@ class CauseFilterTest : public QObject {
         const auto link = std::find_if(completion.candidates.begin(), completion.candidates.end(),
                                        [](const auto& one) { return one.text == "cut-link.B.T"; });
         QVERIFY(link != completion.candidates.end());
-        QCOMPARE(link->description, std::string("the link from B to T is cut: T does not hear B"));
+        QCOMPARE(link->description, std::string("the link from B to T is cut: T receives no messages from B"));
     }
 
     // Under presumed abort nobody confirms an ABORT, and whoever missed it holds the money until it has asked.

@@ -170,7 +170,7 @@ class CauseOrderTest : public QObject {
         QCOMPARE(causes.size(), std::size_t(1));
         QCOMPARE(causes[0].kind, Cause::Kind::not_delivered);
         QCOMPARE(QString::fromStdString(view::text(fold(s.log), causes[0])),
-                 QStringLiteral("a vote of Hafenbank was lost: it answers other payments"));
+                 QStringLiteral("a vote from Hafenbank was lost; it is responding to other payments"));
     }
 
     void a_no_that_overtakes_a_slow_yes_does_not_prove_that_it_was_lost() {

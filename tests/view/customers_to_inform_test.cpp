@@ -82,6 +82,7 @@ class CustomersToInformTest : public QObject {
         view::FilterContext context;
         context.actor = "ana";
         QVERIFY(filter->matches(*at.view.find(at.xid), context));
+        QVERIFY(at.matches("is:reminder is:reminder-due not is:look-again", "ana"));
         at.order("ben", "claim");  // who takes it over has not told them yet
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         at.order("ben", "note", informed);
@@ -105,6 +106,7 @@ class CustomersToInformTest : public QObject {
         at.commit();
         QCOMPARE(at.to_look_at(), std::vector{at.xid});
         QVERIFY(at.view.causes(at.s.now).empty() && at.to_tell().empty());
+        QVERIFY(at.matches("is:reminder-due", "ben"));
         QVERIFY(at.matches("claimed:none is:look-again", "ben") && !at.matches("claimed:me is:look-again", "ben"));
         at.order("ben", "claim");
         QCOMPARE(at.to_look_at(), std::vector{at.xid});
@@ -150,6 +152,7 @@ class CustomersToInformTest : public QObject {
             QCOMPARE(at.to_look_at().size(), std::size_t(again > 0 ? 1 : 0));
             if (again > 0) QCOMPARE(at.view.find(at.xid)->look_again_ns, when);
             QVERIFY(!at.matches("is:look-again", "ben"));  // that time is ahead
+            QVERIFY(!at.matches("is:reminder-due", "ben"));
         }
     }
     // A log that was away may tell what people wrote behind all that the other nodes did.

@@ -79,6 +79,13 @@ class FilterTest : public QObject {
         }
     }
 
+    void a_reason_matches_its_stored_word_or_its_whole_displayed_wording() {
+        view::Transaction payment;
+        payment.refusal = events::Refusal::over_ceiling;
+        const auto matches = [&payment](const char* text) { return Filter::parse(text)->matches(payment, {}); };
+        QVERIFY(matches("reason:ceiling") && matches("reason:\"maximum balance exceeded\"") && !matches("reason:balance"));
+    }
+
     // Whoever tells payees that their money is coming may ask for `is:undelivered`: no ABORT is among them.
     void a_decision_that_nobody_has_heard_is_found_by_what_it_is() {
         view::Transaction transaction;
@@ -194,42 +201,42 @@ class FilterTest : public QObject {
         QTest::addColumn<QString>("says");
         const auto row = [](const char* text, int at, const char* says) { QTest::newRow(text) << QString(text) << at << QString(says); };
         row("stat:open", 0, "did you mean state?");
-        row("ref:INV colour:red", 8, "no field is called \"colour\"; the fields are ");
+        row("ref:INV colour:red", 8, "unknown field \"colour\"; the fields are ");
         row("bogus:1", 0, "state, age, node, ");
         row("statr:open", 0, "did you mean state? The fields are ");
-        row("state:gone", 6, "\"gone\" is no state; it is one of active");
-        row("state:heuristic", 6, "write is:heuristic");
-        row("state:committed,gone", 16, "\"gone\" is no state");
+        row("state:gone", 6, "\"gone\" is not a valid value for state; expected one of active");
+        row("state:heuristic", 6, "use is:heuristic");
+        row("state:committed,gone", 16, "\"gone\" is not a valid value for state");
         row("state:", 6, "a value is missing");
         row("state:committed,", 16, "a value is missing");
         row("age:30s", 4, "age needs < or >");
         row("age>30", 4, "a number with a unit");
         row("age>fast", 4, "a number with a unit");
-        row("age:30s..1s", 4, "the shorter first");
-        row("amount:12.EUR", 7, "no currency is called");
-        row("amount:EUR", 7, "an amount is digits");
-        row("amount:12XYZ", 7, "no currency is called \"XYZ\"");
-        row("amount:1EUR..2JPY", 7, "one currency");
+        row("age:30s..1s", 4, "the shorter duration first");
+        row("amount:12.EUR", 7, "unknown currency");
+        row("amount:EUR", 7, "invalid amount");
+        row("amount:12XYZ", 7, "unknown currency \"XYZ\"");
+        row("amount:1EUR..2JPY", 7, "the same currency");
         row("amount>1..2", 7, "takes a range after ':'");
         row("waiting>x", 8, "whole number");
         row("ref>x", 4, "ref is a text");
-        row("at:9:0", 3, "a time is written 09:00");
-        row("at:25:00", 3, "a time is written");
-        row("at:2026-02-29", 3, "a time is written");
-        row("since:9:1", 6, "since: takes how long ago (30s, 15m) or a time (09:15");
-        row("ref:INV since:yesterday", 14, "since: takes how long ago");
-        row("since:09:00..09:15", 6, "a stretch of the clock is at:09:00..09:15");
-        row("since>09:15", 6, "since: takes how long ago");
+        row("at:9:0", 3, "invalid time; write 09:00");
+        row("at:25:00", 3, "invalid time");
+        row("at:2026-02-29", 3, "invalid time");
+        row("since:9:1", 6, "since: takes a duration (30s, 15m) or a time (09:15");
+        row("ref:INV since:yesterday", 14, "since: takes a duration");
+        row("since:09:00..09:15", 6, "does not take a range; use at:09:00..09:15");
+        row("since>09:15", 6, "since: takes a duration");
         row("node:A_B", 5, "a node name");
-        row("B.state:x", 2, "only its vote");
-        row("(INV-2042", 0, "this '(' is not closed");
-        row("INV-2042)", 8, "closes nothing");
-        row("()", 0, "nothing stands between");
+        row("B.state:x", 2, "the only field of a branch is vote");
+        row("(INV-2042", 0, "unmatched '('");
+        row("INV-2042)", 8, "unmatched ')'");
+        row("()", 0, "empty parentheses");
         row("not", 3, "a term is missing");
         row("INV-2042 and", 12, "a term is missing");
         row("or INV-2042", 0, "a term is missing before \"or\"");
-        row("\"open end", 0, "not closed");
-        row("party:\"open end", 6, "not closed");
+        row("\"open end", 0, "missing closing quote");
+        row("party:\"open end", 6, "missing closing quote");
         row("\"\"", 0, "empty");
     }
     void errors_point_at_the_character() {
@@ -327,7 +334,7 @@ class FilterTest : public QObject {
     }
 
     void hint_says_what_a_missing_currency_means() {
-        QCOMPARE(Filter::parse("amount>100")->hint(), std::string("amount without a currency means any"));
+        QCOMPARE(Filter::parse("amount>100")->hint(), std::string("an amount without a currency matches any currency"));
         QCOMPARE(Filter::parse("amount>100EUR")->hint(), std::string());
     }
 
@@ -352,8 +359,8 @@ class FilterTest : public QObject {
         QCOMPARE(first(view::complete_filter("B.vo", 4, view)), std::string("B.vote:"));
         // A field that does not exist: all that do, in its place; what stands behind it stays.
         const auto unknown = view::complete_filter("ref:INV bogus:1", 15, view);
-        QCOMPARE(unknown.title, std::string("no field is called bogus:"));
-        QCOMPARE(unknown.hint, std::string("these are"));
+        QCOMPARE(unknown.title, std::string("unknown field bogus:"));
+        QCOMPARE(unknown.hint, std::string("available fields"));
         QCOMPARE(unknown.from, std::size_t(8));
         QCOMPARE(unknown.to, std::size_t(14));
         QVERIFY(unknown.candidates.size() > 20);

@@ -109,25 +109,25 @@ class FilterTypedTest : public QObject {
             QTest::newRow(typed) << QString::fromUtf8(typed) << character << QString::fromUtf8(says);
         };
         row("currency:", 10, "a value is missing after currency:");
-        row("currency:XYZ", 10, "no currency is called \"XYZ\"");
-        row("currency>EUR", 10, "currency takes ':'");
-        row("amount:1.000 EUR", 8, "can be read in two ways: write 1000 or 1.00");
-        row("amount>1.000", 8, "can be read in two ways: write 1000 or 1.00");
-        row("amount>-5", 8, "an amount has no minus");
+        row("currency:XYZ", 10, "unknown currency \"XYZ\"");
+        row("currency>EUR", 10, "currency supports only ':'");
+        row("amount:1.000 EUR", 8, "is ambiguous: write 1000 or 1.00");
+        row("amount>1.000", 8, "is ambiguous: write 1000 or 1.00");
+        row("amount>-5", 8, "an amount cannot be negative");
         row("amount:100..", 8, "needs both ends of a range");
-        row("amount:200..100", 8, "the smaller first");
+        row("amount:200..100", 8, "the smaller amount first");
         row("amount>\u00a5100", 8, "JPY or CNY");
         row("amount>1000 EUR..2000", 8, "takes a range after ':'");
         row("age>30", 5, "a number with a unit");
         row("name:Mara", 1, "did you mean party?");
-        row("\u59d3\u540d\uff1aMara", 1, "no field is called");
-        row("\u4e0a\u6d77 state:gone", 10, "is no state");  // characters, not bytes
-        row("colour=red", 1, "no field is called \"colour\"");
-        row("09:15", 1, "a time needs its field: at:09:15");
+        row("\u59d3\u540d\uff1aMara", 1, "unknown field");
+        row("\u4e0a\u6d77 state:gone", 10, "is not a valid value for state");  // characters, not bytes
+        row("colour=red", 1, "unknown field \"colour\"");
+        row("09:15", 1, "a time needs a field: at:09:15");
         row("at:09:00-10:00", 4, "write 09:00..10:00 or \"09:00 -10:00\"");
-        row("state:(blocked or in-doubt)", 7, "separated by commas");
+        row("state:(blocked or in-doubt)", 7, "separate multiple values with commas");
         row("state: ref:INV-1", 7, "a value is missing after state:");
-        row("party:\u201cVelo", 7, "not closed");
+        row("party:\u201cVelo", 7, "missing closing quote");
         row("> 1000", 1, "a field is missing before");
     }
     void what_is_wrong_has_its_cause() {

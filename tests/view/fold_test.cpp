@@ -51,7 +51,7 @@ class FoldTest : public QObject {
         QCOMPARE(view.find(xid)->last_event, std::string("PREPARE sent, 0 of 3"));
         s.vote_yes(xid, pay, s.A);
         QCOMPARE(advance(), std::string("in-doubt"));
-        QCOMPARE(view.find(xid)->last_event, std::string("A said YES"));
+        QCOMPARE(view.find(xid)->last_event, std::string("A voted YES"));
         QCOMPARE(view.account(s.A, mara)->held_minor, 12000);
         QCOMPARE(view.find(xid)->held_minor(), 12000);
         s.vote_yes(xid, pay, s.B);

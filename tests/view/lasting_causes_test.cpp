@@ -114,10 +114,10 @@ class LastingCausesTest : public QObject {
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("said");
         const QString to_a = QStringLiteral("drop COMMIT from T to A always"), to_all = QStringLiteral("drop COMMIT always");
-        const QString not_to_a = QStringLiteral("a decision does not reach Participant A");
+        const QString not_to_a = QStringLiteral("a decision has not reached Participant A");
         QTest::newRow("much traffic") << 100 << to_a << not_to_a;
         QTest::newRow("little traffic") << 4000 << to_a << not_to_a;
-        QTest::newRow("to nobody") << 100 << to_all << QStringLiteral("Coordinator T is up but does not answer");
+        QTest::newRow("to nobody") << 100 << to_all << QStringLiteral("Coordinator T is up but not responding");
     }
     void what_never_arrives_is_not_called_slow() {
         QFETCH(int, payment_every_ms);
@@ -181,7 +181,7 @@ class LastingCausesTest : public QObject {
         QTest::addColumn<QString>("disk");
         QTest::addColumn<QString>("said");
         const QString none, a = QStringLiteral("Participant A is slow: payments take "),
-                            nobody = QStringLiteral("not known who is slow: payments take ");
+                            nobody = QStringLiteral("slow node not identified: payments take ");
         QTest::newRow("asked late") << 100 << QStringLiteral("delay 800ms PREPARE from T to A") << none << a;
         QTest::newRow("told late") << 100 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
         QTest::newRow("little traffic") << 4000 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
@@ -264,7 +264,7 @@ class LastingCausesTest : public QObject {
         QVERIFY2(wrong.empty(), wrong.c_str());
         // Where always somebody waited, the cause goes with the last of them; else it may come back, and is listed for a while.
         QCOMPARE(afterwards,
-                 payment_every_ms == 100 ? std::set<std::string>() : std::set<std::string>{"Participant A answers in time again"});
+                 payment_every_ms == 100 ? std::set<std::string>() : std::set<std::string>{"Participant A is responding normally again"});
     }
 };
 

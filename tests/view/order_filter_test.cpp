@@ -134,6 +134,12 @@ class OrderFilterTest : public QObject {
         QCOMPARE(view::node_of(*note), base::NodeId::of("T"));  // for a payment it is of whoever wrote it down
     }
 
+    void words_match_the_stored_and_the_displayed_action() {
+        view::GivenOrder order;
+        order.action = msg("withdraw parked");
+        QVERIFY(fits("parked", order) && fits("\"cancel scheduled\"", order) && !fits("restart", order));
+    }
+
     void a_filter_asks_the_order_and_its_payment() {
         const auto note = view::given_order(record_of(events::RecordKind::order, "note", m_script.xid(1)));
         const auto restart = view::given_order(record_of(events::RecordKind::order, "restart node B"));

@@ -116,12 +116,12 @@ class PaceTest : public QObject {
         s.all_yes(id, what);
         s.decide_commit(id);
         for (const NodeId node : {s.A, s.C}) s.take_commit(id, what, node, s.send_decision(id, node, MessageKind::commit));
-        QCOMPARE(s.said(3 * second), std::string("a decision does not reach Banque du Lac"));  // before anything tells of it
+        QCOMPARE(s.said(3 * second), std::string("a decision has not reached Banque du Lac"));  // before anything tells of it
         s.wait_ns(3 * second);
         for (int i = 0; i < 3; ++i) {
             s.send_decision(id, s.B, MessageKind::commit, true);
             s.wait_ns(second);
-            QCOMPARE(s.said(), std::string("a decision does not reach Banque du Lac"));
+            QCOMPARE(s.said(), std::string("a decision has not reached Banque du Lac"));
         }
     }
 
@@ -129,7 +129,7 @@ class PaceTest : public QObject {
         QTest::addColumn<QString>("late");
         QTest::addColumn<QString>("said");
         QTest::newRow("one") << QStringLiteral("B") << QStringLiteral("Banque du Lac is slow: payments take 80");
-        QTest::newRow("all") << QString() << QStringLiteral("not known who is slow: payments take 80");
+        QTest::newRow("all") << QString() << QStringLiteral("slow node not identified: payments take 80");
     }
     void where_the_time_went_decides_who_is_named() {
         QFETCH(QString, late);

@@ -20,17 +20,17 @@ class RejectionsTest : public QObject {
     void a_coordinator_that_is_away_turns_payments_away() {
         Script s;
         s.crash(s.T);
-        QCOMPARE(says(s), std::string("Coordinator T does not answer; new payments are turned away"));
+        QCOMPARE(says(s), std::string("Coordinator T is not responding; new payments are rejected"));
         s.restart(s.T);
-        QVERIFY2(says(s).find("turned away") == std::string::npos, says(s).c_str());
+        QVERIFY2(says(s).find("are rejected") == std::string::npos, says(s).c_str());
         s.suspend(s.T);
-        QVERIFY2(says(s).ends_with("; new payments are turned away"), says(s).c_str());
+        QVERIFY2(says(s).ends_with("; new payments are rejected"), says(s).c_str());
     }
 
     void a_bank_that_is_away_turns_none_away() {
         Script s;
         s.crash(s.B);
-        QVERIFY2(says(s) != "nothing is wrong" && says(s).find("turned away") == std::string::npos, says(s).c_str());
+        QVERIFY2(says(s) != "nothing is wrong" && says(s).find("are rejected") == std::string::npos, says(s).c_str());
     }
 
     void many_events_of_a_long_time_become_few_and_lose_no_payment() {

@@ -41,27 +41,27 @@ class WhyTest : public QObject {
   private slots:
     void a_branch_in_doubt_always_says_what_it_waits_for() {
         auto tx = in_doubt();
-        says(tx, 0, {}, "waits for the decision of T: may not decide alone");
-        says(tx, 0, t_is_down, "T is down: may not decide alone");
-        says(tx, 1, b_is_suspended, "B is suspended: may not decide alone");
+        says(tx, 0, {}, "waiting for the decision from T: cannot decide alone");
+        says(tx, 0, t_is_down, "T is down: cannot decide alone");
+        says(tx, 1, b_is_suspended, "B is suspended: cannot decide alone");
         tx.branches[0].asked_hlc = 7;
         tx.branches[0].asks = 3;
-        says(tx, 0, {}, "no answer from T, asked 3 times: may not decide alone");
+        says(tx, 0, {}, "no response from T after 3 inquiries: cannot decide alone");
         tx.branches[0].asked_hlc = 0;
         tx.decision = Outcome::commit;
         tx.decision_durable = true;
-        says(tx, 0, {}, "COMMIT has not reached it: may not decide alone");  // only another branch has told so
+        says(tx, 0, {}, "COMMIT not yet delivered: cannot decide alone");  // only another branch has told so
         tx.decided_at = tx.xid.coordinator;
-        says(tx, 0, {}, "COMMIT of T has not reached it: may not decide alone");
+        says(tx, 0, {}, "COMMIT from T not yet delivered: cannot decide alone");
         tx.decision = Outcome::none;
         tx.branches[2].vote = Vote::none;
         tx.branches[2].phase = BranchPhase::active;
-        says(tx, 0, {}, "no vote from C: may not decide alone");
-        says(tx, 2, {}, "has not voted: may still refuse");
-        says(tx, 2, {{{NodeId::of("C"), "C is down"}}, {}}, "C is down: may have voted, not known");
+        says(tx, 0, {}, "no vote from C: cannot decide alone");
+        says(tx, 2, {}, "has not voted: can still vote NO");
+        says(tx, 2, {{{NodeId::of("C"), "C is down"}}, {}}, "C is down: vote unknown");
         tx.begun_hlc = 100;
-        says(tx, 2, {{{NodeId::of("C"), "C is down", 100}}, {}}, "C is down: may have voted, not known");
-        says(tx, 2, {{{NodeId::of("C"), "C is down", 99}}, {}}, "C is down, and has not voted: may still refuse");
+        says(tx, 2, {{{NodeId::of("C"), "C is down", 100}}, {}}, "C is down: vote unknown");
+        says(tx, 2, {{{NodeId::of("C"), "C is down", 99}}, {}}, "C is down and has not voted: can still vote NO");
     }
 
     // C said YES, and its message was held back: "no vote from C" would contradict the tick beside it.
@@ -86,7 +86,7 @@ class WhyTest : public QObject {
         says(tx, 0, {}, "an operator forced rollback; no evidence of the decision");
         tx.decision = Outcome::abort;
         tx.decision_durable = true;
-        says(tx, 0, {}, "an operator forced rollback; the decision agrees");
+        says(tx, 0, {}, "an operator forced rollback, which matches the decision");
         tx.decision = Outcome::commit;
         says(tx, 0, {}, "an operator forced rollback: contradicts the decision");
         tx.branches[0].damage = true;
@@ -114,11 +114,11 @@ class WhyTest : public QObject {
         tx.decided_at = tx.xid.coordinator;
         tx.branches[1].phase = tx.branches[2].phase = BranchPhase::aborted;
         const view::CutLink cut{tx.xid.coordinator, NodeId::of("A")};
-        const char* words = "the link from T to A is cut: A does not hear T";
+        const char* words = "the link from T to A is cut: A receives no messages from T";
         QCOMPARE(view::why(tx, {{{NodeId::of("C"), "C is down"}}, {cut}}), std::string(words));
-        says(tx, 0, {{}, {cut}}, "the link from T to A is cut: A does not hear T: may not decide alone");
+        says(tx, 0, {{}, {cut}}, "the link from T to A is cut: A receives no messages from T: cannot decide alone");
         const view::CutLink others{tx.xid.coordinator, NodeId::of("C")};
-        QCOMPARE(view::why(tx, {{{NodeId::of("C"), "C is down"}}, {others}}), std::string("decided; not confirmed by A"));
+        QCOMPARE(view::why(tx, {{{NodeId::of("C"), "C is down"}}, {others}}), std::string("decided; not yet acknowledged by A"));
     }
 
     // M has taken over and decided: that T is down keeps nobody waiting.
@@ -128,7 +128,8 @@ class WhyTest : public QObject {
         tx.decision_durable = true;
         tx.decided_at = NodeId::of("M");
         const view::CutLink cut{tx.decided_at, NodeId::of("B"), true};
-        QCOMPARE(view::why(tx, {t_is_down.nodes, {cut}}), std::string("the link between M and B is cut: both are up and cannot talk"));
+        QCOMPARE(view::why(tx, {t_is_down.nodes, {cut}}), std::string("the link between M and B is cut: both are up but cannot "
+                                                                      "communicate"));
         QVERIFY(!view::why(tx, t_is_down).starts_with("T is down"));
     }
 
@@ -137,16 +138,16 @@ class WhyTest : public QObject {
         QCOMPARE(view::why(tx, t_is_down), std::string("T is down"));
         QCOMPARE(view::why(tx, b_is_suspended), std::string("B is suspended"));
         tx.branches[1].asked_hlc = 5;
-        QCOMPARE(view::why(tx, {}), std::string("no answer from T at B"));
+        QCOMPARE(view::why(tx, {}), std::string("B has no response from T"));
         tx.state = PaymentState::blocked;
-        QCOMPARE(view::why(tx, {}), std::string("blocked at B: no answer from T"));
+        QCOMPARE(view::why(tx, {}), std::string("blocked at B: no response from T"));
         tx.state = PaymentState::in_doubt;
         tx.branches[1].asked_hlc = 0;
-        QCOMPARE(view::why(tx, {}), std::string("waits for the decision of T"));
+        QCOMPARE(view::why(tx, {}), std::string("waiting for the decision from T"));
         tx.decision = Outcome::commit;
         tx.decision_durable = true;
         tx.branches[0].acked = true;
-        QCOMPARE(view::why(tx, {}), std::string("decided; not confirmed by B, C"));
+        QCOMPARE(view::why(tx, {}), std::string("decided; not yet acknowledged by B, C"));
     }
 };
 

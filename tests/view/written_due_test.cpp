@@ -45,14 +45,14 @@ class WrittenDueTest : public QObject {
     }
     void what_is_over_or_no_time_is_refused_data() {
         QTest::addColumn<QString>("why");
-        QTest::newRow("11:00") << "is over";
-        QTest::newRow("2025-12-20T09:00") << "is over";
-        QTest::newRow("tomorrow") << "is no time";
-        QTest::newRow("tomorrow 2025-12-24") << "is no time";
-        QTest::newRow("soon") << "is no time";
-        QTest::newRow("in 10") << "is no time";
-        QTest::newRow("0 min") << "is no time";
-        QTest::newRow("") << "is no time";
+        QTest::newRow("11:00") << "is in the past";
+        QTest::newRow("2025-12-20T09:00") << "is in the past";
+        QTest::newRow("tomorrow") << "invalid reminder time";
+        QTest::newRow("tomorrow 2025-12-24") << "invalid reminder time";
+        QTest::newRow("soon") << "invalid reminder time";
+        QTest::newRow("in 10") << "invalid reminder time";
+        QTest::newRow("0 min") << "invalid reminder time";
+        QTest::newRow("") << "invalid reminder time";
     }
     void what_is_over_or_no_time_is_refused() {
         QFETCH(QString, why);

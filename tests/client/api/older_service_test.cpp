@@ -71,7 +71,7 @@ class OlderServiceTest : public QObject {
         OlderService service;
         const auto timed = service.client->order(note("the bank calls back", 1'766'318'400'000'000'000));
         QVERIFY(!timed.ok());
-        QVERIFY2(timed.error().message.find("cannot remind") != std::string::npos, timed.error().message.c_str());
+        QVERIFY2(timed.error().message.find("does not support reminders") != std::string::npos, timed.error().message.c_str());
         QVERIFY(service.written.empty());
         QVERIFY(service.client->order(note("the bank calls back", 0)).ok());
         QVERIFY(service.client->order(note("nothing to do", -1)).ok());  // nobody is reminded there anyway

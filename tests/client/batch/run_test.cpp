@@ -105,8 +105,8 @@ class RunTest : public QObject {
         const decltype(seen) wanted{
             {"order safe to commit: T has decided COMMIT", {10, 1000}},
             {"order safe to roll back: T has decided ABORT", {4, 400}},
-            {"left undetermined: every branch that answers said YES, and only the coordinator may have decided", {2, 200}},
-            {"left undetermined: ben has claimed it", {1, 100}}};
+            {"left undetermined: every reachable branch voted YES, and only the coordinator knows whether it has decided", {2, 200}},
+            {"left undetermined: claimed by ben", {1, 100}}};
         QVERIFY2(seen == wanted, qPrintable([&] {
                      QString all;
                      for (const auto& [what, count] : seen)
@@ -213,7 +213,7 @@ class RunTest : public QObject {
         const auto changed =
             std::find_if(ran.outcomes.begin(), ran.outcomes.end(), [](const auto& one) { return one.end == End::changed; });
         QVERIFY2(changed->text.find("committed") != std::string::npos &&
-                     changed->text.find("ben was first: deliver COMMIT") != std::string::npos,
+                     changed->text.find("ben acted first: deliver COMMIT") != std::string::npos,
                  changed->text.c_str());
         QCOMPARE(cluster.given().size(), 2u);
     }
@@ -232,8 +232,8 @@ class RunTest : public QObject {
             // Whoever wanted it aborted has not got that.
             QCOMPARE(batch::is_settled(one, Action::abort), one.by_itself != events::Outcome::commit);
         }
-        QCOMPARE(delivered["it was aborted by then: no vote from B within 10 s"], 1);
-        QCOMPARE(delivered["it was committed by then"], 1);
+        QCOMPARE(delivered["it had already aborted: no vote from B within 10 s"], 1);
+        QCOMPARE(delivered["it had already committed"], 1);
         QCOMPARE(delivered["done"], 2);
         QCOMPARE(cluster.given().size(), 2u);
     }
@@ -252,8 +252,8 @@ class RunTest : public QObject {
         const auto says = [&](const char* words) {
             return std::count_if(outcomes.begin(), outcomes.end(), [&](const auto& one) { return one.text.ends_with(words); });
         };
-        QCOMPARE(says("ben was first: deliver ABORT"), 1);
-        QCOMPARE(says("it was aborted by then"), 1);
+        QCOMPARE(says("ben acted first: deliver ABORT"), 1);
+        QCOMPARE(says("it had already aborted"), 1);
         QCOMPARE(std::count_if(outcomes.begin(), outcomes.end(), [](const auto& one) { return one.by_itself != events::Outcome::none; }),
                  1);
     }
@@ -270,7 +270,7 @@ class RunTest : public QObject {
         QCOMPARE(ran.count(End::done), 2u);
         QCOMPARE(ran.count(End::refused), 0u);
         QVERIFY(std::any_of(ran.outcomes.begin(), ran.outcomes.end(),
-                            [](const auto& one) { return one.text.ends_with("ben was first: deliver COMMIT"); }));
+                            [](const auto& one) { return one.text.ends_with("ben acted first: deliver COMMIT"); }));
     }
 
     void a_refusal_that_stands_is_looked_at_once_more() {
@@ -378,7 +378,7 @@ class RunTest : public QObject {
         QCOMPARE(summary.ordered(), 0u);
         QVERIFY(!summary.rest_is_over());
         QCOMPARE(QString::fromStdString(summary.groups().front().reasons.front().first),
-                 QString("a branch of it was forced: it has to be looked at by itself"));
+                 QString("a branch was forced: review this payment individually"));
     }
 
     void given_up_it_says_who_was_not_tried_and_goes_on_later() {

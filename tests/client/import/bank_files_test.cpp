@@ -60,7 +60,7 @@ class BankFilesTest : public QObject {
         const auto read = workload::read_payment_file(file("declares-two-holds-five.pain.001.001.09.xml"), &refusal);
         QVERIFY(!read.ok());
         QCOMPARE(read.error().code, base::ErrorCode::invalid_argument);
-        QVERIFY2(read.error().message.find("GrpHdr/NbOfTxs: declares 2 payments, the file holds 5") != std::string::npos,
+        QVERIFY2(read.error().message.find("GrpHdr/NbOfTxs: declares 2 payments, but the file contains 5") != std::string::npos,
                  read.error().message.c_str());
         const std::string report = workload::status_report(refusal, read.error().message, 0);
         QVERIFY2(report.find("<GrpSts>RJCT</GrpSts>") != std::string::npos, report.c_str());

@@ -101,7 +101,7 @@ class ImporterTest : public QObject {
         QVERIFY(report.ok());
         QCOMPARE(report->committed, std::uint64_t{3});
         QVERIFY(report->results[0].remark.empty() && report->results[1].remark.empty());
-        QVERIFY2(report->results[2].remark.find("paid too") != std::string::npos && report->results[2].remark.ends_with("line 2"), report->results[2].remark.c_str());
+        QVERIFY2(report->results[2].remark.find("also paid") != std::string::npos && report->results[2].remark.ends_with("line 2"), report->results[2].remark.c_str());
         file.orders[2].amount.minor += 1;
         QVERIFY(import_payments(cluster, file, Mapping(FakeCluster::shape()), opening("1000.00"))->results[2].remark.empty());
     }
@@ -371,10 +371,10 @@ class ImporterTest : public QObject {
         QCOMPARE(mapping.node_of({"", "X", "HAFBDEH0XXX"})->name(), std::string("A"));
         QVERIFY(mapping.read("default=refuse").ok());
         QVERIFY(!mapping.node_of({"", "X", "BANKDEFFXXX"}).has_value());
-        QVERIFY(mapping.read("\nSPUEDE2UXXX=Q").error().message.find("line 2: \"Q\" is no participant; there are A, B, C") !=
+        QVERIFY(mapping.read("\nSPUEDE2UXXX=Q").error().message.find("line 2: unknown participant \"Q\"; the participants are A, B, C") !=
                 std::string::npos);
         QVERIFY(mapping.read("hello").error().message.find("line 1") != std::string::npos);
-        QVERIFY(mapping.read("SHORT=A").error().message.find("form of a BIC") != std::string::npos);
+        QVERIFY(mapping.read("SHORT=A").error().message.find("not a valid BIC") != std::string::npos);
     }
 
     void the_default_rule_sends_a_bank_always_to_the_same_participant() {

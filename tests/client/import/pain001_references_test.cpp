@@ -62,7 +62,7 @@ class Pain001ReferencesTest : public QObject {
         const auto order = order_of(with_remittance(sample_pain001(), numbers));
         QVERIFY(order.refs.reference.starts_with("INV-10000, INV-10001, ") &&
                 order.refs.reference.size() <= base::limits::reference_bytes_max);
-        QVERIFY2(order.remark.find("longer than can be kept, and ends after 2240 characters") != std::string::npos, order.remark.c_str());
+        QVERIFY2(order.remark.find("too long and was truncated to 2240 characters") != std::string::npos, order.remark.c_str());
         workload::OrderResult result;
         events::ClusterShape shape;
         shape.coordinator = base::NodeId::of("T");
@@ -76,7 +76,7 @@ class Pain001ReferencesTest : public QObject {
         for (int i = 0; i < 80; ++i) name += "\xd0\xa9";  // Щ
         const auto order = order_of(replaced_in(sample_pain001(), "Velo", name));
         QCOMPARE(order.creditor.name, name.substr(0, 140));
-        QCOMPARE(order.remark, std::string("the payee's name is longer than can be kept, and ends after 70 characters"));
+        QCOMPARE(order.remark, std::string("the payee's name is too long and was truncated to 70 characters"));
     }
 
     // The status report has it to the letter; the key of the payment is that of all versions, which knew one blank.

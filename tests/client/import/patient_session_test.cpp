@@ -43,7 +43,7 @@ class PatientSessionTest : public QObject {
         const auto reply = pay(cluster, {1, 4, 50});
         QVERIFY(reply.ok() && reply->refusal == events::Refusal::lock_timeout);
         QVERIFY(cluster.seen.size() > 3);
-        QCOMPARE(reply->text, "no lock within 1000 ms, tried " + std::to_string(cluster.seen.size()) + " times");
+        QCOMPARE(reply->text, "no lock within 1000 ms, after " + std::to_string(cluster.seen.size()) + " attempts");
     }
     void any_other_refusal_stands() {
         FakeCluster cluster;

@@ -214,8 +214,8 @@ class PreviewTest : public QObject {
         cluster.waiting["earlier"] = kept;
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());
         QVERIFY(preview.ok() && preview->total(Fate::refused).payments == 2);
-        QCOMPARE(preview->rows[0].reason, std::string("an equal payment is scheduled and will be paid on 2026-12-03 unless you cancel it; "
-                                                      "this row is rejected: cancelled in the list"));
+        QCOMPARE(preview->rows[0].reason, std::string("an identical payment is scheduled and will be paid on 2026-12-03 unless you cancel "
+                                                      "it; this row is rejected: cancelled in the list"));
         QCOMPARE(preview->rows[1].reason, std::string("cancelled in the list"));
     }
 
@@ -263,13 +263,13 @@ class PreviewTest : public QObject {
                 words << QString::fromStdString(row.code.empty() ? std::string(word(row.fate)) : row.code);
             return words.join(", ");
         };
-        QCOMPARE(fates([](auto& row) { row.limit_minor = 101; }), QString("paid now, AM02, AM02"));
-        QCOMPARE(fates([](auto& row) { row.floor_minor = -56; }), QString("paid now, paid now, paid now"));
-        QCOMPARE(fates([](auto& row) { row.floor_minor = -55; }), QString("paid now, paid now, AM04"));
+        QCOMPARE(fates([](auto& row) { row.limit_minor = 101; }), QString("pay now, AM02, AM02"));
+        QCOMPARE(fates([](auto& row) { row.floor_minor = -56; }), QString("pay now, pay now, pay now"));
+        QCOMPARE(fates([](auto& row) { row.floor_minor = -55; }), QString("pay now, pay now, AM04"));
         QCOMPARE(fates([](auto& row) { row.state = events::AccountState::closing; }), QString("AC04, AC04, AC04"));
-        QCOMPARE(fates([](auto& row) { row.held_minor = 100; }), QString("paid now, not clear, not clear"));
+        QCOMPARE(fates([](auto& row) { row.held_minor = 100; }), QString("pay now, uncertain, uncertain"));
         // This cluster does not tell what was spent today.
-        QCOMPARE(fates([](auto& row) { row.day_limit_minor = 102; }), QString("not clear, not clear, AM14"));
+        QCOMPARE(fates([](auto& row) { row.day_limit_minor = 102; }), QString("uncertain, uncertain, AM14"));
     }
 
     void a_row_that_will_be_rejected_reserves_no_money_that_later_rows_need() {

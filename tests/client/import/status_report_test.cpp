@@ -232,7 +232,7 @@ class StatusReportTest : public QObject {
         const std::string text = status_report(file_like(2, "pain.001.001.03"), report, kReportNow);
         QCOMPARE(value_of(text, "CreDtTm"), std::string("2026-11-20T09:30:47Z"));
         QCOMPARE(value_of(text, "AccptncDtTm"), std::string("2026-11-20T09:29:17Z"));
-        QCOMPARE(value_of(text, "AddtlInf"), std::string("accepted, and paid on 2027-01-03"));
+        QCOMPARE(value_of(text, "AddtlInf"), std::string("accepted, scheduled for 2027-01-03"));
         const std::string reference = value_of(text, "AcctSvcrRef");
         QCOMPARE(reference.size(), std::size_t{35});
         QVERIFY(reference == events::xid_reference(report.results[0].xid));

@@ -23,14 +23,14 @@ class TrafficRunTest : public QObject {
         tests::FakeCluster cluster;
         cluster.silent = true;
         const std::string text = held_up(cluster);
-        QVERIFY2(text.starts_with("8 of its payments are not decided"), text.c_str());
+        QVERIFY2(text.starts_with("paused: 8 payments are undecided"), text.c_str());
     }
 
     void it_says_that_it_is_slow_while_payments_are_not_booked() {
         tests::FakeCluster cluster;
         cluster.books = false;
         const std::string text = held_up(cluster);
-        QVERIFY2(text.find("of its payments are decided and not booked everywhere") != text.npos, text.c_str());
+        QVERIFY2(text.find("payments are decided but not yet posted at every participant") != text.npos, text.c_str());
     }
 
     void payments_that_end_hold_up_nothing() {

@@ -114,7 +114,7 @@ report::Report between(int from_s, int until_s) {
 QStringList wrong_then(const report::Report& report) {
     QStringList all;
     for (const auto& table : report.tables)
-        if (table.title == "What was wrong")
+        if (table.title == "Causes")
             for (const auto& row : table.rows) all << QString::fromStdString(row[0].substr(0, 8) + " " + row[2] + ": " + row[3]);
     return all;
 }
@@ -127,26 +127,26 @@ class FirstCauseTest : public QObject {
     // The suspension had all of them, and the lost decisions seemed to begin with the crash.
     void each_cause_has_its_own_begin_and_its_own_payments() {
         QCOMPARE(wrong_then(between(50, 200)),
-                 (QStringList{QStringLiteral("12:00:56 a decision does not reach Hafenbank: 222"),
+                 (QStringList{QStringLiteral("12:00:56 a decision has not reached Hafenbank: 222"),
                               QStringLiteral("12:01:09 Banque du Lac is suspended: 60"),
-                              QStringLiteral("12:02:00 Coordinator T does not answer; new payments are turned away: 128")}));
+                              QStringLiteral("12:02:00 Coordinator T is not responding; new payments are rejected: 128")}));
     }
 
     // The first crash had all that it had touched, and the later ones next to none.
     void each_of_several_crashes_counts_those_that_waited_for_it() {
         const report::Report report = between<FourCrashes>(0, 100);
-        QCOMPARE(wrong_then(report), (QStringList{QStringLiteral("12:00:10 Banque du Lac does not answer: 8"),
-                                                  QStringLiteral("12:00:21 Coordinator T does not answer; new payments are turned away: 6"),
-                                                  QStringLiteral("12:00:35 Banque du Lac does not answer: 6"),
-                                                  QStringLiteral("12:00:44 Kestrel Pay does not answer: 0")}));
-        QCOMPARE(report.summary.at(0), std::string("11 payments of 11.00 EUR took more than two seconds or were forced."));
-        QCOMPARE(report.tables.at(0).remarks, std::vector<Text>{"6 payments waited for more than one of these, and count for each."});
+        QCOMPARE(wrong_then(report), (QStringList{QStringLiteral("12:00:10 Banque du Lac is not responding: 8"),
+                                                  QStringLiteral("12:00:21 Coordinator T is not responding; new payments are rejected: 6"),
+                                                  QStringLiteral("12:00:35 Banque du Lac is not responding: 6"),
+                                                  QStringLiteral("12:00:44 Kestrel Pay is not responding: 0")}));
+        QCOMPARE(report.summary.at(0), std::string("11 payments totalling 11.00 EUR took more than two seconds or were forced."));
+        QCOMPARE(report.tables.at(0).remarks, std::vector<Text>{"6 payments were affected by several causes and are counted for each."});
     }
 
     void what_began_after_the_time_is_not_named() {
         const report::Report report = between(50, 68);
-        QCOMPARE(wrong_then(report), QStringList{QStringLiteral("12:00:56 a decision does not reach Hafenbank: 22")});
-        QCOMPARE(report.facts.at(2).text, std::string("1 thing was still wrong"));
+        QCOMPARE(wrong_then(report), QStringList{QStringLiteral("12:00:56 a decision has not reached Hafenbank: 22")});
+        QCOMPARE(report.facts.at(2).text, std::string("1 ongoing problem"));
     }
 };
 

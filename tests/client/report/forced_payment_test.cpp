@@ -19,7 +19,7 @@ class ForcedPaymentTest : public QObject {
         QStringList said;
         for (const auto& table : report::of_payment(m_known, m_payment, report::Reader{900}).tables)
             for (const auto& row : table.rows)
-                if (table.title == "What happened" && row[1] == "B")
+                if (table.title == "Events" && row[1] == "B")
                     said << QString::fromStdString(row[0].substr(row[0].size() - 3) + " " + row[2]);
         return said;
     }
@@ -50,7 +50,7 @@ class ForcedPaymentTest : public QObject {
     }
 
     void who_forced_it_and_why_stands_where_it_happened() {
-        QCOMPARE(steps(), QStringList{QStringLiteral("200 was forced to ROLLBACK by ana: the shop waits")});
+        QCOMPARE(steps(), QStringList{QStringLiteral("200 ROLLBACK forced by ana: the shop waits")});
     }
 
     // It named the order before it, and the evidence the outcome.
@@ -60,7 +60,7 @@ class ForcedPaymentTest : public QObject {
         QStringList records;
         for (const auto& table : report::of_payment(m_known, m_payment, report::Reader{900}).tables)
             for (const auto& row : table.rows)
-                if (table.title == "What happened" && row[1] == "B") records << QString::fromStdString(row[3]);
+                if (table.title == "Events" && row[1] == "B") records << QString::fromStdString(row[3]);
         QCOMPARE(records, QStringList{QStringLiteral("101")});
     }
 
@@ -73,8 +73,8 @@ class ForcedPaymentTest : public QObject {
         branch.phase = view::BranchPhase::committed;
         branch.decided_hlc = 500'000'000;
         branch.closed_by = by;
-        QCOMPARE(steps(), (QStringList{QStringLiteral("200 was forced to ROLLBACK by ana: the shop waits"),
-                                       QStringLiteral("500 was compensated by ben: the bank has booked it")}));
+        QCOMPARE(steps(), (QStringList{QStringLiteral("200 ROLLBACK forced by ana: the shop waits"),
+                                       QStringLiteral("500 compensated by ben: the bank has booked it")}));
     }
 
     // "Nothing is left to do" stood above the step that puts it right.
@@ -84,15 +84,15 @@ class ForcedPaymentTest : public QObject {
         QStringList facts;
         for (const auto& fact : report::of_payment(m_known, m_payment, report::Reader{900}).facts)
             facts << QString::fromStdString(fact.name + ": " + fact.text);
-        QVERIFY2(facts.contains(QStringLiteral("damage: the decision is COMMIT, and the other way was forced at B")),
+        QVERIFY2(facts.contains(QStringLiteral("heuristic damage: the decision is COMMIT, but the opposite was forced at B")),
                  qPrintable(facts.join(u'\n')));
-        QVERIFY(!facts.join(u'\n').contains(QStringLiteral("nothing is left to do")));
+        QVERIFY(!facts.join(u'\n').contains(QStringLiteral("no action is needed")));
     }
 
     void two_people_are_both_named() {
         m_known.orders.orders.front().reason = "approved by cem:\u00a0the shop waits";
         tests::add_facts(m_known.orders.orders.front());
-        QCOMPARE(steps(), QStringList{QStringLiteral("200 was forced to ROLLBACK by ana and cem: the shop waits")});
+        QCOMPARE(steps(), QStringList{QStringLiteral("200 ROLLBACK forced by ana and cem: the shop waits")});
     }
 };
 

@@ -69,7 +69,7 @@ std::vector<std::string> wrong_in(SlowVotes& cluster) {
     std::vector<std::string> all;
     for (const auto& table : made->tables)
         for (const auto& row : table.rows)
-            if (table.title == "What was wrong") all.push_back(row[2] + ": " + row[3]);
+            if (table.title == "Causes") all.push_back(row[2] + ": " + row[3]);
     return all;
 }
 
@@ -80,15 +80,15 @@ class LateVoteTest : public QObject {
     using Texts = std::vector<std::string>;
 
   private slots:
-    // "Coordinator T answers late: 2803 payments", where YES from B to T was late.
+    // "Coordinator T is responding slowly: 2803 payments", where YES from B to T was late.
     void whose_votes_are_long_on_their_way_is_named() {
         SlowVotes cluster;
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B"), cluster.pay("B", "C");
-        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 100"});
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac is responding slowly: 100"});
         QVERIFY2(cluster.asked <= 6, "a few tell of all");
     }
 
-    // "Is up but does not answer", of a bank that had answered a thousand payments.
+    // "Is up but not responding", of a bank that had answered a thousand payments.
     void who_is_slow_still_answers_late() {
         SlowVotes cluster;
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
@@ -98,21 +98,21 @@ class LateVoteTest : public QObject {
         open->decided_hlc = open->ended_hlc = 0;
         for (auto& branch : open->branches) branch.phase = view::BranchPhase::prepared, branch.decided_hlc = 0;
         cluster.payments.back() = std::move(open);
-        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 50"});
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac is responding slowly: 50"});
     }
 
     void who_has_all_votes_and_does_not_decide_is_named() {
         SlowVotes cluster;
         cluster.slow = "T";
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
-        QCOMPARE(wrong_in(cluster), Texts{"Coordinator T answers late: 50"});
+        QCOMPARE(wrong_in(cluster), Texts{"Coordinator T is responding slowly: 50"});
     }
 
     void the_second_of_two_is_asked_where_the_first_cannot_tell() {
         SlowVotes cluster;
         cluster.forgotten = 1;
         for (int i = 0; i < 2; ++i) cluster.pay("A", "B");
-        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 2"});
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac is responding slowly: 2"});
     }
 
     // People act on what a report says: it does not guess.

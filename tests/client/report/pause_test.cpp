@@ -51,7 +51,7 @@ class PauseTest : public QObject {
     void a_time_without_any_commit_is_said_so() {
         auto open = std::make_shared<view::Transaction>();
         open->begun_hlc = one_o_clock + 5 * a_second;
-        QCOMPARE(said({open}), QString("No decision to commit was made in this time."));
+        QCOMPARE(said({open}), QString("No commit decision was made in this time range."));
     }
 };
 

@@ -60,9 +60,9 @@ class ReadingReportsTest : public QObject {
         Unrecorded open;
         const auto said = [](Unrecorded& cluster) {
             const auto made = report::of_incident(cluster, a_minute, reader_later);
-            return made ? rows_of(*made, "What was wrong", 2) : Texts{made.error().message};
+            return made ? rows_of(*made, "Causes", 2) : Texts{made.error().message};
         };
-        QCOMPARE(said(open), Texts{"not known: no record tells what payments waited for then"});
+        QCOMPARE(said(open), Texts{"unknown cause: the logs do not show why payments waited"});
 
         Unrecorded refused;
         refused.end(10 * second_ns, events::Outcome::abort);
@@ -74,7 +74,7 @@ class ReadingReportsTest : public QObject {
         late.end(20 * second_ns, events::Outcome::commit);
         late.now->branches[0].prepared_hlc = Unrecorded::begun_hlc + second_ns;
         late.now->branches[1].prepared_hlc = late.now->decided_hlc - second_ns;
-        QCOMPARE(said(late), Texts{"Banque du Lac answers late"});
+        QCOMPARE(said(late), Texts{"Banque du Lac is responding slowly"});
     }
 };
 

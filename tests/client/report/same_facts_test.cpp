@@ -86,7 +86,7 @@ report::Report hour_of(int from_s, int until_s) {
 const report::Table& causes_in(const report::Report& report) {
     static const report::Table none;
     for (const auto& table : report.tables)
-        if (table.title == "What was wrong") return table;
+        if (table.title == "Causes") return table;
     return none;
 }
 
@@ -109,9 +109,9 @@ class SameFactsTest : public QObject {
         QStringList reported;
         for (const Fact& fact : facts) reported << fact.since.left(8) + u' ' + fact.until.left(8) + u' ' + fact.what;
         QCOMPARE(reported, (QStringList{QStringLiteral("12:01:40 12:05:00 Kestrel Pay is suspended"),
-                                        QStringLiteral("12:05:20 12:05:40 the link from T to A is cut: A does not hear T"),
-                                        QStringLiteral("12:08:20 12:10:03 Banque du Lac answers late"),
-                                        QStringLiteral("12:13:20 12:15:50 a decision does not reach Banque du Lac"),
+                                        QStringLiteral("12:05:20 12:05:40 the link from T to A is cut: A receives no messages from T"),
+                                        QStringLiteral("12:08:20 12:10:03 Banque du Lac is responding slowly"),
+                                        QStringLiteral("12:13:20 12:15:50 a decision has not reached Banque du Lac"),
                                         QStringLiteral("12:14:40 12:16:40 many refusals: 63 % were refused")}));
     }
 
@@ -151,7 +151,7 @@ class SameFactsTest : public QObject {
         QCOMPARE(causes_in(part).rows.at(0)[3], std::string("75"));
         QVERIFY(causes_in(whole).remarks.empty());
         QCOMPARE(causes_in(part).remarks,
-                 std::vector<Text>{"Some of it began earlier or went on later; only payments of this time are counted."});
+                 std::vector<Text>{"Some causes extend beyond this time range; only payments within it are counted."});
     }
 
     void for_how_long_nothing_was_committed_stands_in_one_place() {

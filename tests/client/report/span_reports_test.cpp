@@ -105,7 +105,7 @@ class SpanReportsTest : public QObject {
         for (int i = 0; i < 20; ++i) cluster.pay(away_hlc + i * at_second / 2, 20 * at_second - i * at_second / 2, events::Outcome::commit);
         for (const int wider : {10, 100, 2000}) {
             const auto report = incident(cluster, 400 - wider, 420 + wider);
-            const auto* causes = table(report, "What was wrong");
+            const auto* causes = table(report, "Causes");
             QVERIFY2(causes && causes->rows.size() == 1, qPrintable(QString("%1 s more on each side").arg(wider)));
             QCOMPARE(causes->rows[0][3], std::string("20"));
         }
@@ -134,9 +134,9 @@ class SpanReportsTest : public QObject {
         away(200, 1, "T was suspended");
         const report::Report report = incident(cluster, 0, 300);
         QVERIFY2(report.summary.size() >= 3, report.title.c_str());
-        QCOMPARE(report.summary[1], std::string("1200 payments were turned away: T was down."));
-        QCOMPARE(report.summary[2], std::string("1 payment was turned away: T was suspended."));
-        const auto* steps = table(report, "What happened");
+        QCOMPARE(report.summary[1], std::string("1200 payments were rejected: T was down."));
+        QCOMPARE(report.summary[2], std::string("1 payment was rejected: T was suspended."));
+        const auto* steps = table(report, "Events");
         QVERIFY2(steps && steps->rows.size() == 2, report.title.c_str());
         QCOMPARE(steps->rows[0][2], std::string("rejected 1200 payments"));
     }
@@ -150,7 +150,7 @@ class SpanReportsTest : public QObject {
             cluster.marks.push_back(event_at("A", noon + (crash + 6) * at_second, events::EventKind::restart));  // another one came back
         }
         const report::Report report = incident(cluster, 0, 60);
-        const auto* steps = table(report, "What happened");
+        const auto* steps = table(report, "Events");
         QVERIFY2(steps, report.title.c_str());
         QCOMPARE(std::count_if(steps->rows.begin(), steps->rows.end(), [](const auto& row) { return row[2] == "rejected 5 payments"; }), 2);
     }
@@ -160,9 +160,9 @@ class SpanReportsTest : public QObject {
         cluster.marks = {fault("T", noon + at_second, events::EventKind::fault_on),
                          fault("A", noon + 9 * at_second, events::EventKind::fault_off)};
         const report::Report report = incident(cluster, 0, 60);
-        const auto* steps = table(report, "What happened");
+        const auto* steps = table(report, "Events");
         QVERIFY2(steps && steps->rows.size() == 2, report.title.c_str());
-        QCOMPARE(steps->rows[1][2], std::string("fault ends: drop COMMIT always"));
+        QCOMPARE(steps->rows[1][2], std::string("fault removed: drop COMMIT always"));
         QCOMPARE(steps->rows[1][1], steps->rows[0][1]);
     }
 
@@ -184,7 +184,7 @@ class SpanReportsTest : public QObject {
         order(4, "note", 30);
         order(4, "note", 300);
         const report::Report report = incident(cluster, 0, 600);
-        const auto* orders = table(report, "Who did what");
+        const auto* orders = table(report, "Operator actions");
         QVERIFY2(orders && orders->rows.size() == 4, report.title.c_str());
         QCOMPARE(orders->rows[0][2], std::string("deliver COMMIT, for 57 payments"));
         QCOMPARE(orders->rows[1][2], std::string("deliver ABORT"));
@@ -212,11 +212,11 @@ class SpanReportsTest : public QObject {
         press("a", 100);
         press("b", 101);
         const report::Report report = incident(cluster, 0, 600);
-        const auto* orders = table(report, "Who did what");
+        const auto* orders = table(report, "Operator actions");
         QVERIFY2(orders && orders->rows.size() == 3, report.title.c_str());
         for (const auto& row : orders->rows) {
             QCOMPARE(row[2], std::string("deliver, for 30 payments"));
-            QCOMPARE(row.back(), std::string("done: 20, without effect: 10"));
+            QCOMPARE(row.back(), std::string("done: 20, no effect: 10"));
         }
     }
 
@@ -233,7 +233,7 @@ class SpanReportsTest : public QObject {
                 cluster.given.insert(cluster.given.begin(), one);
             }
         const report::Report report = incident(cluster, 0, 600);
-        const auto* orders = table(report, "Who did what");
+        const auto* orders = table(report, "Operator actions");
         QVERIFY2(orders && orders->rows.size() == 3, report.title.c_str());
         for (int row = 0; row < 2; ++row)
             QCOMPARE(orders->rows[static_cast<std::size_t>(row)][2], std::string("deliver COMMIT, for 20 payments"));
@@ -245,7 +245,7 @@ class SpanReportsTest : public QObject {
         const std::int64_t away_hlc = noon + 100 * at_second;
         for (int i = 0; i < 20; ++i) cluster.pay(away_hlc + i * at_second, 200 * at_second - i * at_second, events::Outcome::commit);
         const report::Report report = incident(cluster, 0, 600);
-        const auto* causes = table(report, "What was wrong");
+        const auto* causes = table(report, "Causes");
         QVERIFY2(causes, report.title.c_str());
         QCOMPARE(causes->rows.size(), std::size_t{1});
         QCOMPARE(causes->rows[0][0], std::string("12:01:40.000"));
@@ -274,20 +274,20 @@ class SpanReportsTest : public QObject {
         force(900, events::Heuristic::rollback, view::BranchPhase::aborted);
         const report::Report report = incident(cluster, 0, 60);
         const std::vector<Text> expected{
-            "1,200 payments of 1,200.00 EUR took more than two seconds or were forced.",
-            "1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.",
-            "1 payment of 1.00 EUR was forced against the decision; the damage has been compensated.",
-            "1 payment of 1.00 EUR was forced, without damage.",
+            "1,200 payments totalling 1,200.00 EUR took more than two seconds or were forced.",
+            "1 payment of 1.00 EUR was forced against the decision: heuristic damage of 1.00 EUR.",
+            "1 payment of 1.00 EUR was forced against the decision; the heuristic damage has been compensated.",
+            "1 payment of 1.00 EUR was forced, without heuristic damage.",
         };
         QVERIFY(report.summary.size() >= expected.size());
         QCOMPARE(std::vector(report.summary.begin(), report.summary.begin() + 4), expected);
-        const auto* payments = table(report, "One by one");
+        const auto* payments = table(report, "Affected payments");
         QVERIFY(payments && payments->rows.size() == 25);
         QCOMPARE(payments->rows[0][0], std::string("INV-900"));
         QCOMPARE(payments->rows[1][0], std::string("INV-700"));
         QCOMPARE(payments->rows[2][0], std::string("INV-800"));
         QCOMPARE(payments->rows[3][0], std::string("INV-0"));
-        const auto* ends = table(report, "Payments that had to wait");
+        const auto* ends = table(report, "Payments delayed over 2 s or forced");
         QCOMPARE(ends->rows[0][1], std::string("1197"));  // as programs read it
         QVERIFY(QString::fromStdString(report::plain_text(report)).contains(QStringLiteral("  1,197  1,197.00 EUR")));
     }
@@ -297,12 +297,12 @@ class SpanReportsTest : public QObject {
         QTest::addColumn<int>("decision");
         QTest::addColumn<bool>("durable");
         QTest::addColumn<std::string>("text");
-        const std::string open = "1 payment of 1.00 EUR was forced; it is not yet known whether this caused damage.";
+        const std::string open = "1 payment of 1.00 EUR was forced; it is not yet known whether this caused heuristic damage.";
         QTest::newRow("undecided") << int(events::Outcome::none) << false << open;
         QTest::newRow("not on disk yet") << int(events::Outcome::abort) << false << open;
         // The branch has not heard it, and so no node has written the damage down.
         QTest::newRow("against") << int(events::Outcome::abort) << true
-                                 << std::string("1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.");
+                                 << std::string("1 payment of 1.00 EUR was forced against the decision: heuristic damage of 1.00 EUR.");
     }
     void nobody_calls_a_forced_payment_harmless_before_it_is_decided() {
         QFETCH(int, decision);
@@ -335,9 +335,9 @@ class SpanReportsTest : public QObject {
         for (int i = 1; i <= 3; ++i) cluster.pay(killed - i, 31 * at_second, events::Outcome::abort);
         const report::Report report = incident(cluster, 0, 60);
         using Rows = std::vector<std::vector<Text>>;
-        QCOMPARE(table(report, "What was wrong")->rows,
+        QCOMPARE(table(report, "Causes")->rows,
                  (Rows{{"12:00:10.000", "12:00:40.000", "the daemon crashed or was killed", "3", "3.00 EUR"}}));
-        QCOMPARE(table(report, "What happened")->rows,
+        QCOMPARE(table(report, "Events")->rows,
                  (Rows{{"12:00:10.000", "", "the daemon crashed or was killed"}, {"12:00:40.000", "", "the daemon was started"}}));
     }
 
@@ -361,7 +361,7 @@ class SpanReportsTest : public QObject {
                              .arg(QString::fromStdString(report::causes_text(one)));
             return lines;
         };
-        const QStringList all{"10-50 Banque du Lac does not answer; fault: drop COMMIT always", "66-70 the daemon was stopped",
+        const QStringList all{"10-50 Banque du Lac is not responding; fault: drop COMMIT always", "66-70 the daemon was stopped",
                               "300--1 Kestrel Pay is suspended"};
         QCOMPARE(listed(0), all);
         QCOMPARE(listed(45), all);
@@ -405,7 +405,7 @@ class SpanReportsTest : public QObject {
             if (i > 150) one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>((i + 1) / 2)};
         }
         const report::Report report = incident(cluster, 0, 60);
-        const auto* orders = table(report, "Who did what");
+        const auto* orders = table(report, "Operator actions");
         QCOMPARE(orders->rows.size(), std::size_t{100});
         QCOMPARE(orders->rows.back()[2], std::string("deliver, for 59925 payments"));
         QCOMPARE(orders->remarks, std::vector<Text>{"Older actions are not shown. The audit log lists all of them."});
@@ -434,9 +434,9 @@ class SpanReportsTest : public QObject {
 
         const report::Report report = incident(cluster, 0, 1500);
         std::vector<std::string> rows;
-        for (const auto& row : table(report, "Who did what")->rows)
+        for (const auto& row : table(report, "Operator actions")->rows)
             rows.push_back(row[1].english() + "|" + row[2].english() + "|" + row[3].english() + "|" + row[6].english());
-        const std::vector<std::string> expected{"shop|pay, for 1200 payments||paid: 900, not paid: 300", "ana|pay|INV-1201|paid",
+        const std::vector<std::string> expected{"shop|pay, for 1200 payments||committed: 900, aborted: 300", "ana|pay|INV-1201|committed",
                                                 "ben|restart node T||done"};
         QCOMPARE(rows, expected);
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{1202});
@@ -447,7 +447,7 @@ class SpanReportsTest : public QObject {
         for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")})
             cluster.log_alert(noon + 1, {rule, noon, true, "it rings", {}});
         const report::Report report = incident(cluster, 0, 60);
-        const auto* causes = table(report, "What was wrong");
+        const auto* causes = table(report, "Causes");
         QVERIFY2(causes && causes->rows.size() == 1, report.title.c_str());
         QCOMPARE(causes->rows[0][2], std::string("many refusals: it rings"));
     }

@@ -16,7 +16,7 @@ report::Report example() {
             hostile,
             {msg("Sentence %1", hostile)},
             {{msg("state"), msg("in doubt")}, {msg("payer"), hostile}, {msg("due"), Text()}},
-            {{msg("Who did what"),
+            {{msg("Operator actions"),
               {{msg("Who"), Of::as_is}, {msg("Amount"), Of::number}, {msg("Why")}},
               {{hostile, "1.00 EUR", msg("short")}, {"王小明", "1,000.00 EUR", hostile}}},
              {msg("Nothing"), {{msg("Who")}}, {}},
@@ -94,7 +94,7 @@ class WrittenReportTest : public QObject {
 
     // The console has words of its own where nobody was asked for a reason.
     void a_reason_is_translated_by_who_knows_it() {
-        report::Report report{"T", {}, {}, {}, {{"Who did what", {{"Why", report::Of::reason}}, {{"asked again from the Desk"}}}}};
+        report::Report report{"T", {}, {}, {}, {{"Operator actions", {{"Why", report::Of::reason}}, {{"asked again from the Desk"}}}}};
         report::translate(report, bracketed);
         QCOMPARE(report.tables[0].rows[0][0], std::string("asked again from the Desk"));
         report::translate(report, bracketed, [](const std::string&) { return std::string("known"); });
@@ -102,9 +102,15 @@ class WrittenReportTest : public QObject {
     }
 
     void a_reason_with_ids_is_rendered() {
-        report::Report report{"T", {}, {}, {}, {{"Who did what", {{"Why", report::Of::reason}}, {{msg("approved by %1", "Ann")}}}}};
+        report::Report report{"T", {}, {}, {}, {{"Operator actions", {{"Why", report::Of::reason}}, {{msg("approved by %1", "Ann")}}}}};
         report::translate(report, bracketed, [](const std::string&) { return std::string("known"); });
         QCOMPARE(report.tables[0].rows[0][0], std::string("[approved by Ann]"));
+    }
+
+    void stored_sentences_are_written_in_standard_terms() {
+        const report::Report report{"T", {msg("refused: %1", msg("change people"))}, {}, {}};
+        QCOMPARE(report::plain_text(report), std::string("T\nRejected: change users\n"));
+        QVERIFY(report::html(report).find("<p>Rejected: change users</p>") != std::string::npos);
     }
 
     void times_have_their_date_and_offset() {

@@ -161,7 +161,7 @@ class LogAuditTest : public QObject {
         QTest::keyClick(table, Qt::Key_Return);
         QTRY_COMPARE(column(table, 3), (QStringList{"3 payments, 360.00 EUR", "MANY-3", "MANY-2", "MANY-1"}));
         console.shoot(QStringLiteral("audit-press-open"));
-        QVERIFY(console.press(QStringLiteral("audit.open")));  // "Hide its payments"
+        QVERIFY(console.press(QStringLiteral("audit.open")));  // "Hide payments"
         QTRY_COMPARE(table->model()->rowCount(), 1);
 
         QTemporaryDir directory;  // every line is in the file
@@ -264,7 +264,7 @@ class LogAuditTest : public QObject {
         payment.by = "cem";
         QVERIFY(console.client().submit(payment, std::nullopt, client::Wait::applied).ok());
         QTRY_COMPARE(column(table, 3), (QStringList{"INV-9", "INV-8"}));
-        QTRY_COMPARE(column(table, 7), (QStringList{"paid", "paid"}));
+        QTRY_COMPARE(column(table, 7), (QStringList{"committed", "committed"}));
         QCOMPARE(column(table, 1).front(), QStringLiteral("cem"));
         console.shoot(QStringLiteral("audit-by-hand"));
     }
@@ -280,10 +280,10 @@ class LogAuditTest : public QObject {
         QTRY_VERIFY(console.find<QTableView>(auditTable));
         auto* table = console.find<QTableView>(auditTable);
         QTRY_COMPARE(column(table, 3).value(0), QStringLiteral("INV-10"));
-        QCOMPARE(column(table, 7).value(0), QStringLiteral("not settled yet"));
+        QCOMPARE(column(table, 7).value(0), QStringLiteral("in progress"));
         qobject_cast<console::log::AuditModel*>(table->model())->setHeld(true);
         console.context().navigator->run(QStringLiteral("fault.clear"));
-        QTRY_COMPARE(column(table, 7).value(0), QStringLiteral("paid"));
+        QTRY_COMPARE(column(table, 7).value(0), QStringLiteral("committed"));
         QCOMPARE(column(table, 3).value(0), QStringLiteral("INV-10"));
     }
 

@@ -358,11 +358,11 @@ void LogPaneTest::which_term_removes_most_is_counted_by_a_worker() {
         return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->isVisible() && label->text().contains(words); });
     };
     QTRY_VERIFY(said(QStringLiteral("events match.")));
-    QVERIFY(!said(QStringLiteral("removes most")));
+    QVERIFY(!said(QStringLiteral("to get the most matches")));
     go.release();
     // The Log shows events, so these are counted, not payments.
     const auto ofB = std::count_if(m_trace.events.begin(), m_trace.events.end(), [](const events::Event& e) { return e.node == base::NodeId::of("B"); });
-    QTRY_VERIFY(said(QStringLiteral("ref:none-such removes most: without it %1 match").arg(feed::countText(static_cast<std::uint64_t>(ofB)))));
+    QTRY_VERIFY(said(QStringLiteral("Remove ref:none-such to get the most matches (%1)").arg(feed::countText(static_cast<std::uint64_t>(ofB)))));
 }
 
 void LogPaneTest::named_filter_comes_back() {

@@ -77,7 +77,7 @@ class LogPastTest : public QObject {
         m_cluster->broken = true;
         m_pane->setFilter(QStringLiteral("kind:decide"));
         const auto* counts = m_pane->findChild<QLabel*>(QStringLiteral("logCounts"));
-        QTRY_VERIFY2(counts->text().startsWith(QStringLiteral("the newest <b>4</b> events that match")), qPrintable(counts->text()));
+        QTRY_VERIFY2(counts->text().startsWith(QStringLiteral("the newest <b>4</b> matching events")), qPrintable(counts->text()));
         m_cluster->broken = false;
         QTRY_VERIFY2_WITH_TIMEOUT(counts->text().startsWith(QStringLiteral("<b>40</b> events match")), qPrintable(counts->text()), 15'000);
     }
@@ -86,7 +86,7 @@ class LogPastTest : public QObject {
         m_cluster->broken = true;
         m_pane->setFilter(QStringLiteral("ref:INV-7"));
         const auto* counts = m_pane->findChild<QLabel*>(QStringLiteral("logCounts"));
-        QTRY_VERIFY2(counts->text().contains(QStringLiteral("could not be searched")), qPrintable(counts->text()));
+        QTRY_VERIFY2(counts->text().contains(QStringLiteral("cannot search the logs")), qPrintable(counts->text()));
         m_cluster->broken = false;
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->model()->rowCount() > 0, 15'000);
     }
