@@ -53,7 +53,7 @@ class TypedPasswordsTest : public QObject {
         const auto none = databases::open({.uri = at});
         QVERIFY(!none);
         QCOMPARE(none.error().code, base::ErrorCode::unauthenticated);
-        QVERIFY2(none.error().message.starts_with("it wants a password"), none.error().message.c_str());
+        QVERIFY2(none.error().message.starts_with("a password is required"), none.error().message.c_str());
         QCOMPARE(wanted(at).size(), std::size_t{1});
         QCOMPARE(wanted(at).front().whose, std::string("ana at 127.0.0.1"));
         QVERIFY(wanted(at).front().refused.empty());

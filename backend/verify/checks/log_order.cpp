@@ -126,7 +126,7 @@ void check_log_before_send(const Trace& trace, const CheckContext&, Finding& fin
             if (event.kind != EventKind::send || !event.message() || !claims(story, *event.message())) continue;
             finding.exercised();
             if (const Text missing = unbacked(trace, story, event, i); !missing.empty())
-                finding.broken(i, msg("%1 sends %2 for %3 without %4", event.node.name(), word(event.message()->kind), story.xid.short_text(), missing));
+                finding.broken(i, msg("%1 sends %2 for %3 before %4", event.node.name(), word(event.message()->kind), story.xid.short_text(), missing));
         }
     }
     Finding rules(trace);  // reported by check_raft

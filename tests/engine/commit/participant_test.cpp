@@ -69,11 +69,11 @@ class ParticipantTest : public QObject {
             };
             QCOMPARE(says(7, T), std::string());
             QCOMPARE(says(7, B), std::string());
-            QVERIFY(says(0, T).starts_with("a delivery needs the record that proves the decision"));
-            QVERIFY(says(7, {}).starts_with("a delivery needs the record that proves the decision"));
-            QVERIFY(says(7, A).starts_with("a record at A proves nothing here"));             // its own log cannot know
-            QVERIFY(says(7, C).starts_with("a record at C proves nothing here"));             // a reader is told of no decision
-            QVERIFY(says(7, NodeId::of("D")).starts_with("a record at D proves nothing here"));  // takes no part
+            QVERIFY(says(0, T).starts_with("cannot deliver a decision without the log record that proves it"));
+            QVERIFY(says(7, {}).starts_with("cannot deliver a decision without the log record that proves it"));
+            QVERIFY(says(7, A).starts_with("a record at A is not valid evidence"));             // its own log cannot know
+            QVERIFY(says(7, C).starts_with("a record at C is not valid evidence"));             // a reader is told of no decision
+            QVERIFY(says(7, NodeId::of("D")).starts_with("a record at D is not valid evidence"));  // takes no part
         }
     }
     void only_a_branch_that_waits_takes_a_delivery() {
@@ -88,7 +88,7 @@ class ParticipantTest : public QObject {
         for (MachineValue* machine : {&fresh, &told}) {
             const auto refused = (*machine)->permits(Order{OrderKind::deliver_abort, nullptr, 7, T});
             QVERIFY(!refused.ok());
-            QVERIFY2(refused.error().message.find("it waits for no answer") != std::string::npos, refused.error().message.c_str());
+            QVERIFY2(refused.error().message.find("is not waiting for a response") != std::string::npos, refused.error().message.c_str());
         }
     }
     void the_record_that_a_delivery_names_stands_in_the_branchs_own() {
@@ -122,15 +122,15 @@ class ParticipantTest : public QObject {
             const auto permitted = machine->permits(Order{kind, nullptr, 7, proof});
             return permitted ? std::string() : permitted.error().message.english();
         };
-        QCOMPARE(refusal(OrderKind::compensate, {}), std::string("the branch at A was not forced: there is nothing to compensate"));
+        QCOMPARE(refusal(OrderKind::compensate, {}), std::string("nothing to compensate: the branch at A has no forced outcome"));
         machine->step(Order{OrderKind::force_rollback, nullptr, 0, {}}, effects);
-        QVERIFY(refusal(OrderKind::compensate, {}).starts_with("the decision is not known at A yet"));
+        QVERIFY(refusal(OrderKind::compensate, {}).starts_with("A has not received the decision yet"));
         Message commit;
         commit.kind = MessageKind::commit;
         commit.xid = xid;
         commit.from = T;
         machine->step(commit, effects);
-        QVERIFY(refusal(OrderKind::deliver_commit, A).ends_with("it waits for no answer"));
+        QVERIFY(refusal(OrderKind::deliver_commit, A).ends_with("is not waiting for a response"));
         QCOMPARE(refusal(OrderKind::compensate, {}), std::string());
         effects.clear();
         machine->step(Order{OrderKind::compensate, std::make_shared<const indoubt::events::OperatorNote>(), 0, {}}, effects);

@@ -59,7 +59,7 @@ class BoundsTest : public QObject {
         Ledger ledger = with(card);
         const Verdict refused = out(ledger, 601);
         QCOMPARE(refused.refusal, Refusal::insufficient_funds);
-        QCOMPARE(refused.text, std::string("account it has 6.00 EUR available, 6.01 EUR is asked"));
+        QCOMPARE(refused.text, std::string("account it has 6.00 EUR available, 6.01 EUR requested"));
         QCOMPARE(out(ledger, 600).vote, Vote::yes);
         commit(ledger, 2);
         QCOMPARE(ledger.find("it")->posted_minor, std::int64_t{-500});
@@ -107,7 +107,8 @@ class BoundsTest : public QObject {
         QCOMPARE(out(ledger, 500).vote, Vote::yes);  // it may not go, so its room is not free
         const Verdict refused = in(ledger, 101);
         QCOMPARE(refused.refusal, Refusal::over_ceiling);
-        QCOMPARE(refused.text, std::string("account it may hold at most 10.00 EUR; 9.00 EUR is there or on its way, 1.01 EUR would come"));
+        QCOMPARE(refused.text,
+                 std::string("account it has a maximum balance of 10.00 EUR; 9.00 EUR is posted or pending, 1.01 EUR requested"));
         QCOMPARE(in(ledger, 100).vote, Vote::yes);
         ledger.undo(xid(1), m_granted);
         commit(ledger, 2);
@@ -122,7 +123,7 @@ class BoundsTest : public QObject {
         QCOMPARE(out(ledger, 300).vote, Vote::yes);
         const Verdict refused = out(ledger, 101);
         QCOMPARE(refused.refusal, Refusal::over_day_limit);
-        QCOMPARE(refused.text, std::string("account it may pay at most 10.00 EUR a day; 9.00 EUR is paid or on hold, 1.01 EUR is asked"));
+        QCOMPARE(refused.text, std::string("account it has a daily limit of 10.00 EUR; 9.00 EUR is spent or on hold, 1.01 EUR requested"));
         ledger.undo(xid(2), m_granted);
         commit(ledger, 1);
         QCOMPARE(out(ledger, 401).vote, Vote::no);

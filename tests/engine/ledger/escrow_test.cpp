@@ -72,7 +72,7 @@ class EscrowTest : public QObject {
             QVERIFY(second.blockers == std::vector<Xid>{xid(1)});
             commits ? ledger.apply(xid(1), m_granted) : ledger.undo(xid(1), m_granted);
             QCOMPARE(granted_text(), std::string(commits ? "2:no" : "2:yes"));
-            if (commits) QCOMPARE(m_granted[0].verdict.text, std::string("account payer has 3.00 EUR available, 4.00 EUR is asked"));
+            if (commits) QCOMPARE(m_granted[0].verdict.text, std::string("account payer has 3.00 EUR available, 4.00 EUR requested"));
         }
     }
     void what_no_outcome_could_cover_is_refused_at_once() {
@@ -169,16 +169,14 @@ class EscrowTest : public QObject {
         ask(ledger, 1, 300);
         QCOMPARE(ask(ledger, 2, 900), Vote::none);
         QCOMPARE(ask(ledger, 3, 200), Vote::none);  // its money is there, but not beside that of the one in front
-        QCOMPARE(
-            ledger.waited(xid(2), 1000).text,
-            std::string("account payer has 7.00 EUR available, 9.00 EUR is asked; 3.00 EUR is on hold for payments that were not decided "
-                        "within 1000 ms"));
+        QCOMPARE(ledger.waited(xid(2), 1000).text, std::string("account payer has 7.00 EUR available, 9.00 EUR requested; 3.00 EUR is on "
+                                                               "hold for payments that were not decided within 1000 ms"));
         QCOMPARE(ledger.waited(xid(3), 1000).text,
-                 std::string("an earlier payment waits for money on hold at payer and had no answer within 1000 ms"));
+                 std::string("an earlier payment is waiting for funds on hold in account payer and did not get them within 1000 ms"));
         Ledger alone = with(1000, true);
         ask(alone, 1, 100);
         QCOMPARE(ask(alone, 2, 100), Vote::none);
-        QCOMPARE(alone.waited(xid(2), 1000).text, std::string("no lock within 1000 ms"));
+        QCOMPARE(alone.waited(xid(2), 1000).text, std::string("lock not acquired within 1000 ms"));
         for (const Verdict& verdict : {ledger.waited(xid(2), 1000), ledger.waited(xid(3), 1000), alone.waited(xid(2), 1000)})
             QVERIFY(verdict.vote == Vote::no && verdict.refusal == Refusal::lock_timeout);  // whoever submits many tries those again
     }

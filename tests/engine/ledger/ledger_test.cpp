@@ -83,12 +83,16 @@ class LedgerTest : public QObject {
         QTest::addColumn<int>("which");
         QTest::addColumn<int>("refusal");
         QTest::addColumn<QString>("text");
-        QTest::newRow("insufficient") << 0 << int(Refusal::insufficient_funds) << "account 4711 08 has 2480.00 EUR available, 2480.01 EUR is asked";
-        QTest::newRow("unknown") << 1 << int(Refusal::unknown_account) << "there is no account nobody here";
-        QTest::newRow("currency") << 2 << int(Refusal::wrong_currency) << "account yen is kept in JPY, not in EUR";
-        QTest::newRow("limit") << 3 << int(Refusal::over_limit) << "account small may pay at most 50.00 EUR at once, 60.00 EUR is asked";
-        QTest::newRow("limit checked") << 4 << int(Refusal::over_limit) << "account small may pay at most 50.00 EUR at once, 50.01 EUR is asked";
-        QTest::newRow("limit over two legs") << 5 << int(Refusal::over_limit) << "account small may pay at most 50.00 EUR at once, 50.02 EUR is asked";
+        QTest::newRow("insufficient") << 0 << int(Refusal::insufficient_funds) << "account 4711 08 has 2480.00 EUR available, 2480.01 "
+                                                                                  "EUR requested";
+        QTest::newRow("unknown") << 1 << int(Refusal::unknown_account) << "account nobody does not exist";
+        QTest::newRow("currency") << 2 << int(Refusal::wrong_currency) << "account yen is in JPY, not EUR";
+        QTest::newRow("limit") << 3 << int(Refusal::over_limit) << "account small has a limit of 50.00 EUR per payment, 60.00 EUR "
+                                                                   "requested";
+        QTest::newRow("limit checked") << 4 << int(Refusal::over_limit) << "account small has a limit of 50.00 EUR per payment, 50.01 "
+                                                                           "EUR requested";
+        QTest::newRow("limit over two legs") << 5 << int(Refusal::over_limit) << "account small has a limit of 50.00 EUR per payment, "
+                                                                                 "50.02 EUR requested";
     }
     void refusals_name_the_account_and_the_amounts() {
         QFETCH(int, which);
@@ -165,7 +169,7 @@ class LedgerTest : public QObject {
         ledger.apply(xid(1), granted);
         QCOMPARE(granted.size(), std::size_t{2});
         QCOMPARE(granted[0].verdict.refusal, Refusal::insufficient_funds);
-        QCOMPARE(granted[0].verdict.text, std::string("account 4711 08 has 80.00 EUR available, 100.00 EUR is asked"));
+        QCOMPARE(granted[0].verdict.text, std::string("account 4711 08 has 80.00 EUR available, 100.00 EUR requested"));
         QCOMPARE(granted[1].verdict.vote, Vote::yes);
         QVERIFY(!ledger.holds(xid(2)));
     }
@@ -222,7 +226,7 @@ class LedgerTest : public QObject {
         for (std::uint64_t i = 0; i < indoubt::base::limits::lock_waiters_max; ++i) QCOMPARE(ledger.prepare(xid(2 + i), debit(1), touched).vote, Vote::none);
         const Verdict late = ledger.prepare(xid(5000), debit(1), touched);
         QCOMPARE(late.refusal, Refusal::too_many_waiters);
-        QCOMPARE(late.text, std::string("1024 payments already wait for 4711 08"));
+        QCOMPARE(late.text, std::string("1024 payments are already waiting for account 4711 08"));
     }
     void only_check_legs_or_a_waived_fee_vote_read_only() {
         Ledger ledger = opened();

@@ -131,7 +131,7 @@ class AccountLifeTest : public QObject {
         cluster.order("A", cluster.last_submitted(), commit::OrderKind::force_commit);
         QCOMPARE(payer(cluster).posted_minor, std::int64_t{0});
         const auto closed = set(cluster, {.state = AccountState::closed});
-        QVERIFY(!closed && closed.error().message.find("was forced here") != std::string::npos);
+        QVERIFY(!closed && closed.error().message.find("has a forced outcome here") != std::string::npos);
     }
 };
 INDOUBT_TEST(AccountLifeTest);

@@ -97,11 +97,11 @@ class DriverTest : public QObject {
         QVERIFY(vote != cluster.trace.end());
         QCOMPARE(vote->node, base::NodeId::of("A"));
         QCOMPARE(vote->note()->refusal, events::Refusal::lock_timeout);
-        QCOMPARE(vote->note()->text, std::string("no lock within 1000 ms"));
+        QCOMPARE(vote->note()->text, std::string("lock not acquired within 1000 ms"));
         const auto& told = cluster.answers.back();
         QCOMPARE(told.outcome, Outcome::abort);
         QCOMPARE(told.refusal, events::Refusal::lock_timeout);
-        QVERIFY2(told.text.find("no lock within 1000 ms") != std::string::npos, told.text.c_str());
+        QVERIFY2(told.text.find("lock not acquired within 1000 ms") != std::string::npos, told.text.c_str());
         // Nothing of it is left at A, and the first goes its way.
         QCOMPARE(cluster.node("A").driver->core().books().ledger().find("DE1")->held_minor, std::int64_t{12000});
         QCOMPARE(cluster.node("A").driver->core().instances(), std::size_t{1});

@@ -154,7 +154,7 @@ class LostBranchTest : public QObject {
         (void)b.step(from_coordinator(MessageKind::commit, {T, 1, 8}));
         QCOMPARE(b.core->books().ledger().find("NL1")->currency, jpy);
         const std::string why = b.refusal_of(OperatorOrder{2, {T, 1, 7}, commit::OrderKind::force_commit, nullptr, 0, {}});
-        QVERIFY2(why.find("had not agreed") != std::string::npos, why.c_str());
+        QVERIFY2(why.find("cannot have voted YES") != std::string::npos, why.c_str());
         QCOMPARE(b.refusal_of(OperatorOrder{3, {T, 1, 7}, commit::OrderKind::force_rollback, nullptr, 0, {}}), std::string());
         (void)b.step(RepairRecords{4, {in_doubt(9, "NL1", eur)}});
         QVERIFY(!b.core->instance({T, 1, 9}, false));
@@ -166,7 +166,7 @@ class LostBranchTest : public QObject {
         Loser b;
         const std::vector<events::Enrolled> enrolled = {{A, true, 1}, {B, true, 1}};
         const std::string why = b.refusal_of(OperatorOrder{2, {T, 1, 7}, commit::OrderKind::refuse, nullptr, 0, {}, enrolled});
-        QVERIFY2(why.find("may have said YES") != std::string::npos, why.c_str());
+        QVERIFY2(why.find("may have voted YES") != std::string::npos, why.c_str());
         QCOMPARE(b.refusal_of(OperatorOrder{3, {T, 2, 1}, commit::OrderKind::refuse, nullptr, 0, {}, enrolled}), std::string());
     }
 

@@ -57,15 +57,16 @@ class CharsetTest : public QObject {
     void what_cannot_be_read_is_named_with_its_line() {
         QCOMPARE(why_not(decode_declared("a\nCaf\xe9\n", "UTF-8")), std::string("line 2: not valid UTF-8 (declared UTF-8)"));
         QCOMPARE(why_not(decode_declared("a\nCaf\xe9\n")), std::string("line 2: not valid UTF-8"));
-        QVERIFY(why_not(decode_declared("a", "x-private")).find("\"x-private\" is not known") != std::string::npos);
+        QVERIFY(why_not(decode_declared("a", "x-private")).find("unknown encoding \"x-private\"") != std::string::npos);
         QVERIFY(why_not(decode_declared("a\n\x81", "windows-1252")).starts_with("line 2: not valid windows-1252"));
-        QVERIFY(why_not(decode_guessed(std::string("a,b\nc\0d,\0", 9))).find("zero bytes") != std::string::npos);
-        QVERIFY(why_not(decode_guessed(wide(u"a;b\r\n", false, true) + "x")).starts_with("line 2: the file is UTF-16 text that is broken"));
+        QVERIFY(why_not(decode_guessed(std::string("a,b\nc\0d,\0", 9))).find("NUL bytes") != std::string::npos);
+        QVERIFY(why_not(decode_guessed(wide(u"a;b\r\n", false, true) + "x"))
+                    .starts_with("line 2: the file is invalid or truncated UTF-16 text"));
     }
 
     void lines_of_two_encodings_are_not_mixed_up() {
         QCOMPARE(why_not(decode_guessed("a\nM\xc3\xbcller\nM\xfcller\n")),
-                 std::string("line 3: not valid UTF-8, though other lines are; save the whole file as UTF-8"));
+                 std::string("line 3: not valid UTF-8, although other lines are; save the whole file as UTF-8"));
     }
 
     void without_a_declaration_likely_words_decide_data() {
@@ -141,7 +142,7 @@ class CharsetTest : public QObject {
 
     void where_no_words_come_of_it_the_file_is_refused() {
         const std::string japanese = "name\n\x95\x5c\x83\x5e\x83\x4e\x83\x56\n";
-        QVERIFY(why_not(decode_guessed(japanese)).starts_with("line 2: not valid UTF-8, and in no other encoding"));
+        QVERIFY(why_not(decode_guessed(japanese)).starts_with("line 2: not valid UTF-8, and no other encoding"));
     }
 
     void whatever_bytes_come_the_result_is_text_or_a_line() {

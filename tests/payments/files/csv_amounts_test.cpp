@@ -67,8 +67,8 @@ class CsvAmountsTest : public QObject {
         for (const char* written :
              {"", "n/a", "NaN", "about 120", "12.34.56", "1,23,4.00", "1.2345,67", "12 34", "5万元", "120 EUR USD", "1e3"})
             QVERIFY2(!why(written).isEmpty(), written);
-        QVERIFY(why("Fr.50").contains("write a blank"));
-        QVERIFY(why("¥500").contains("not one currency"));  // Japan's or China's
+        QVERIFY(why("Fr.50").contains("put a space"));
+        QVERIFY(why("¥500").contains("does not identify a single currency"));  // Japan's or China's
     }
 
     // 1.234 is one and a bit to some and a thousand to others.
@@ -85,8 +85,8 @@ class CsvAmountsTest : public QObject {
     void else_the_file_is_refused_with_both_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = amounts_of(with_amounts({"500", "1.234"}), {}, &refusal);
-        QCOMPARE(why, std::string("line 3: amount: \"1.234\" is 1.234 EUR or 1234.00 EUR, and the other rows do not tell which; say it "
-                                  "with --decimal point or --decimal comma"));
+        QCOMPARE(why, std::string(
+                          "line 3: amount: \"1.234\" is ambiguous (1.234 EUR or 1234.00 EUR); specify --decimal point or --decimal comma"));
         QVERIFY(refusal.question && refusal.question->about == workload::Question::About::decimal && refusal.code == "AM12");
         QCOMPARE(refusal.question->written + ": " + refusal.question->first + ", " + refusal.question->second,
                  std::string("1.234: 1.234 EUR, 1234.00 EUR"));
@@ -131,10 +131,10 @@ class CsvAmountsTest : public QObject {
         QCOMPARE(paid("Amount;Type", "1.50;VIP"), std::string("1.50 EUR"));
         QCOMPARE(paid("Amount", "1.50"), std::string("1.50 EUR"));  // the payer is in Germany
         QCOMPARE(paid("Amount", "1.50", "ALL PAYMENTS;\n"), std::string("1.50 EUR"));
-        QVERIFY(paid("Amount", "1.50", "", "ACC 17 b").find("no currency is named") != std::string::npos);
-        QVERIFY(amounts_of(with_amounts({"1.50 USD"})).find("is in USD, and the column currency says EUR") != std::string::npos);
+        QVERIFY(paid("Amount", "1.50", "", "ACC 17 b").find("no currency specified") != std::string::npos);
+        QVERIFY(amounts_of(with_amounts({"1.50 USD"})).find("is in USD, but the column currency specifies EUR") != std::string::npos);
         QCOMPARE(tests::remarks_of("IBAN;Betrag\n" + to_iban + ";1,50\n", {from_iban, {}, {}}),
-                 std::string("the file names no currency; EUR is taken, that of the country whose account pays"));
+                 std::string("the file specifies no currency; using EUR, based on the country of the debtor account"));
     }
 };
 

@@ -124,9 +124,8 @@ class CsvDatesTest : public QObject {
     void else_the_file_is_refused_with_both_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = days_of(dated({"05/05/2026", "03/04/2026"}), {}, &refusal);
-        QCOMPARE(why, std::string("line 3: execution_date: \"03/04/2026\" is 2026-04-03 or 2026-03-04, and the other rows do not tell "
-                                  "which; say it with --dates day-first or "
-                                  "--dates month-first"));
+        QCOMPARE(why, std::string("line 3: execution_date: \"03/04/2026\" is ambiguous (2026-04-03 or 2026-03-04); specify --dates "
+                                  "day-first or --dates month-first"));
         QVERIFY(refusal.question && refusal.question->about == workload::Question::About::dates && refusal.code == "DT01");
         QCOMPARE(
             refusal.question->column + " " + refusal.question->written + " " + refusal.question->first + " " + refusal.question->second,
@@ -143,10 +142,9 @@ class CsvDatesTest : public QObject {
             QCOMPARE(days_of(dated({written}), here), std::string("2026-12-27"));
         QCOMPARE(days_of(dated({"20.12.26", "30.06.26"}), here), std::string("2026-12-20 2026-06-30"));
         workload::FileRefusal refusal;
-        QCOMPARE(
-            days_of(dated({"26-12-28"}), here, &refusal),
-            std::string("line 2: execution_date: \"26-12-28\" is 2028-12-26 or 2026-12-28, and the other rows do not tell which; say it "
-                        "with --dates day-first or --dates year-first"));
+        QCOMPARE(days_of(dated({"26-12-28"}), here, &refusal),
+                 std::string("line 2: execution_date: \"26-12-28\" is ambiguous (2028-12-26 or 2026-12-28); specify --dates day-first or "
+                             "--dates year-first"));
         QVERIFY(refusal.question && refusal.question->second == "2026-12-28" &&
                 refusal.question->second_dates == Readings::Dates::year_first);
         for (const char* written : {"26-12-27", "26.12.28", "261228", "26/12/25"})
@@ -169,9 +167,11 @@ class CsvDatesTest : public QObject {
     void a_day_that_its_month_does_not_have_is_refused_with_the_reason() {
         for (const char* written : {"31.02.2027", "2027-02-31", "02/31/2027", "31 Feb 2027", "31.02.27", "20270231", "31022027"})
             QCOMPARE(days_of(dated({written})),
-                     "line 2: execution_date: \"" + std::string(written) + "\" is no day: February 2027 has 28 days");
-        QCOMPARE(days_of(dated({"31.04.2027"})), std::string("line 2: execution_date: \"31.04.2027\" is no day: April 2027 has 30 days"));
-        QCOMPARE(days_of(dated({"45.04.2027"})), std::string("line 2: execution_date: \"45.04.2027\" is not a date such as 2026-11-25"));
+                     "line 2: execution_date: \"" + std::string(written) + "\" is not a valid date: February 2027 has 28 days");
+        QCOMPARE(days_of(dated({"31.04.2027"})),
+                 std::string("line 2: execution_date: \"31.04.2027\" is not a valid date: April 2027 has 30 days"));
+        QCOMPARE(days_of(dated({"45.04.2027"})),
+                 std::string("line 2: execution_date: \"45.04.2027\" is not a valid date (example: 2026-11-25)"));
     }
 };
 

@@ -42,7 +42,7 @@ class CsvFootersTest : public QObject {
         QFETCH(QString, rows);
         for (const QString& row : rows.split('|')) {
             const std::string said = read_with(row.toStdString());
-            QVERIFY2(said.starts_with("2 no payment: line 4, \""), (row.toStdString() + " -> " + said).c_str());
+            QVERIFY2(said.starts_with("2 skipped line 4, which is not a payment: \""), (row.toStdString() + " -> " + said).c_str());
         }
     }
 
@@ -54,12 +54,12 @@ class CsvFootersTest : public QObject {
     }
 
     void a_count_or_a_sum_that_is_wrong_is_said() {
-        const std::string correct = "; correct the list, or delete this line";
-        QCOMPARE(read_with("3 Zahlungen;;4,00"), "line 4: \"3 Zahlungen 4,00\" does not agree with the 2 payments above it" + correct);
+        const std::string correct = "; correct the list or delete this line";
+        QCOMPARE(read_with("3 Zahlungen;;4,00"), "line 4: \"3 Zahlungen 4,00\" does not match the 2 payments above it" + correct);
         QCOMPARE(read_with("2 Zahlungen;;5,00"),
-                 "line 4: Betrag (EUR): the total is 5.00 EUR, and the payments above it make 4.00 EUR" + correct);
+                 "line 4: Betrag (EUR): the total is 5.00 EUR, but the payments above it add up to 4.00 EUR" + correct);
         for (const char* row : {"Anzahl;;3", "合计人数：3", "Number of payments: 1", "共3笔"})
-            QVERIFY2(read_with(row).find("does not agree with the 2 payments above it") != std::string::npos, read_with(row).c_str());
+            QVERIFY2(read_with(row).find("does not match the 2 payments above it") != std::string::npos, read_with(row).c_str());
         QVERIFY(read_with("Total: 5.00 EUR").starts_with("line 4: Betrag (EUR): the total is 5.00 EUR"));
         workload::FileRefusal refusal;
         QVERIFY(!workload::read_csv(footer_list + "Anzahl;;3\n", "list.csv", &refusal, {from_iban, {}, {}}));
@@ -73,7 +73,8 @@ class CsvFootersTest : public QObject {
         QCOMPARE(read_with("Suma Capital;;2"), std::string("line 4: IBAN: is empty"));
         QCOMPARE(read_with("Suma Capital;;1,50", footer_list.substr(0, footer_list.find("Anna"))), std::string("line 3: IBAN: is empty"));
         QCOMPARE(read_with("Total;;about 4"), std::string("line 4: IBAN: is empty"));
-        QCOMPARE(read_with("Jan Meier;;"), std::string("line 4: has neither an account nor an amount; delete it if it is no payment"));
+        QCOMPARE(read_with("Jan Meier;;"),
+                 std::string("line 4: has neither an account nor an amount; delete the line if it is not a payment"));
         QCOMPARE(read_with("Total;" + to_iban + ";"), std::string("line 4: Betrag (EUR): is empty"));
         QCOMPARE(read_with("Summe;" + to_iban + ";1,50"), std::string("3 "));
         // Words and numbers alone, and an account.
@@ -86,7 +87,7 @@ class CsvFootersTest : public QObject {
     void lists_whose_first_column_is_the_account_have_them_too() {
         const std::string list = "IBAN;Name;Betrag\n" + to_iban + ";Velo Atelier;4,00\n";
         for (const char* row : {"1 Zahlung;;4,00", "Anzahl: 1;;", "Unterschrift: Anna Schmidt;;", "Seite 1 von 1;;"})
-            QVERIFY2(read_with(row, list).starts_with("1 no payment: line 3"), read_with(row, list).c_str());
+            QVERIFY2(read_with(row, list).starts_with("1 skipped line 3, which is not a payment"), read_with(row, list).c_str());
     }
 };
 

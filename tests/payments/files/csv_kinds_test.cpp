@@ -33,10 +33,10 @@ class CsvKindsTest : public QObject {
 
     void a_row_of_another_type_is_withheld() {
         for (const char* type : {"card-authorise", "refund", "return", "Direct debit", "DD", "cheque", "cash", "credit card", "17"})
-            QVERIFY2(row_error("type", type).startsWith(QString("the column \"type\" says \"%1\"").arg(type)), type);
+            QVERIFY2(row_error("type", type).startsWith(QString("column \"type\" contains \"%1\"").arg(type)), type);
         for (const char* column : {"Payment method", "Transaction Type", "payment_type", "Zahlungsart", "Mode de paiement", "付款方式"})
-            QVERIFY2(row_error(column, "cheque").contains("only makes credit transfers"), column);
-        QVERIFY(row_error("Handling", "SEPA-Lastschrift").contains("only makes credit transfers"));
+            QVERIFY2(row_error(column, "cheque").contains("only credit transfers can be imported"), column);
+        QVERIFY(row_error("Handling", "SEPA-Lastschrift").contains("only credit transfers can be imported"));
     }
 
     void a_type_column_that_says_transfer_changes_nothing() {

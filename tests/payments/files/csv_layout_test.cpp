@@ -104,8 +104,7 @@ class CsvLayoutTest : public QObject {
     void letters_come_in_several_encodings() {
         const std::string text = with(header_line + "\n" + first_row + "\n", "Velo Atelier", "M\xfcller & S\xf6hne");
         QCOMPARE(said(text), with(first_payment, "Velo Atelier", "Müller & Söhne"));
-        QCOMPARE(remarks_of(text),
-                 std::string("the file does not say how its letters are written; read as windows-1252, as in \"Müller\""));
+        QCOMPARE(remarks_of(text), std::string("the file does not declare an encoding; read as windows-1252, based on \"Müller\""));
         QCOMPARE(said(with(header_line + "\n" + first_row + "\n", "Velo Atelier", "Zoe\u0308 Mu\u0308ller\u00a0AG")),
                  with(first_payment, "Velo Atelier", "Zoë Müller AG"));  // macOS, a web page
         QCOMPARE(said("\xb8\xb6\xbf\xee\xd5\xcb\xba\xc5,\xca\xd5\xbf\xee\xd5\xcb\xba\xc5,\xca\xd5\xbf\xee\xbb\xa7\xc3\xfb,"
@@ -114,24 +113,21 @@ class CsvLayoutTest : public QObject {
     }
 
     void what_is_not_used_is_said() {
-        QCOMPARE(remarks_of(header_line + ";department\n" + first_row + ";Workshop\n"),
-                 std::string("a column was not used: \"department\""));
+        QCOMPARE(remarks_of(header_line + ";department\n" + first_row + ";Workshop\n"), std::string("ignored column: \"department\""));
         QCOMPARE(said("debtor_account;creditor_account;total;name;due date;source;remarks\n" + from_iban + ";" + to_iban +
                       ";24,00;Velo;2026-12-18;web;checked\n"),
                  from_iban + " > " + to_iban + " 24.00 EUR 2026-12-18 Velo");
         QCOMPARE(said(header_line + ";Remarks\n" + first_row + ";checked\n"), first_payment);
         QCOMPARE(remarks_of(header_line + "\n" + first_row + "\n\nCreated on 17.12.2026;;;;;;;\n"),
-                 std::string("no payment: line 4, \"Created on 17.12.2026\""));
+                 std::string("skipped line 4, which is not a payment: \"Created on 17.12.2026\""));
     }
 
     void words_below_a_list_are_distinguished_from_accounts() {
         const std::string list = "IBAN;Betrag\n" + to_iban + ";24,00\n";
         const workload::Readings readings{from_iban, {}, {}};
         QCOMPARE(said(list + "Summe;24,00\n\nErstellt am 18.12.2026;\n", readings), from_iban + " > " + to_iban + " 24.00 EUR");
-        QCOMPARE(
-            said(list + "Summe;42,00\n", readings),
-            std::string(
-                "line 3: Betrag: the total is 42.00 EUR, and the payments above it make 24.00 EUR; correct the list, or delete this line"));
+        QCOMPARE(said(list + "Summe;42,00\n", readings), std::string("line 3: Betrag: the total is 42.00 EUR, but the payments above it "
+                                                                     "add up to 24.00 EUR; correct the list or delete this line"));
         QCOMPARE(said("Name;" + list.substr(0, 12) + "Velo;" + to_iban + ";24,00\nTotal: 24.00 EUR\n", readings),
                  from_iban + " > " + to_iban + " 24.00 EUR Velo");
         QCOMPARE(said(list + to_iban + ";\n", readings), std::string("line 3: Betrag: is empty"));
@@ -151,10 +147,10 @@ class CsvLayoutTest : public QObject {
                  std::string("line 3: has 2 fields, the header has 8"));  // the rest was not downloaded
         QCOMPARE(said(text + "V-2"), std::string("line 3: has 1 field, the header has 8"));
         QCOMPARE(said(text + second_row + "\nTotal;;;250.00;;;;\n"),
-                 std::string("line 4: amount: the total is 250.00 EUR, and the payments above it make 200.00 EUR; correct the list, or "
+                 std::string("line 4: amount: the total is 250.00 EUR, but the payments above it add up to 200.00 EUR; correct the list or "
                              "delete this line"));
-        QCOMPARE(said(text + ";;;80.00;;;;\n"), std::string("line 3: amount: the total is 80.00 EUR, and the payments above it make 120.00 "
-                                                            "EUR; correct the list, or delete this line"));
+        QCOMPARE(said(text + ";;;80.00;;;;\n"), std::string("line 3: amount: the total is 80.00 EUR, but the payments above it add up to "
+                                                            "120.00 EUR; correct the list or delete this line"));
     }
 
     void an_account_is_the_same_in_every_spelling() {
@@ -163,10 +159,10 @@ class CsvLayoutTest : public QObject {
                                     "LU47\u00a09990\u00a00000\u00a00099\u00a00002", "'LU479990000000990002",
                                     "\"=\"\"LU479990000000990002\"\"\"", "=\"LU479990000000990002\"", "IBAN LU47 9990 0000 0099 0002"})
             QCOMPARE(paid(written), first_payment);
-        QCOMPARE(paid("6.22202E+18"), std::string("line 2: creditor_account: 6.22202E+18 is a number that a spreadsheet has shortened; "
-                                                  "make the column text there, and export the file again"));
+        QCOMPARE(paid("6.22202E+18"), std::string("line 2: creditor_account: 6.22202E+18 was shortened by a spreadsheet; format the column "
+                                                  "as text and export the file again"));
         for (const char* written : {"6,222,020,200,012,340,000", "12345678.0", "12345678,00", "12'345'678"})
-            QVERIFY2(paid(written).find("shows as an amount") != std::string::npos, written);
+            QVERIFY2(paid(written).find("formatted as an amount") != std::string::npos, written);
         QVERIFY(paid("12.34.56.789").starts_with(from_iban + " > 12.34.56.789 "));
         QVERIFY(paid("########").find("too narrow") != std::string::npos);
         QVERIFY(remarks_of(header_line + "\n" + with(first_row, to_iban, "6222020200012340000") + "\n")
@@ -190,8 +186,8 @@ class CsvLayoutTest : public QObject {
         const std::string paid = from_iban + " > " + to_iban + " 24.00 EUR Velo Atelier";
         QCOMPARE(said(list, {"de24 9000 0001 0000 9900 01", {}, {}}), paid);
         QCOMPARE(said("Auftraggeber-IBAN: " + from_iban + "\n\n" + list), paid);
-        QVERIFY(remarks_of("Konto;" + from_iban + "\n\n" + list).starts_with("paid from " + from_iban + ", as line 1 says"));
-        QVERIFY(said(header_line + "\n" + first_row + "\n", {to_iban, {}, {}}).find("and not " + to_iban) != std::string::npos);
+        QVERIFY(remarks_of("Konto;" + from_iban + "\n\n" + list).starts_with("debtor account " + from_iban + " taken from line 1"));
+        QVERIFY(said(header_line + "\n" + first_row + "\n", {to_iban, {}, {}}).find(", not " + to_iban) != std::string::npos);
         QCOMPARE(said(header_line + "\n" + first_row + "\n", {from_iban, {}, {}}), first_payment);
     }
 

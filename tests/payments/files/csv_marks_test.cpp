@@ -21,7 +21,8 @@ class CsvMarksTest : public QObject {
     Q_OBJECT
   private slots:
     void a_row_that_is_marked_is_withheld_with_the_reason() {
-        QCOMPARE(withheld("Status", "storniert"), std::string("the column \"Status\" says \"storniert\"; delete that if it is to be paid"));
+        QCOMPARE(withheld("Status", "storniert"),
+                 std::string("column \"Status\" contains \"storniert\"; clear the cell to import this payment"));
         for (const char* mark :
              {"Cancelled", "CANCELED", "void", "Storno", "storniert 12.12.2026", "ungültig", "annulé", "Annulée", "anulado", "annullato",
               "geannuleerd", "cancelado", "作废", "已取消", "on hold", "bezahlt", "paid", "已支付"})
@@ -44,8 +45,8 @@ class CsvMarksTest : public QObject {
     void a_column_that_marks_a_row_is_used() {
         const std::string list = "IBAN;Amount;Status;Team\n" + to_iban + ";1.50 EUR;";
         const workload::Readings readings{from_iban, {}, {}};
-        QCOMPARE(tests::remarks_of(list + "void;A\n", readings), std::string("a column was not used: \"Team\""));
-        QCOMPARE(tests::remarks_of(list + "open;A\n", readings), std::string("columns were not used: \"Status\", \"Team\""));
+        QCOMPARE(tests::remarks_of(list + "void;A\n", readings), std::string("ignored column: \"Team\""));
+        QCOMPARE(tests::remarks_of(list + "open;A\n", readings), std::string("ignored columns: \"Status\", \"Team\""));
     }
 
     void any_other_row_is_paid() {

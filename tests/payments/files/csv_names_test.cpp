@@ -108,18 +108,18 @@ class CsvNamesTest : public QObject {
         QCOMPARE(said(text, readings), from_iban + " > " + to_iban + " 1234.56 EUR Velo Atelier: Rechnung 17");
         workload::FileRefusal refusal;
         const std::string why = said(text, {}, &refusal);
-        QVERIFY2(why.starts_with("line 1: no column says whose account pays") && why.find("--from") != why.npos, why.c_str());
+        QVERIFY2(why.starts_with("line 1: the file has no debtor_account column") && why.find("--from") != why.npos, why.c_str());
         QVERIFY(refusal.question && refusal.question->about == workload::Question::About::payer);
     }
 
     void columns_that_mean_the_same_are_distinguished_or_named() {
         const std::string row = "\n" + from_iban + ";" + to_iban + ";1,50;2,50\n";
         QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Zahlbetrag" + row),
-                 std::string("line 1: the columns \"Betrag\" and \"Zahlbetrag\" could both be the amount; delete one of them, or name the "
-                             "right one amount"));
+                 std::string("line 1: the columns \"Betrag\" and \"Zahlbetrag\" could both be the amount; delete one, or rename the "
+                             "correct one to amount"));
         QCOMPARE(said("Auftraggeberkonto;IBAN;Rechnungsbetrag;Zahlbetrag" + row), from_iban + " > " + to_iban + " 2.50 EUR");
-        QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Betrag" + row), std::string("line 1: the column Betrag is there twice"));
-        QVERIFY(said("Lieferantenkonto;Bankkonto;Betrag\n70012;" + to_iban + ";1,50\n").find("could both be the account that is paid") !=
+        QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Betrag" + row), std::string("line 1: duplicate column Betrag"));
+        QVERIFY(said("Lieferantenkonto;Bankkonto;Betrag\n70012;" + to_iban + ";1,50\n").find("could both be the creditor's account") !=
                 std::string::npos);
         QCOMPARE(said("Konto;IBAN;Betrag\n70012;" + to_iban + ";1,50\n", {from_iban, {}, {}}),
                  from_iban + " > " + to_iban + " 1.50 EUR");  // a bookkeeper's account
@@ -147,7 +147,7 @@ class CsvNamesTest : public QObject {
         const workload::Readings readings{from_iban, {}, {}};
         const std::string row = "\n" + to_iban + ";100,00;";
         QCOMPARE(said("IBAN;Betrag;Offener Betrag" + row + "40,00\n", readings),
-                 std::string("line 2: Betrag: is 100,00, and \"Offener Betrag\" is 40,00; delete the column that is not to be paid"));
+                 std::string("line 2: Betrag: is 100,00, but \"Offener Betrag\" is 40,00; delete the column that should not be paid"));
         QVERIFY(said("IBAN;Amount;Total" + row + "119,00\n", readings).starts_with("line 2: Amount: is 100,00"));
         QCOMPARE(said("IBAN;Betrag;Gesamt" + row + "100\n", readings), from_iban + " > " + to_iban + " 100.00 EUR");
         QCOMPARE(said("IBAN;Lohn;Auszahlungsbetrag" + row + "80,00\n", readings), from_iban + " > " + to_iban + " 80.00 EUR");
@@ -166,7 +166,7 @@ class CsvNamesTest : public QObject {
 
     void what_was_booked_is_not_to_be_paid() {
         const std::string why = said("Buchungstag;Verwendungszweck;IBAN;Betrag\n18.12.2026;Miete;" + to_iban + ";500,00\n");
-        QVERIFY2(why.find("\"Buchungstag\" shows a list of what was booked") != why.npos, why.c_str());
+        QVERIFY2(why.find("\"Buchungstag\" indicates an account statement") != why.npos, why.c_str());
     }
 
     void banks_are_known_by_their_numbers_where_accounts_are_no_ibans() {

@@ -87,23 +87,23 @@ class CsvTest : public QObject {
         QTest::addColumn<QString>("expected");
         const QString header = QString::fromStdString(kHeader), row = "E1,DE12,LU34,1.00,EUR,X,,\n";
         QTest::newRow("empty") << ""
-                               << "line 1: no line names the columns";
-        QTest::newRow("no header") << row << "line 1: unknown column \"E1\"; no line names the columns";
+                               << "line 1: no header line found";
+        QTest::newRow("no header") << row << "line 1: unknown column \"E1\"; no header line found";
         QTest::newRow("missing column")
             << "end_to_end_id,amount,colour\nE1,1,red\n"
-            << "line 1: the column creditor_account is missing: the account that is paid (not understood: \"colour\")";
+            << "line 1: the column creditor_account is missing: the creditor's account (not recognised: \"colour\")";
         QTest::newRow("no amount") << "IBAN;Betrag TEUR\nLU34;1\n"
-                                   << "line 1: the column amount is missing: the amount (not understood: \"Betrag TEUR\")";
+                                   << "line 1: the column amount is missing: the amount (not recognised: \"Betrag TEUR\")";
         QTest::newRow("column twice") << "creditor_account,amount,amount\n"
-                                      << "line 1: the column amount is there twice";
+                                      << "line 1: duplicate column amount";
         QTest::newRow("no table") << QString(20'000, ',') << "line 1: has more than 10000 fields";
-        QTest::newRow("no payment") << header << "line 2: the file holds no payment";
+        QTest::newRow("no payment") << header << "line 2: the file has no payments";
         QTest::newRow("too few fields") << header + row + "E2,DE12\n"
                                         << "line 3: has 2 fields, the header has 8";
         QTest::newRow("decimal comma without quotes") << header + "E2,DE12,LU34,1,50,EUR,X,,\n"
-                                                      << "line 2: the amount 1,50 has a comma in it, and needs quotes around it";
+                                                      << "line 2: the amount 1,50 contains a comma and must be quoted";
         QTest::newRow("too many fields") << header + "E2,DE12,LU34,1.00,EUR,Brandt, Jan,HAFBDEH0XXX,2026-12-18\n"
-                                         << "line 2: has 9 fields, the header has 8; a field with a comma in it needs quotes";
+                                         << "line 2: has 9 fields, the header has 8; a field that contains a comma must be quoted";
         QTest::newRow("too many decimals") << header + row + "E2,DE12,LU34,1.005,EUR,X,,\n"
                                            << "line 3: amount: the amount \"1.005\" has more decimals than EUR allows";
         QTest::newRow("yen decimals") << header + "E2,DE12,LU34,1.5,JPY,X,,\n"
@@ -117,13 +117,13 @@ class CsvTest : public QObject {
         QTest::newRow("long id") << header + QString(36, 'E') + ",DE12,LU34,1.50,EUR,X,,\n"
                                  << "line 2: end_to_end_id: has 36 characters, at most 35 are allowed";
         QTest::newRow("BIC") << header + "E2,DE12,LU34,1.50,EUR,X,HAFB,\n"
-                             << "form of a BIC";
+                             << "not a valid BIC";
         QTest::newRow("date") << header + "E2,DE12,LU34,1.50,EUR,X,,soon\n"
-                              << "line 2: execution_date: \"soon\" is not a date such as 2026-11-25";
+                              << "line 2: execution_date: \"soon\" is not a valid date (example: 2026-11-25)";
         QTest::newRow("open quote") << header + row + "\"E2,DE12\nLU34\n"
-                                    << "line 3: a quoted field that starts here is never closed";
+                                    << "line 3: unterminated quoted field";
         QTest::newRow("text behind quote") << header + "\"E2\"x,DE12,LU34,1.50,EUR,X,,\n"
-                                           << "text behind a closing quote";
+                                           << "unexpected text after a closing quote";
     }
     void bad_input_is_refused_with_its_line() {
         QFETCH(QString, text);

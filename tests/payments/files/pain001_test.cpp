@@ -87,7 +87,7 @@ class Pain001Test : public QObject {
         for (int i = 0; i < 5; ++i) five.push_back(some_order(prng, i));
         FileRefusal refusal;
         const std::string why = refusal_of_pain001(written({five}, style), &refusal);
-        QVERIFY2(why.find("GrpHdr/NbOfTxs: declares 2 payments, the file holds 5") != why.npos, why.c_str());
+        QVERIFY2(why.find("GrpHdr/NbOfTxs: declares 2 payments, but the file contains 5") != why.npos, why.c_str());
         QCOMPARE(refusal.code, std::string("AM18"));
         QCOMPARE(refusal.message_id, std::string("MSG-4711"));
     }
@@ -98,7 +98,7 @@ class Pain001Test : public QObject {
         Pain001Style style;
         style.sum = "1.00";
         FileRefusal refusal;
-        QVERIFY(refusal_of_pain001(written(batches, style), &refusal).find("CtrlSum: declares 1.00, the amounts sum to") != std::string::npos);
+        QVERIFY(refusal_of_pain001(written(batches, style), &refusal).find("CtrlSum: declares 1.00, but the amounts add up to") != std::string::npos);
         QCOMPARE(refusal.code, std::string("AM10"));
         const std::string good = written(batches, {});
         const std::size_t second = good.find("<CtrlSum>", good.find("<PmtInf>"));
@@ -134,7 +134,7 @@ class Pain001Test : public QObject {
         const std::string good = written({{some_order(prng, 1)}}, {});
         for (const char* bad : {"&#xD800;", "&#0;", "&#xFFFE;", "&#x110000;", "&#55296;", "&#x1;", "&#;", "&#xyz;", "&#99999999999;"}) {
             const std::string why = refusal_of_pain001(replaced(good, "Werft GmbH", bad));
-            QVERIFY2(why.find("is no character") != why.npos, bad);
+            QVERIFY2(why.find("is not a valid character") != why.npos, bad);
         }
         const auto read = workload::read_pain001(replaced(good, "Werft GmbH", "Caf&#xe9; &#8364;"), "test.xml", nullptr);
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message.c_str());
@@ -147,7 +147,7 @@ class Pain001Test : public QObject {
         QTest::addColumn<QString>("expected");
         QTest::newRow("broken") << "</GrpHdr>"
                                 << ""
-                                << "broken XML";
+                                << "malformed XML";
         QTest::newRow("too many decimals") << "<InstdAmt Ccy=\"EUR\">"
                                            << "<InstdAmt Ccy=\"EUR\">1.234</InstdAmt><InstdAmt Ccy=\"EUR\">"
                                            << "more decimals than EUR allows";
@@ -174,13 +174,13 @@ class Pain001Test : public QObject {
                               << "too large";
         QTest::newRow("date") << "2026-11-20</ReqdExctnDt>"
                               << "2026-02-30</ReqdExctnDt>"
-                              << "\"2026-02-30\" is no day: February 2026 has 28 days";
+                              << "\"2026-02-30\" is not a valid date: February 2026 has 28 days";
         QTest::newRow("date in words") << "2026-11-20</ReqdExctnDt>"
                                        << "\u4e8c\u3007\u4e8c\u516d\u5e74\u5341\u4e00\u6708\u4e8c\u5341\u4e94\u65e5\u661f\u671f\u4e09</ReqdExctnDt>"
-                                       << "is not a date";
+                                       << "is not a valid date";
         QTest::newRow("BIC") << "BLACLUL0"
                              << "BLAC"
-                             << "form of a BIC";
+                             << "not a valid BIC";
         QTest::newRow("no message id") << "<MsgId>MSG-4711</MsgId>"
                                        << ""
                                        << "MsgId is missing";
@@ -195,28 +195,28 @@ class Pain001Test : public QObject {
                                 << "only credit transfers";
         QTest::newRow("other message") << "pain.001.001.03"
                                        << "pain.008.001.02"
-                                       << "can be imported";
+                                       << "the supported messages are";
         QTest::newRow("version of one day") << "pain.001.001.03"
                                             << "pain.001.001.13"
-                                            << "is pain.001.001.13; what can be imported is pain.001.001.03 to .12";
+                                            << "is pain.001.001.13; the supported messages are pain.001.001.03 to .12";
         QTest::newRow("version long past") << "pain.001.001.03"
                                            << "pain.001.001.02"
-                                           << "is pain.001.001.02; what can be imported is";
+                                           << "is pain.001.001.02; the supported messages are";
         QTest::newRow("no namespace") << "xmlns="
                                       << "xmlns:other="
-                                      << "line 2: the Document has no namespace, which names the message and its version, such as xmlns=";
+                                      << "line 2: the Document has no namespace to identify the message and its version, such as xmlns=";
         QTest::newRow("other namespace") << "urn:iso:std:iso:20022:tech:xsd:pain.001.001.03"
                                          << "urn:example:orders"
                                          << "its namespace is \"urn:example:orders\"";
         QTest::newRow("direct debit") << "pain.001.001.03"
                                       << "pain.008.001.02"
-                                      << "a list of direct debits";
+                                      << "a direct debit message";
         QTest::newRow("cheque instruction") << "</Amt>"
                                             << "</Amt><ChqInstr><ChqTp>BCHQ</ChqTp></ChqInstr>"
-                                            << "asks for a cheque";
+                                            << "requests a cheque";
         QTest::newRow("withdrawn currency") << "Ccy=\"EUR\""
                                             << "Ccy=\"BGN\""
-                                            << "BGN is no currency any more; EUR took its place";
+                                            << "the currency BGN is obsolete and was replaced by EUR";
         QTest::newRow("not UTF-8") << "Werft GmbH" << QString::fromLatin1("Werft \x01") << "control character";
     }
     void bad_input_is_refused_with_its_line_and_element() {

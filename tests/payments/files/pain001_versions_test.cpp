@@ -48,9 +48,9 @@ class Pain001VersionsTest : public QObject {
                           message = "<MsgPain001><HashAlgorithm>SHA256</HashAlgorithm>" + document + "</MsgPain001>";
         const auto file = workload::read_pain001(open + message + close, "a.xml");
         QVERIFY2(file.ok() && file->orders.size() == 1, file.ok() ? "" : file.error().message.c_str());
-        QVERIFY(pain001_refusal(open + message + message + close).find("the file holds 2 Documents; import each as a file of its own") !=
+        QVERIFY(pain001_refusal(open + message + message + close).find("the file contains 2 Documents; import each as a separate file") !=
                 std::string::npos);
-        QVERIFY(pain001_refusal(open + close).find("is <conxml> and no ISO 20022 Document") != std::string::npos);
+        QVERIFY(pain001_refusal(open + close).find("is <conxml>, not an ISO 20022 Document") != std::string::npos);
     }
 
     void each_version_is_answered_by_a_report_of_its_time() {

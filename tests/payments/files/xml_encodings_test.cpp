@@ -64,7 +64,7 @@ class XmlEncodingsTest : public QObject {
         for (const std::string& text :
              {sample_in("UTF-8", "Caf\xe9 M\xfcller"), replaced_in(sample_in("UTF-8", "Caf\xe9 M\xfcller"), " encoding=\"UTF-8\"", "")}) {
             const QString why = payee(text);
-            for (const char* part : {"line 5: not valid UTF-8", "probably saved as windows-1252", "Café", "save it as UTF-8"})
+            for (const char* part : {"line 5: not valid UTF-8", "probably windows-1252", "Café", "Save it as UTF-8"})
                 QVERIFY2(why.contains(part), qPrintable(why));
         }
     }

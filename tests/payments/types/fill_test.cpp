@@ -99,7 +99,7 @@ class FillTest : public QObject {
         QVERIFY(first.ok());
         QVERIFY(make("return", continues(*paid, 5'000, {done(*first)})).ok());
         const auto more = make("return", continues(*paid, 5'001, {done(*first)}));
-        QCOMPARE(more.error().message, std::string("only 50.00 EUR is left of the payment that it continues"));
+        QCOMPARE(more.error().message, std::string("only 50.00 EUR of the original payment remains"));
         // One that is not decided yet counts; one that was aborted does not, and keeps its number.
         QVERIFY(!make("return", continues(*paid, 5'001, {done(*first, Outcome::none)})).ok());
         const auto again = make("return", continues(*paid, 12'000, {done(*first, Outcome::abort)}));

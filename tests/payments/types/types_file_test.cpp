@@ -47,22 +47,22 @@ class TypesFileTest : public QObject {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("says");
         for (const auto& [line, says] :
-             {std::pair("wages debt payer amount; credit payee amount", "\"debt\" is no kind of leg, but debit is"),
-              {"wages debit payer", "is not whole"},
-              {"wages debit owner amount; credit payee amount", "\"owner\" is no account"},
+             {std::pair("wages debt payer amount; credit payee amount", "\"debt\" is not a kind of leg (did you mean debit?)"),
+              {"wages debit payer", "is incomplete"},
+              {"wages debit owner amount; credit payee amount", "\"owner\" is not an account"},
               {"wages debit payer/fees amount; credit payee amount", "payer.bank/fees"},
-              {"wages debit payer half; credit payee amount", "\"half\" is no amount"},
-              {"wages debit payer amount; fee C/fees 120%; credit payee rest", "between 0 and 100 %"},
+              {"wages debit payer half; credit payee amount", "\"half\" is not an amount"},
+              {"wages debit payer amount; fee C/fees 120%; credit payee rest", "between 0 and 100"},
               {"wages debit payer amount; fee C/fees 0.25XXL; credit payee rest", "XXL"},
               {"wages debit payer amount; fee C/fees 1%; credit payee amount", "do not sum to zero"},
               {"wages debit payer amount; fee C/fees rest; credit payee rest", "only one leg"},
-              {"wages debit payer left; credit payee left", "continues none"},
+              {"wages debit payer left; credit payee left", "only valid in a follow-up type"},
               {"wages after card-autorise: debit payer left; credit payee left", "did you mean card-authorise"},
-              {"wages after card-authorise debit payer left; credit payee left", "a colon is missing"},
-              {"wages credit payee amount", "nobody pays"},
-              {"wages debit payer amount", "nobody is paid"},
-              {"wages! debit payer amount; credit payee amount", "is no name"},
-              {"transfer debit payer amount; credit payee amount", "already, further up"}})
+              {"wages after card-authorise debit payer left; credit payee left", "expected a colon"},
+              {"wages credit payee amount", "needs a debit"},
+              {"wages debit payer amount", "needs a credit or a fee"},
+              {"wages! debit payer amount; credit payee amount", "is not a valid type name"},
+              {"transfer debit payer amount; credit payee amount", "is already defined"}})
             QTest::addRow("%s", line) << line << says;
     }
     void what_is_wrong_is_said_by_line_and_cause() {

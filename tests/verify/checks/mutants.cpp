@@ -470,7 +470,7 @@ const Declared& declared_of(std::string_view name) {
 base::Result<const Protocol*> find_protocol(std::string_view name) {
     for (const Protocol& protocol : protocols())
         if (protocol.name == name) return &protocol;
-    return base::invalid_argument("no protocol is named \"" + std::string(name) + "\"");
+    return base::invalid_argument("unknown protocol \"" + std::string(name) + "\"");
 }
 
 }  // namespace indoubt::commit

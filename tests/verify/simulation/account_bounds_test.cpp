@@ -76,7 +76,7 @@ class AccountBoundsTest : public QObject {
     void a_ledger_that_does_not_know_a_bound_is_found_out_data() {
         QTest::addColumn<QString>("words");
         for (const char* words :
-             {"is frozen", "below its floor", "above its ceiling", "more than its limit", "something is left", "is closing"})
+             {"is frozen", "below its minimum balance", "exceed its maximum balance", "exceeds its daily limit", "not empty", "is closing"})
             QTest::newRow(words) << QString(words);
     }
     void a_ledger_that_does_not_know_a_bound_is_found_out() {
@@ -86,10 +86,10 @@ class AccountBoundsTest : public QObject {
             if (words == "is frozen")
                 return set_otherwise(
                     trace, [](AccountLine& line) { line.state = AccountState::frozen; }, debited);
-            if (words == "below its floor")
+            if (words == "below its minimum balance")
                 return set_otherwise(
                     trace, [](AccountLine& line) { line.floor_minor = 1'000'000'000; }, debited);
-            if (words == "above its ceiling")
+            if (words == "exceed its maximum balance")
                 return set_otherwise(
                     trace, [](AccountLine& line) { line.ceiling_minor = 1; },
                     [](const Event& event, const std::string& account) { return locks(event, account, false); });
@@ -97,7 +97,7 @@ class AccountBoundsTest : public QObject {
                 return set_otherwise(
                     trace, [](AccountLine& line) { line.state = AccountState::closing; },
                     [](const Event& event, const std::string& account) { return locks(event, account, false); });
-            if (words == "something is left")
+            if (words == "not empty")
                 return set_otherwise(
                     trace, [](AccountLine& line) { line.state = AccountState::closed; }, debited);
             return set_otherwise(

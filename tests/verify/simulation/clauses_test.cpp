@@ -122,7 +122,7 @@ const std::vector<Lie>& lies() {
              return true;
          }},
         {"entries acknowledged before they are durable", "raft-2pc", "Log before send", "acknowledges entry", without(RecordKind::raft_entries)},
-        {"the client hears it first", "2pc-pa", "Log before send", "hears COMMIT before",
+        {"the client hears it first", "2pc-pa", "Log before send", "receives COMMIT before",
          [](Trace& trace) {
              const auto answer = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return e.kind == EventKind::answer && e.note() && e.note()->outcome == events::Outcome::commit; });
              if (answer == trace.end()) return false;
@@ -139,7 +139,7 @@ const std::vector<Lie>& lies() {
         {"prepared without a lock", "2pc-pa", "Locks", "without its locks", first([](const Event& e) { return e.kind == EventKind::lock && e.note()->leg == events::LegKind::debit; }, [](Event& e) { e.kind = EventKind::note; })},
         {"prepared with less on hold than it debits", "2pc-pa", "Locks", "without its locks", first([](const Event& e) { return e.kind == EventKind::lock && e.note()->leg == events::LegKind::debit; }, [](Event& e) { --own_note(e)->amount.minor; })},
         {"holds of more than is there", "2pc-pa", "Locks", "on hold for", first([](const Event& e) { return e.kind == EventKind::lock && e.note()->leg == events::LegKind::debit; }, [](Event& e) { own_note(e)->balance_minor = e.note()->amount.minor - 1; })},
-        {"a lock given to two", "2pc-pa", "Locks", "had given away",
+        {"a lock given to two", "2pc-pa", "Locks", "already granted",
          [](Trace& trace) {
              const auto alone = [&](const Event& lock) {
                  return std::any_of(trace.begin(), trace.end(), [&](const Event& e) {
@@ -159,7 +159,7 @@ const std::vector<Lie>& lies() {
              return true;
          }},
         // 10
-        {"one key pays twice", "2pc-pa", "Exactly once", "is made twice",
+        {"one key pays twice", "2pc-pa", "Exactly once", "is committed twice",
          [](Trace& trace) {
              std::string key;
              for (Event& event : trace) {
@@ -172,7 +172,7 @@ const std::vector<Lie>& lies() {
              }
              return !key.empty();
          }},
-        {"a restart recovers another balance", "2pc-pa", "Exactly once", "but its postings make",
+        {"a restart recovers another balance", "2pc-pa", "Exactly once", "but its postings add up to",
          [](Trace& trace) {
              for (auto at = trace.rbegin(); at != trace.rend(); ++at)
                  if (at->kind == EventKind::balance && at->incarnation > 1 && !at->record()->accounts.empty()) {
@@ -182,7 +182,7 @@ const std::vector<Lie>& lies() {
              return false;
          }},
         // 11
-        {"more on hold than there is", "2pc-pa", "Conservation", "do not lie inside", first([](const Event& e) { return e.kind == EventKind::lock; }, [](Event& e) { own_note(e)->held_minor = e.note()->balance_minor + 1; })},
+        {"more on hold than there is", "2pc-pa", "Conservation", "exceed its balance", first([](const Event& e) { return e.kind == EventKind::lock; }, [](Event& e) { own_note(e)->held_minor = e.note()->balance_minor + 1; })},
         {"legs that do not sum to zero", "2pc-pa", "Conservation", "the legs of",
          first([](const Event& e) { return e.kind == EventKind::submit && e.note() && e.note()->payment && e.note()->payment->legs.front().moves_money(); },
                [](Event& e) {
@@ -192,7 +192,7 @@ const std::vector<Lie>& lies() {
                    note->payment = std::make_shared<const events::Payment>(std::move(payment));
                })},
         // 13
-        {"LastElected does not grow", "3pc-e3pc", "Quorum 3PC", "LastElected does not grow",
+        {"LastElected does not increase", "3pc-e3pc", "Quorum 3PC", "LastElected does not increase",
          [](Trace& trace) {
              std::set<std::pair<base::Xid, base::NodeId>> stood;
              for (Event& event : trace) {
@@ -204,15 +204,15 @@ const std::vector<Lie>& lies() {
              }
              return false;
          }},
-        {"LastAttempt passes LastElected", "3pc-e3pc", "Quorum 3PC", "LastAttempt passes",
+        {"LastAttempt passes LastElected", "3pc-e3pc", "Quorum 3PC", "LastAttempt exceeds",
          first([](const Event& e) { return appends(e, RecordKind::pre_committed) && !e.record()->coordinator && e.record()->agreement; },
                [](Event& e) {
                    events::Agreement* counters = own_agreement(own_record(e)->agreement);
                    counters->attempt = counters->ballot + 1;
                })},
-        {"an attempt with two directions", "3pc-e3pc", "Quorum 3PC", "has two directions",
+        {"an attempt with two directions", "3pc-e3pc", "Quorum 3PC", "towards both commit and abort",
          first([](const Event& e) { return appends(e, RecordKind::pre_committed) && !e.record()->coordinator && e.record()->agreement; }, [](Event& e) { own_record(e)->kind = RecordKind::pre_aborted; })},
-        {"from pre-committed to pre-aborted", "3pc-quorum", "Quorum 3PC", "turns from pre-committed",
+        {"from pre-committed to pre-aborted", "3pc-quorum", "Quorum 3PC", "switches between pre-committed",
          [](Trace& trace) {
              const auto stand = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::pre_committed) && !e.record()->coordinator; });
              if (stand == trace.end()) return false;
@@ -221,7 +221,7 @@ const std::vector<Lie>& lies() {
              own_record(*decision)->kind = RecordKind::pre_aborted;
              return true;
          }},
-        {"an abort by termination without its quorum", "3pc-quorum", "Quorum 3PC", "no quorum was pre-aborted",
+        {"an abort by termination without its quorum", "3pc-quorum", "Quorum 3PC", "without a pre-aborted quorum",
          [](Trace& trace) {
              bool any = false;
              for (Event& event : trace)
@@ -245,7 +245,7 @@ const std::vector<Lie>& lies() {
              }
              return false;
          }},
-        {"ballot 0 of another", "paxos-commit", "Paxos", "whose alone it is", first([](const Event& e) { return sends(e, MessageKind::phase_2a); }, [](Event& e) { own_agreement(own_message(e)->agreement)->ballot = 0; })},
+        {"ballot 0 of another", "paxos-commit", "Paxos", "which is reserved for", first([](const Event& e) { return sends(e, MessageKind::phase_2a); }, [](Event& e) { own_agreement(own_message(e)->agreement)->ballot = 0; })},
         {"committed without a choice", "paxos-commit", "Paxos", "has not chosen prepared", without(RecordKind::accepted)},
         {"aborted though all chose prepared", "paxos-commit", "Paxos", "every instance has chosen prepared",
          first([](const Event& e) { return e.kind == EventKind::decide && e.note() && e.note()->outcome == events::Outcome::commit; }, [](Event& e) { own_note(e)->outcome = events::Outcome::abort; })},
@@ -286,7 +286,7 @@ const std::vector<Lie>& lies() {
              }
              return lost && without([lost](const Event& e) { return e.record() == lost; })(trace);
          }},
-        {"a manager speaks that does not lead", "raft-2pc", "Raft", "though it does not lead",
+        {"a manager speaks that does not lead", "raft-2pc", "Raft", "although it is not the leader",
          [](Trace& trace) {
              for (auto at = trace.begin(); at != trace.end(); ++at) {
                  if (at->kind != EventKind::elect || !at->note() || at->note()->outcome != events::Outcome::none) continue;
@@ -310,7 +310,7 @@ const std::vector<Lie>& lies() {
          }},
         // 17
         {"damage of another amount", "2pc-pa", "Heuristic accounting", "amount at stake", first([](const Event& e) { return e.kind == EventKind::damage; }, [](Event& e) { ++own_note(e)->amount.minor; })},
-        {"damage without a heuristic", "2pc-pa", "Heuristic accounting", "damage without a heuristic",
+        {"damage without a heuristic", "2pc-pa", "Heuristic accounting", "no forced outcome contradicts",
          [](Trace& trace) {
              if (std::none_of(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::damage); })) return false;
              for (Event& event : trace)
@@ -328,7 +328,7 @@ const std::vector<Lie>& lies() {
                  }
              return false;
          }},
-        {"compensated without damage", "2pc-pa", "Heuristic accounting", "that was no damage",
+        {"compensated without damage", "2pc-pa", "Heuristic accounting", "without heuristic damage",
          [](Trace& trace) {
              const auto told = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return e.kind == EventKind::submit && e.note() && e.note()->payment; });
              const auto decided = std::find_if(told, trace.end(), [&](const Event& e) { return e.xid == told->xid && appends(e, RecordKind::decision) && !e.record()->coordinator; });
@@ -339,7 +339,7 @@ const std::vector<Lie>& lies() {
              record->heuristic = events::Heuristic::commit;
              return true;
          }},
-        {"a compensation that nobody ordered", "2pc-pa", "Heuristic accounting", "nobody ordered the compensation",
+        {"a compensation that nobody ordered", "2pc-pa", "Heuristic accounting", "without an operator action",
          [](Trace& trace) {
              const auto made = std::find_if(trace.begin(), trace.end(), compensates);
              if (made == trace.end()) return false;
@@ -350,7 +350,7 @@ const std::vector<Lie>& lies() {
              }
              return false;
          }},
-        {"a heuristic that nobody ordered", "2pc-pa", "Heuristic accounting", "nobody ordered",
+        {"a heuristic that nobody ordered", "2pc-pa", "Heuristic accounting", "has a forced outcome at",
          [](Trace& trace) {
              const auto forced = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return e.kind == EventKind::heuristic; });
              if (forced == trace.end()) return false;
@@ -359,7 +359,7 @@ const std::vector<Lie>& lies() {
              return true;
          }},
         // 20
-        {"a parked payment begins before its day", "2pc-pa", "Parked payments", "before its day",
+        {"a parked payment begins before its day", "2pc-pa", "Parked payments", "before its execution date",
          [](Trace& trace) {
              std::set<std::string> begun;
              for (const Event& event : trace)
@@ -384,14 +384,14 @@ const std::vector<Lie>& lies() {
              own_record(*over)->parking = std::move(other);
              return true;
          }},
-        {"a parked payment is given up for lack of funds on its day", "2pc-pa", "Parked payments", "before its day has ended",
+        {"a parked payment is given up for lack of funds on its day", "2pc-pa", "Parked payments", "before the end of its execution date",
          [](Trace& trace) {
              const auto over = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::scheduled_over) && e.record()->parking->end == events::ParkedEnd::refused; });
              if (over == trace.end()) return false;
              own_record(*over)->refusal = events::Refusal::insufficient_funds;
              return true;
          }},
-        {"a parked payment is forgotten", "raft-2pc", "Parked payments", "still waits", without(RecordKind::scheduled_over)},
+        {"a parked payment is forgotten", "raft-2pc", "Parked payments", "is still scheduled", without(RecordKind::scheduled_over)},
     };
     return list;
 }

@@ -70,7 +70,7 @@ class ExploreBlockingTest : public QObject {
         QFETCH(bool, blocks);
         const Exploration found = explored(options_for(protocol.constData(), faults, crashes, 0));
         QCOMPARE(found.blocked_states > 0, blocks);
-        for (const Blocking& one : found.blocking) QCOMPARE(one.freed_by, std::string("nothing within this budget: no restart is left"));
+        for (const Blocking& one : found.blocking) QCOMPARE(one.freed_by, std::string("nothing within this budget (no restarts left)"));
     }
     void one_restart_frees_and_it_is_said_whose() {
         const Exploration found = explored(options_for("2pc-pa", 0, 1, 1));

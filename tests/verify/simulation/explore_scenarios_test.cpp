@@ -95,7 +95,7 @@ class ExploreScenariosTest : public QObject {
                 const auto still = follow(model, shorter);
                 QVERIFY(!still || still->invariant != walks.invariant);
             }
-            breaks_again({walks.invariant, {}, walks.way, scenario_text(model, walks.way, walks.invariant + " is broken")}, protocol);
+            breaks_again({walks.invariant, {}, walks.way, scenario_text(model, walks.way, walks.invariant + " is violated")}, protocol);
         }
     }
 

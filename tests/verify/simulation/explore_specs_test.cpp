@@ -69,7 +69,7 @@ class ExploreSpecsTest : public QObject {
         bounds.states_max = 60'000;
         const Report report = search(spec, bounds, seen);
         QVERIFY(!report.complete);
-        QCOMPARE(report.stopped, std::string("the bound of 60000 states was reached"));
+        QCOMPARE(report.stopped, std::string("the limit of 60000 states was reached"));
     }
 
     void whoever_watches_may_cancel() {

@@ -72,7 +72,7 @@ class ExploreTwoPhaseTest : public QObject {
         bool lied = false;
         for (const std::uint32_t action : found.actions) {
             qInfo("  %s", model.describe(action).c_str());
-            lied = lied || model.describe(action).find("lied") != std::string::npos;
+            lied = lied || model.describe(action).find("loses its last") != std::string::npos;
         }
         QVERIFY(lied);
         qInfo("%s", found.invariant.c_str());

@@ -56,11 +56,11 @@ class LyingDisksTest : public QObject {
         QTest::addColumn<QString>("who");
         QTest::addColumn<QString>("lost");
         QTest::newRow("a creditor's bank") << "B"
-                                           << "B's disk lost PREPARED, which it had reported as written";
+                                           << "B's disk lost PREPARED, which it had reported as synced";
         QTest::newRow("the payer's bank") << "A"
-                                          << "A's disk lost PREPARED, which it had reported as written";
+                                          << "A's disk lost PREPARED, which it had reported as synced";
         QTest::newRow("two banks") << "BC"
-                                   << "C's disk lost PREPARED, which it had reported as written";
+                                   << "C's disk lost PREPARED, which it had reported as synced";
     }
     void a_branch_that_lost_its_yes_has_nothing_and_the_payment_is_torn() {
         QFETCH(QString, who);
@@ -87,7 +87,7 @@ class LyingDisksTest : public QObject {
         QCOMPARE(result.transactions.front().nodes.front().state, std::string("aborted"));
         QCOMPARE(tests::at_node(result, "A")->state, std::string("committed"));
         QCOMPARE(tests::at_node(result, "B")->state, std::string("aborted"));
-        QCOMPARE(result.fallen, std::vector<std::string>{"T's disk lost COMMIT, which it had reported as written"});
+        QCOMPARE(result.fallen, std::vector<std::string>{"T's disk lost COMMIT, which it had reported as synced"});
         QVERIFY(!holds(result, "TCConsistent") && !holds(result, "Stability"));
     }
     void what_is_lost_before_a_decision_harms_nobody_if_it_is_abort() {

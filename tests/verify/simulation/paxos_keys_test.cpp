@@ -130,7 +130,7 @@ class PaxosKeysTest : public QObject {
         QCOMPARE(early.code, base::ErrorCode::unavailable);
         QCOMPARE(early.outcome, Outcome::none);
         QCOMPARE(early.refusal, events::Refusal::paid_before);
-        QVERIFY(early.text.find("ask again with the same key") != std::string::npos);
+        QVERIFY(early.text.find("retry with the same key") != std::string::npos);
         world.run_until(world.now_ns() + 10'000 * ms);
         const auto late = cluster.ask_again();
         QCOMPARE(late.outcome, Outcome::commit);

@@ -95,22 +95,22 @@ class ScenariosTest : public QObject {
         QTest::addColumn<QString>("why");
         QTest::newRow("no proto") << "participants { nod: \"A\" }" << "line 1, column 19";
         QTest::newRow("nobody") << "name: \"x\"" << "participants: a scenario needs at least one";
-        QTest::newRow("twice") << "participants { node: \"A\" } participants { node: \"A\" }" << "\"A\" is there twice";
+        QTest::newRow("twice") << "participants { node: \"A\" } participants { node: \"A\" }" << "\"A\" is listed twice";
         QTest::newRow("bad node") << "participants { node: \"a b\" }" << "letters, digits";
         QTest::newRow("bad money") << "participants { node: \"A\" accounts { account: \"a\" currency: \"JPY\" balance: \"1.5\" } }" << "more decimals than JPY";
         QTest::newRow("bad currency") << "participants { node: \"A\" accounts { account: \"a\" currency: \"XX\" } }" << "not an ISO 4217";
-        QTest::newRow("empty step") << "participants { node: \"A\" } steps { at_ms: 3 }" << "step 1: says nothing to do";
-        QTest::newRow("unknown node") << "participants { node: \"A\" } steps { crash: \"Z\" }" << "step 1: no node is named \"Z\"";
+        QTest::newRow("empty step") << "participants { node: \"A\" } steps { at_ms: 3 }" << "step 1: is empty";
+        QTest::newRow("unknown node") << "participants { node: \"A\" } steps { crash: \"Z\" }" << "step 1: unknown node \"Z\"";
         QTest::newRow("bad fault") << "participants { node: \"A\" } steps { fault: \"explode\" }" << "step 1";
-        QTest::newRow("bad protocol") << "protocol: \"9pc\" participants { node: \"A\" }" << "no protocol is named \"9pc\"";
+        QTest::newRow("bad protocol") << "protocol: \"9pc\" participants { node: \"A\" }" << "unknown protocol \"9pc\"";
         QTest::newRow("unbalanced") << "participants { node: \"A\" } steps { pay { reference: \"P\" currency: \"EUR\" legs { kind: \"debit\" node: \"A\" account: \"a\" amount: \"1\" } } }" << "do not sum to zero";
         QTest::newRow("bad leg") << "participants { node: \"A\" } steps { pay { reference: \"P\" currency: \"EUR\" legs { kind: \"gift\" node: \"A\" account: \"a\" amount: \"1\" } } }" << "not \"gift\"";
         QTest::newRow("bad order") << "participants { node: \"A\" } steps { order { reference: \"P\" action: \"win\" } }" << "not \"win\"";
         QTest::newRow("stranger") << "participants { node: \"A\" } expect { reference: \"P\" }" << "no payment has the reference";
-        QTest::newRow("unknown fault node") << "participants { node: \"A\" } steps { fault: \"cut A to Z\" }" << "step 1: fault: no node is named \"Z\"";
+        QTest::newRow("unknown fault node") << "participants { node: \"A\" } steps { fault: \"cut A to Z\" }" << "step 1: fault: unknown node \"Z\"";
         QTest::newRow("bad word") << "participants { node: \"A\" } expect { outcome: \"done\" }" << "outcome is one of: committed aborted";
-        QTest::newRow("account twice") << "participants { node: \"A\" accounts { account: \"a\" currency: \"EUR\" } accounts { account: \"a\" currency: \"EUR\" } }" << "account a is there twice";
-        QTest::newRow("no account name") << "participants { node: \"A\" accounts { currency: \"EUR\" } }" << "an account name has 1 to 140 bytes";
+        QTest::newRow("account twice") << "participants { node: \"A\" accounts { account: \"a\" currency: \"EUR\" } accounts { account: \"a\" currency: \"EUR\" } }" << "account a is listed twice";
+        QTest::newRow("no account name") << "participants { node: \"A\" accounts { currency: \"EUR\" } }" << "an account name must have 1 to 140 bytes";
         QTest::newRow("endless") << "participants { node: \"A\" } stop_at_ms: 999999999999" << "stop_at_ms";
     }
     void text_that_makes_no_sense_is_refused_with_its_place() {

@@ -210,9 +210,9 @@ class Reader {
         check(!words.empty(), "nothing to tell the customer", std::string(view::word(m_tx->state)));
         check(!says("ou may pay again") || end != Outcome::commit, "they may pay again, and this one commits", words);
         const bool moves = !payers_banks().empty();  // what only checks accounts leaves no COMMIT anywhere
-        check(!says("payment went through") || !moves || m_truth.committed(*m_story, m_hlc), "it went through, and nobody has committed",
+        check(!says("payment was successful") || !moves || m_truth.committed(*m_story, m_hlc), "it went through, and nobody has committed",
               words);
-        if (moves && says("Another attempt went through")) {
+        if (moves && says("Another attempt, for")) {
             bool paid = false;
             for (const Story& other : m_truth.trace.stories()) {
                 if (&other == m_story || !other.payment || paid) continue;
@@ -222,7 +222,7 @@ class Reader {
             }
             check(paid, "another attempt went through, and none has committed", words);
         }
-        check(!says("is going through") || end != Outcome::abort, "it is going through, and aborts", words);
+        check(!says("payment is confirmed") || end != Outcome::abort, "it is going through, and aborts", words);
         check(!(says("was not carried out") || says("will not be carried out")) || end != Outcome::commit,
               "it was not carried out, and commits", words);
         for (const NodeId bank : payers_banks()) {

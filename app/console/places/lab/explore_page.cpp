@@ -159,7 +159,7 @@ QWidget* ExplorePage::makeResults() {
     m_findingsTable->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     lines->addWidget(m_findingsTable);
     m_stepsHead = new widgets::PaneHead(tr("Trace"), box);
-    m_stepsHead->setRemark(tr("shortest"));
+    m_stepsHead->setRemark(tr("the shortest possible"));
     m_replay = widgets::secondaryButton(tr("Open in a timeline"), m_stepsHead, true);
     m_replay->setObjectName(QStringLiteral("explore.replay"));
     m_copy = widgets::secondaryButton(tr("Copy scenario"), m_stepsHead, true);
@@ -366,7 +366,7 @@ void ExplorePage::showSteps() {
     m_copy->setEnabled(scenario);
     const QString why = one.any && !scenario && one.steps.empty() ? tr("No short trace to this state was found.") : QString();
     m_replay->setToolTip(why);
-    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("shortest") : tr("may not be the shortest"));
+    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("the shortest possible") : tr("may not be the shortest"));
     for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::localized(step)}}};
     m_steps->setRows(rows);
 }

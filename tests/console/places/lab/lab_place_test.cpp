@@ -68,7 +68,7 @@ class LabPlaceTest : public QObject {
         QCOMPARE(cell("faultsTable", 0, 2), QStringLiteral("cut T to C"));
         QVERIFY(!button("link.C to T")->isChecked());  // one direction only
         QTest::mouseClick(link, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(link->text(), QStringLiteral("flows"), 5000);
+        QTRY_COMPARE_WITH_TIMEOUT(link->text(), QStringLiteral("up"), 5000);
     }
 
     void in_the_past_nothing_can_be_armed() {

@@ -70,7 +70,7 @@ class LabProtocolsTest : public QObject {
             "committing > committed: ACK",
             "none > committing: restart",
             "none > preparing: payment",
-            "preparing > aborted: NO, time-out (prepare)",
+            "preparing > aborted: NO, timeout (prepare)",
             "preparing > committed: READ-ONLY",
             "preparing > committing: READ-ONLY, YES"}));
         QCOMPARE(words_of(found->participant), (QStringList{
@@ -181,7 +181,7 @@ class LabProtocolsTest : public QObject {
         }
         page->setProtocol(QStringLiteral("x-majority-2pc"));
         QTRY_COMPARE_WITH_TIMEOUT(costs->rowCount(), 1, 20000);
-        QCOMPARE(costs->index(0, 0).data().toString(), QStringLiteral("The table of costs has no row for it."));
+        QCOMPARE(costs->index(0, 0).data().toString(), QStringLiteral("No cost formula for this protocol."));
         page->setProtocol(QStringLiteral("2pc-pa"));
     }
 
@@ -199,7 +199,7 @@ class LabProtocolsTest : public QObject {
         const auto* said = m_place->findChild<QLabel*>(QStringLiteral("protocol.payment"));
         QVERIFY(!said->text().contains(QStringLiteral("as last known")));
         QVERIFY(m_fed.cluster().client().node(base::NodeId::of("T"), client::NodeAction::crash, "test").ok());
-        QTRY_VERIFY2_WITH_TIMEOUT(said->text().contains(QStringLiteral("T as last known")), qPrintable(said->text()), 5000);
+        QTRY_VERIFY2_WITH_TIMEOUT(said->text().contains(QStringLiteral("as last known: T")), qPrintable(said->text()), 5000);
         QVERIFY(coordinator->accessibleDescription().contains(QStringLiteral("T: last known")));
         QVERIFY(m_fed.cluster().client().node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
         QTRY_VERIFY_WITH_TIMEOUT(!said->text().contains(QStringLiteral("as last known")), 5000);
@@ -245,7 +245,7 @@ class LabProtocolsTest : public QObject {
         choice->setCurrentIndex(choice->findData(protocol));
         QTest::mouseClick(m_place->findChild<QPushButton*>(QStringLiteral("explore.start")), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY2(verdict().startsWith(QStringLiteral("Broken: ")), qPrintable(verdict()));
+        QVERIFY2(verdict().startsWith(QStringLiteral("Violated: ")), qPrintable(verdict()));
         QVERIFY(verdict().contains(cell(table("explore.findings"), 0, 1)));
         auto* steps = table("explore.steps");
         QCOMPARE(QString::number(steps->rowCount()), cell(table("explore.findings"), 0, 2));
@@ -266,20 +266,20 @@ class LabProtocolsTest : public QObject {
         states->setValue(30);  // thousand: too few to come there breadth first
         explore(QStringLiteral("x-quorum-commit-3pc"), 3, 1);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY2(verdict().startsWith(QStringLiteral("Broken: ")), qPrintable(verdict()));
-        QVERIFY(says(QStringLiteral("A shorter way may exist")) && says(QStringLiteral("it may not be the shortest")));
+        QVERIFY2(verdict().startsWith(QStringLiteral("Violated: ")), qPrintable(verdict()));
+        QVERIFY(says(QStringLiteral("A shorter trace may exist")) && says(QStringLiteral("may not be the shortest")));
         QVERIFY(m_place->findChild<QPushButton*>(QStringLiteral("explore.replay"))->isEnabled());
 
         shortest->setChecked(true);
         explore(QStringLiteral("x-quorum-commit-3pc"), 3, 1);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY2(verdict().contains(QStringLiteral("NOT complete: the bound")), qPrintable(verdict()));
+        QVERIFY2(verdict().contains(QStringLiteral("INCOMPLETE: the limit")), qPrintable(verdict()));
         shortest->setChecked(false);
         states->setValue(before);
 
         explore(QStringLiteral("x-majority-2pc"), 3, 0);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY(says(QStringLiteral("a shortest one")) && !says(QStringLiteral("A shorter way may exist")));
+        QVERIFY(says(QStringLiteral("the shortest possible")) && !says(QStringLiteral("A shorter trace may exist")));
     }
 
     void a_violation_is_simulated_again_and_opened_in_a_timeline_of_its_own() {
@@ -291,7 +291,7 @@ class LabProtocolsTest : public QObject {
         QTest::mouseClick(replay, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(m_place->findChild<lab::ReplayWindow*>() != nullptr, 10000);
         QPointer<lab::ReplayWindow> window = m_place->findChild<lab::ReplayWindow*>();
-        QVERIFY(window->windowTitle().contains(QStringLiteral("x-premature-end breaks Consistency")));
+        QVERIFY(window->windowTitle().contains(QStringLiteral("x-premature-end violates Consistency")));
         QTRY_VERIFY_WITH_TIMEOUT(window->pane()->panel()->canvas()->scene().lanes.size() == 3, 10000);
         QTRY_VERIFY_WITH_TIMEOUT(window->pane()->panel()->canvas()->scene().messages.size() >= 5, 5000);
         QTRY_VERIFY_WITH_TIMEOUT(!window->feed().isLive(), 5000);  // what has ended does not age
@@ -308,8 +308,8 @@ class LabProtocolsTest : public QObject {
     void a_safe_protocol_is_complete_within_its_budget_and_who_is_blocked_is_named() {
         explore(QStringLiteral("2pc-pa"), 1, 1);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY2(verdict().startsWith(QStringLiteral("No violation. Complete within this budget")), qPrintable(verdict()));
-        QCOMPARE(cell(table("explore.findings"), 0, 1), QStringLiteral("A, freed by: restart of T"));
+        QVERIFY2(verdict().startsWith(QStringLiteral("No violations. The search is complete within this budget")), qPrintable(verdict()));
+        QCOMPARE(cell(table("explore.findings"), 0, 1), QStringLiteral("A, unblocked by: restart of T"));
         QVERIFY(table("explore.steps")->rowCount() > 3);  // and how it comes to that
         QStringList steps;
         for (int row = 0; row < table("explore.steps")->rowCount(); ++row) steps << cell(table("explore.steps"), row, 1);
@@ -322,7 +322,7 @@ class LabProtocolsTest : public QObject {
         combo("explore.detector")->setCurrentIndex(1);
         explore(QStringLiteral("3pc"), 2, 1);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY2(verdict().contains(QStringLiteral("NOT complete: the bound")), qPrintable(verdict()));
+        QVERIFY2(verdict().contains(QStringLiteral("INCOMPLETE: the limit")), qPrintable(verdict()));
     }
 
     void cancel_ends_a_long_run_and_says_so() {
@@ -330,13 +330,13 @@ class LabProtocolsTest : public QObject {
         combo("explore.detector")->setCurrentIndex(1);
         explore(QStringLiteral("3pc"), 4, 3);
         auto* progress = m_place->findChild<QLabel*>(QStringLiteral("explore.progress"));
-        QTRY_VERIFY_WITH_TIMEOUT(progress->text().contains(QStringLiteral("a second")), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(progress->text().contains(QStringLiteral("/s, depth")), 30000);
         QVERIFY(page()->running());
         auto* cancel = m_place->findChild<QPushButton*>(QStringLiteral("explore.cancel"));
         QTest::mouseClick(cancel, Qt::LeftButton);
         QVERIFY(!cancel->isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        QVERIFY2(verdict().startsWith(QStringLiteral("Cancelled: NOT complete")), qPrintable(verdict()));
+        QVERIFY2(verdict().startsWith(QStringLiteral("Search cancelled and INCOMPLETE")), qPrintable(verdict()));
         QVERIFY(m_place->findChild<QPushButton*>(QStringLiteral("explore.start"))->isEnabled());
         combo("explore.detector")->setCurrentIndex(0);
     }
