@@ -69,7 +69,7 @@ std::string mark_of(const std::string& run) {
 std::string account_of(const std::string& bic, std::uint64_t number) {
     const std::string bank = looks_like_bic(bic) && base::iban_length(bic.substr(4, 2)) > 0 ? bic : std::string("INDBDE00");
     const std::string country = bank.substr(4, 2);
-    if (country == "DE") return make_iban(country, "can be resolved by" + digits(number, 10));
+    if (country == "DE") return make_iban(country, "90000001" + digits(number, 10));
     if (country == "LU") return make_iban(country, "999" + digits(number, 13));
     return base::made_up_iban(bank, number);
 }

@@ -76,7 +76,7 @@ class Pain001ReferencesTest : public QObject {
         for (int i = 0; i < 80; ++i) name += "\xd0\xa9";  // Щ
         const auto order = order_of(replaced_in(sample_pain001(), "Velo", name));
         QCOMPARE(order.creditor.name, name.substr(0, 140));
-        QCOMPARE(order.remark, std::string("the payee's name is too long and was truncated to 70 characters"));
+        QCOMPARE(order.remark, std::string("the creditor's name is too long and was truncated to 70 characters"));
     }
 
     // The status report has it to the letter; the key of the payment is that of all versions, which knew one blank.

@@ -108,7 +108,7 @@ class WrittenReportTest : public QObject {
     }
 
     void stored_sentences_are_written_in_standard_terms() {
-        const report::Report report{"T", {msg("refused: %1", msg("change people"))}, {}, {}};
+        const report::Report report{"T", {}, {msg("refused: %1", msg("change people"))}, {}, {}};
         QCOMPARE(report::plain_text(report), std::string("T\nRejected: change users\n"));
         QVERIFY(report::html(report).find("<p>Rejected: change users</p>") != std::string::npos);
     }
