@@ -134,7 +134,7 @@ class OperationsTest : public QObject {
         QCOMPARE(m_daemon->ctl({"node", "restart", "T"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(row().value("damage").toBool(), 20'000);
         const Answer shown = m_daemon->ctl({"tx", "show", "INV-2042"});
-        QVERIFY2(shown.out.contains("contradicts the decision") && shown.out.contains("120.00 EUR at stake"), shown.text());
+        QVERIFY2(shown.out.contains("contradicts the decision") && shown.out.contains("120.00 EUR at risk"), shown.text());
         QTRY_COMPARE_WITH_TIMEOUT(m_daemon->total("EUR"), 248000 + 31075 + 12000, 10'000);  // the shop and the fee were paid, Mara was not asked
         const Answer accounts = m_daemon->ctl({"account", "list"});
         QVERIFY2(accounts.code == 0 && accounts.out.contains("120.00 EUR more than"), accounts.text());

@@ -130,8 +130,8 @@ std::optional<OrderResult> rejection_before_its_day(const Plan& plan, const Paym
 std::optional<OrderResult> rejection_before_its_time(const PaymentOrder& order, std::int64_t now_ns) {
     if (is_start_of_day(order.execution_time) || execution_ns(order.execution_date, order.execution_time) <= now_ns) return std::nullopt;
     return rejection_of(order, "DT01",
-                        msg("the execution time %1 may still be ahead, and payments are scheduled only by day; "
-                            "import the file again after that time, or remove the time to pay now",
+                        msg("the execution time %1 may be in the future, and payments can be scheduled only by date; import the file again "
+                            "after that time, or remove the time to pay now",
                             order.execution_time));
 }
 

@@ -26,7 +26,7 @@ std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transa
                             {t.open() ? msg("age") : msg("duration"), base::duration_text(t.age_ns(reader.now_hlc))},
                             {msg("advice"), advice.title}};
     add_sentences(facts, msg("rationale"), advice.reason);
-    add_sentences(facts, msg("can be resolved by"), advice.settles);
+    add_sentences(facts, msg("needed to resolve"), advice.settles);
     facts.push_back({msg("claimed by"), t.claimed_by});
     facts.push_back({msg("reminder"), time_text(t.look_again_ns, reader.zone)});
     facts.push_back({msg("id in Indoubt"), t.xid.text()});

@@ -156,7 +156,7 @@ Table totals_table(const RangeSummary& range) {
     Table table = figures_table(msg("Payments started in this time range"));
     add_row(table, msg("committed"), committed);
     for (const auto& [why, figure] : refusals) add_row(table, msg("aborted: %1", why), figure);
-    add_row(table, msg("open"), open);
+    add_row(table, msg("in progress"), open);
     if (!range.complete_until.exact()) table.remarks.push_back(msg("These counts and sums are lower bounds."));
     return table;
 }

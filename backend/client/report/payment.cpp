@@ -73,7 +73,7 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
         facts.push_back({msg("advice"), advice::verdict_text(advised, against)});
         facts.push_back({msg("rationale"), advice::reason_of(advised)});
     }
-    facts.push_back({msg("can be resolved by"), advice::settled_by(advised)});
+    facts.push_back({msg("needed to resolve"), advice::settled_by(advised)});
     facts.push_back({msg("safe next step"), advice::next_command(view, t, advised)});
 }
 

@@ -126,7 +126,7 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
                                                                                               "obtained")}, {"heuristic", translatable("an operator forced an outcome")},
         {"damaged", translatable("a forced outcome contradicts the decision")}, {"compensated", translatable("heuristic damage was compensated")}, {"waiting", translatable("waiting for a lock")}, {"open", translatable("not finished")}, {"finished", translatable("committed or aborted")},
         {"overdue", translatable("open and past its due time")},
-        {"undelivered", translatable("COMMIT not yet delivered to a branch")}, {"unheard", translatable("decision not yet delivered to an in-doubt branch")}, {"uncompared", translatable("a forced outcome is not yet verified and forgotten")}, {"uncorrected", translatable("heuristic damage, neither compensated nor forgotten")},
+        {"undelivered", translatable("COMMIT not yet delivered to a branch")}, {"unheard", translatable("decision not yet delivered to an in-doubt branch")}, {"uncompared", translatable("a forced outcome is not yet reviewed and forgotten")}, {"uncorrected", translatable("heuristic damage, neither compensated nor forgotten")},
         {"to-approve", translatable("a forced outcome awaits approval")},
         {"to-tell", translatable("reminder due: finished, customer not yet informed")},
         {"look-again", translatable("reminder due: its time has passed")},

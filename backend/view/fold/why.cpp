@@ -136,7 +136,7 @@ Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
     if (compensated(tx, branch)) return msg("the forced outcome contradicted the decision and was compensated");
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};
-        return stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at stake", term(meaning::contradicts), amounts(stake));
+        return stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at risk", term(meaning::contradicts), amounts(stake));
     }
     if (branch.heuristic != Heuristic::none) {
         const Text forced = msg("an operator forced %1", term(events::word(branch.heuristic)));
