@@ -216,36 +216,36 @@ class FeedCauseWordsTest : public QObject {
         rule.said = "7 payments took longer than 10 s";
         Cause lost_vote = causeOf(Kind::not_delivered), missed_vote = causeOf(Kind::not_delivered, "T");
         lost_vote.payments = missed_vote.payments = {s.xid(1)};
-        std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "does not answer"},
+        std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "is not responding"},
                                     {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
-                                    {causeOf(Kind::no_answer), "B not responding", "does not answer"},
-                                    {late, "B slow", "answers late"},
+                                    {causeOf(Kind::no_answer), "B not responding", "is up but not responding"},
+                                    {late, "B slow", "is responding slowly"},
                                     {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
                                     {cut, "Link B → C cut", "the link from B to C is cut"},
                                     {bidirectional, "Link B - C cut", "the link between B and C is cut"},
-                                    {causeOf(Kind::lock_wait), "for a lock", "for a lock"},
-                                    {causeOf(Kind::not_delivered), "Not delivered to B", "a decision does not reach %1"},
-                                    {delivered_late, "B slow", "answers late"},
-                                    {lost_vote, "Votes from B lost", "a vote of %1 was lost"},
+                                    {causeOf(Kind::lock_wait), "for a lock", "waiting for locks"},
+                                    {causeOf(Kind::not_delivered), "Not delivered to B", "a decision has not reached %1"},
+                                    {delivered_late, "B slow", "is responding slowly"},
+                                    {lost_vote, "Votes from B lost", "a vote from %1 was lost"},
                                     {missed_vote, "Votes not received by T", "a vote has not reached %1"},
                                     {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
                                     {causeOf(Kind::damage), "Heuristic damage", "contradicts the decision"},
                                     {causeOf(Kind::lost_records), "Log records lost at B", "%1 has lost its records"},
-                                    {causeOf(Kind::not_known), "Unknown cause", "not known"},
-                                    {slow, "Payments slow", "not known who is slow: payments take 912 ms"},
+                                    {causeOf(Kind::not_known), "Unknown cause", "unknown cause"},
+                                    {slow, "Payments slow", "slow node not identified: payments take 912 ms"},
                                     {rule, "Slow banks", "Slow banks: 7 payments"}};
         // What was mended and is still waited for; and what is over.
-        for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is back"},
-                                             {Kind::node_suspended, "B up again", "%1 goes on"},
-                                             {Kind::cut_link, "Link B - C restored", "the link between B and C is whole again"}}) {
+        for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is up again"},
+                                             {Kind::node_suspended, "B up again", "%1 has resumed"},
+                                             {Kind::cut_link, "Link B - C restored", "the link between B and C is restored"}}) {
             Cause repaired = kind == Kind::cut_link ? cut : causeOf(kind);
             repaired.repaired_hlc = repaired.since_hlc + 1;
             Cause over = repaired;
             repaired.payments = {s.xid(1)};
             list.push_back({repaired, title, sentence});
-            list.push_back({over, "no payments waiting for B", "nothing waits for %1 any more"});
+            list.push_back({over, "no payments waiting for B", "no more payments are waiting for %1"});
             over.in_time = true;
-            list.push_back({over, "B responsive again", "%1 answers in time again"});
+            list.push_back({over, "B responsive again", "%1 is responding normally again"});
         }
         std::map<Kind, int> seen;
         for (const auto& [cause, title, sentence] : list) {

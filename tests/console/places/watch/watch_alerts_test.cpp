@@ -43,7 +43,7 @@ class WatchAlertsTest : public QObject {
         show(all, made);
         Open watch(all);
         QTRY_VERIFY(!watch.alert->isCalm());
-        QVERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision does not reach B (")), qPrintable(watch.alert->text()));
+        QVERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
         emit watch.alert->acknowledged();
         QVERIFY(watch.alert->isCalm());
         for (int i = 0; i < 3; ++i) {
@@ -106,7 +106,7 @@ class WatchAlertsTest : public QObject {
         made.passMs(5000);
         show(all, made);
         watch.place.activate();
-        QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision does not reach B (")), qPrintable(watch.alert->text()));
+        QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
     }
 
     // At the end of a long line it was cut off.
