@@ -44,7 +44,7 @@ class RuleTest : public QObject {
                                                  {"refused>20", "", "requires a percentage"},
                                                  {"refused>100%", "", "below 100,"},
                                                  {"took>2", "", "with a unit"},
-                                                 {"amount>100", "", "needs its currency"},
+                                                 {"amount>100", "", "needs a currency"},
                                                  {"count>many", "", "requires an integer"},
                                                  {"count>1", "stat:open", "did you mean state"},
                                                  {"count>1", "is:stuck", "\"is:stuck\" depends on the current time"},

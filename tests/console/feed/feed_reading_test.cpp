@@ -47,8 +47,7 @@ QString claim(const QWidget& place) {
     for (const auto* bar : place.findChildren<console::widgets::AlertBar*>())
         if (bar->text().contains(QStringLiteral("No alert"))) return bar->text();
     for (const auto* label : place.findChildren<QLabel*>())
-        for (const char* words :
-             {"Nothing is", "Nothing was", "No payment", "No stuck", "No fault", "No active fault"})
+        for (const char* words : {"Nothing is", "Nothing was", "No payment", "No stuck", "No fault", "No active fault"})
             if (label->isVisibleTo(&place) && label->text().startsWith(QLatin1String(words))) return label->text();
     for (const auto* row : place.findChildren<console::widgets::CountRow*>())
         if (row->isVisibleTo(&place) && row->accessibleName().endsWith(QStringLiteral(": 0"))) return row->accessibleName();
@@ -106,7 +105,7 @@ class FeedReadingTest : public QObject {
         const auto advises = [&] {
             const auto labels = desk.findChild<console::desk::AdvicePane*>()->findChildren<QLabel*>();
             return std::none_of(labels.begin(), labels.end(), [&](const QLabel* label) {
-                return label->isVisible() && label->text() == QStringLiteral("Loading events…");
+                return label->isVisible() && label->text() == QStringLiteral("Loading events...");
             });
         };
         QVERIFY(!advises());

@@ -44,13 +44,13 @@ constexpr Words invariant_words[] = {
                                                                                       "committed")},
     {"Blocked label", QT_TRANSLATE_NOOP("Invariants", "Blocked label"), QT_TRANSLATE_NOOP("Invariants", "Shown only if no reachable node can decide (simulation only)")},
     {"Heuristic accounting", QT_TRANSLATE_NOOP("Invariants", "Heuristic accounting"), QT_TRANSLATE_NOOP("Invariants", "A forced outcome is logged first, and any damage is recorded")},
-    {"Liveness", QT_TRANSLATE_NOOP("Invariants", "Liveness"), QT_TRANSLATE_NOOP("Invariants", "After recovery, all decide in bounded "
-                                                                                              "time (simulation only)")},
+    {"Liveness", QT_TRANSLATE_NOOP("Invariants", "Liveness"), QT_TRANSLATE_NOOP("Invariants", "After recovery, all nodes decide in "
+                                                                                              "bounded time (simulation only)")},
     {"Determinism", QT_TRANSLATE_NOOP("Invariants", "Determinism"), QT_TRANSLATE_NOOP("Invariants", "The same seed gives the same trace (simulation only)")},
     {"Parked payments", QT_TRANSLATE_NOOP("Invariants", "Scheduled payments"), QT_TRANSLATE_NOOP("Invariants", "A scheduled payment never starts early and is never lost")},
     {"Account bounds", QT_TRANSLATE_NOOP("Invariants", "Account bounds"), QT_TRANSLATE_NOOP("Invariants", "No YES exceeds an account limit; closed accounts never change")},
     {"Positions", QT_TRANSLATE_NOOP("Invariants", "Positions"), QT_TRANSLATE_NOOP("Invariants", "Every interbank payment is included in the banks' positions")},
-    {"Windows", QT_TRANSLATE_NOOP("Invariants", "Clearing windows"), QT_TRANSLATE_NOOP("Invariants", "Each payment is in one window; settlement "
+    {"Windows", QT_TRANSLATE_NOOP("Invariants", "Settlement windows"), QT_TRANSLATE_NOOP("Invariants", "Each payment is in one window; settlement "
                                                                                             "clears all that is due")},
     {"Money at the agent", QT_TRANSLATE_NOOP("Invariants", "Agent balances"), QT_TRANSLATE_NOOP("Invariants", "A bank's record of its balance at the agent matches the agent's")},
     {"Follow-ups", QT_TRANSLATE_NOOP("Invariants", "Follow-ups"), QT_TRANSLATE_NOOP("Invariants", "Captures, refunds and returns never exceed the original amount")},

@@ -25,7 +25,7 @@ std::int64_t voteTimeMs(const Session& session) { return session.property(vote_t
 QString givesUpText(const Session& session) {
     const std::int64_t ms = voteTimeMs(session);
     if (ms == 0) return VoteTime::tr("The coordinator aborts automatically when the vote timeout expires.");
-    return VoteTime::tr("The coordinator aborts a payment automatically %1 after it started.").arg(ageText(ms * 1'000'000));
+    return VoteTime::tr("If votes are missing %1 after a payment started, the coordinator aborts it.").arg(ageText(ms * 1'000'000));
 }
 
 }  // namespace indoubt::console::feed

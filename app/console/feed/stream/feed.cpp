@@ -147,8 +147,8 @@ void Feed::drain() {
 
 QString Feed::notKnown() const {
     if (outOfTouch()) return tr("Unknown: connection lost.");
-    if (reading()) return tr("Loading events…");
-    return lookAtServers(newest(), liveHlc()) ? tr("Querying the servers…") : QString();
+    if (reading()) return tr("Loading events...");
+    return lookAtServers(newest(), liveHlc()) ? tr("Querying the servers...") : QString();
 }
 
 std::int64_t Feed::liveHlc() const {

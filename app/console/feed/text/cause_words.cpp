@@ -316,7 +316,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
                 break;
             }
             words.best = Causes::tr("Next step: deliver the logged decisions.");
-            words.setRemark(Causes::tr("This works without the link. Then restore it."));
+            words.setRemark(Causes::tr("Delivery does not use the link. Restore the link afterwards."));
             words.steps = {{Causes::tr("Deliver"), deliver.command}, heal};
             break;
         case Kind::lock_wait:

@@ -190,7 +190,7 @@ void ChannelsPane::turnOn() {
 
 void ChannelsPane::test(qsizetype place) {
     m_lines[place].busy = true;
-    say(place, tr("Sending…"));
+    say(place, tr("Sending..."));
     showActions();
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(

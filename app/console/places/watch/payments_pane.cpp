@@ -96,7 +96,7 @@ void PaymentsPane::makeHead() {
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->popup(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
     });
-    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a new window"), this);
+    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in a separate window"), this);
     auto* more = widgets::iconButton(theme::Glyph::More, tr("More"), this);
     m_head->addRight(tear);
     m_head->addRight(more);

@@ -103,7 +103,7 @@ void RuleTrial::begin(const rules::Rule& rule) {
     m_rule = rule;
     m_done = std::make_shared<std::atomic<double>>(0);
     m_stopper = {};
-    m_answer->setText(tr("Testing…"));
+    m_answer->setText(tr("Testing..."));
     m_progress->setValue(0);
     m_progress->show();
     m_stop->show();

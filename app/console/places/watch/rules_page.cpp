@@ -180,7 +180,7 @@ void RulesPage::showList() {
             tr("Stuck payments are always shown on Watch. Add a rule to alert on abort rate, latency, payment age, amount or count.") +
                 u' ' + whoWatches(m_context));
     else
-        m_empty->setText(m_problem.isEmpty() ? tr("Loading…") : tr("Cannot load the rules."), m_problem, theme::Glyph::Undetermined);
+        m_empty->setText(m_problem.isEmpty() ? tr("Loading...") : tr("Cannot load the rules."), m_problem, theme::Glyph::Undetermined);
     showActions();
 }
 

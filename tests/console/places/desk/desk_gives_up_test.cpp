@@ -65,7 +65,7 @@ class DeskGivesUpTest : public QObject {
         abort->click();
         const auto* dialog = pane.findChild<desk::AbortDialog*>();
         QVERIFY(dialog);
-        QVERIFY2(wordsOf(dialog).contains(QStringLiteral("aborts a payment automatically 12 s after it started")),
+        QVERIFY2(wordsOf(dialog).contains(QStringLiteral("If votes are missing 12 s after a payment started")),
                  qPrintable(wordsOf(dialog)));
     }
 
@@ -79,7 +79,7 @@ class DeskGivesUpTest : public QObject {
         QTRY_VERIFY((abort = pane.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) != nullptr);
         QCOMPARE(abort->text(), QStringLiteral("Abort 2 at the coordinator..."));
         const auto says = [](const QWidget* part) {
-            return wordsOf(part).contains(QStringLiteral("aborts a payment automatically 12 s after it started"));
+            return wordsOf(part).contains(QStringLiteral("If votes are missing 12 s after a payment started"));
         };
         QVERIFY2(says(&pane), qPrintable(wordsOf(&pane)));
         abort->click();

@@ -158,7 +158,8 @@ class WatchHandTest : public QObject {
         QVERIFY2(said.contains(QStringLiteral("No action needed.")), qPrintable(said));
         QVERIFY(static_cast<widgets::CauseCard*>(watch.card())->actions().isEmpty());
         const auto* alert = watch.place.findChild<widgets::AlertBar*>(QStringLiteral("alertBar"));
-        QVERIFY2(alert->isCalm() && alert->text().contains(QStringLiteral("is responding normally again, since")), qPrintable(alert->text()));
+        QVERIFY2(alert->isCalm() && alert->text().contains(QStringLiteral("is responding normally again, since")),
+                 qPrintable(alert->text()));
     }
 
     void what_turned_out_to_be_damage_is_not_called_over() {

@@ -288,13 +288,13 @@ class WatchPlaceTest : public QObject {
         place->resize(1208, 648);
         QTest::qWait(0);
         QCOMPARE(said->text(), shown(11));  // no room for the xid there
-        QVERIFY(choose(QStringLiteral("xid (left out here)")));            // asked for all the same: it scrolls
+        QVERIFY(choose(QStringLiteral("xid (does not fit)")));            // asked for all the same: it scrolls
         QVERIFY(!table->isColumnHidden(PaymentsModel::XidColumn));
         place = opened();
         table = place->payments()->table();
         said = place->findChild<QAbstractButton*>(QStringLiteral("columnsShown"));
         QVERIFY(!table->isColumnHidden(PaymentsModel::EndToEnd) && table->isColumnHidden(PaymentsModel::Waiting));
-        QVERIFY(choose(QStringLiteral("The usual columns")));
+        QVERIFY(choose(QStringLiteral("Default columns")));
         QCOMPARE(said->text(), shown(12));
     }
 

@@ -110,9 +110,9 @@ class WatchWaitedTest : public QObject {
         ScriptedCluster cluster(s.log);
         const auto report = report::of_incident(cluster, {began, s.now}, report::Reader{s.now});
         QVERIFY(report.ok());
-        QVERIFY2(report->summary.front().starts_with("3 payments of "), report->summary.front().c_str());
+        QVERIFY2(report->summary.front().starts_with("3 payments totalling "), report->summary.front().c_str());
         const auto causes =
-            std::find_if(report->tables.begin(), report->tables.end(), [](const auto& table) { return table.title == "What was wrong"; });
+            std::find_if(report->tables.begin(), report->tables.end(), [](const auto& table) { return table.title == "Causes"; });
         QVERIFY(causes != report->tables.end());
         QCOMPARE(causes->rows.size(), std::size_t{1});
         QCOMPARE(causes->rows[0][3], std::string("3"));
