@@ -50,7 +50,7 @@ Verdict bank_unclear(const std::string& number, const std::string& banks) {
     Text all = base::verbatim(first);
     for (std::size_t at = banks.find(' '); at != std::string::npos; at = banks.find(' ', at + 1))
         all = msg("%1 and %2", all, banks.substr(at + 1, banks.find(' ', at + 1) - at - 1));
-    return no(Refusal::bank_unclear, msg("payments have named %1 as the bank of account %2; set its bank: %3", all, number, "indoubtctl account set " + number + " --bank " + first));
+    return no(Refusal::bank_unclear, msg("earlier payments named %1 as the bank of account %2; set its bank: %3", all, number, "indoubtctl account set " + number + " --bank " + first));
 }
 
 Verdict wrong_currency(const std::string& account, Currency kept, Currency asked) {
@@ -91,7 +91,8 @@ Verdict balance_overflow(const std::string& account) { return no(Refusal::balanc
 Verdict no_lock(std::int64_t ms) { return no(Refusal::lock_timeout, msg("lock not acquired within %1", milliseconds(ms))); }
 
 Verdict not_its_turn(const std::string& account, std::int64_t ms) {
-    return no(Refusal::lock_timeout, msg("an earlier payment is waiting for funds on hold in account %1 and did not get them within %2", tail(account), milliseconds(ms)));
+    return no(Refusal::lock_timeout, msg("an earlier payment is waiting for funds on hold in account %1, which were not released within "
+                                         "%2", tail(account), milliseconds(ms)));
 }
 
 Verdict money_on_hold(const std::string& account, std::int64_t available_minor, std::int64_t asked_minor, std::int64_t held_minor, Currency currency, std::int64_t ms) {

@@ -76,7 +76,7 @@ base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& prot
     auto found = commit::find_protocol(submit.protocol ? submit.protocol->name : m_config.shape->protocol.name);
     if (!found) return found.error();
     protocol = *found;
-    if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counter-example for teaching and cannot be used for payments", protocol->name));
+    if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counterexample for teaching and cannot be used for payments", protocol->name));
     const bool replicated = protocol->make_group != nullptr;
     if (replicated && !m_instances.contains({Xid{}, true}))
         return base::failed_precondition(msg("protocol: \"%1\" keeps its decision log in a Raft group, so the cluster must be started "

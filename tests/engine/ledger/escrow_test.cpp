@@ -172,7 +172,7 @@ class EscrowTest : public QObject {
         QCOMPARE(ledger.waited(xid(2), 1000).text, std::string("account payer has 7.00 EUR available, 9.00 EUR requested; 3.00 EUR is on "
                                                                "hold for payments that were not decided within 1000 ms"));
         QCOMPARE(ledger.waited(xid(3), 1000).text,
-                 std::string("an earlier payment is waiting for funds on hold in account payer and did not get them within 1000 ms"));
+                 std::string("an earlier payment is waiting for funds on hold in account payer, which were not released within 1000 ms"));
         Ledger alone = with(1000, true);
         ask(alone, 1, 100);
         QCOMPARE(ask(alone, 2, 100), Vote::none);

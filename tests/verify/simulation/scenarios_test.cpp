@@ -103,7 +103,7 @@ class ScenariosTest : public QObject {
         QTest::newRow("unknown node") << "participants { node: \"A\" } steps { crash: \"Z\" }" << "step 1: unknown node \"Z\"";
         QTest::newRow("bad fault") << "participants { node: \"A\" } steps { fault: \"explode\" }" << "step 1";
         QTest::newRow("bad protocol") << "protocol: \"9pc\" participants { node: \"A\" }" << "unknown protocol \"9pc\"";
-        QTest::newRow("unbalanced") << "participants { node: \"A\" } steps { pay { reference: \"P\" currency: \"EUR\" legs { kind: \"debit\" node: \"A\" account: \"a\" amount: \"1\" } } }" << "do not sum to zero";
+        QTest::newRow("unbalanced") << "participants { node: \"A\" } steps { pay { reference: \"P\" currency: \"EUR\" legs { kind: \"debit\" node: \"A\" account: \"a\" amount: \"1\" } } }" << "are not balanced";
         QTest::newRow("bad leg") << "participants { node: \"A\" } steps { pay { reference: \"P\" currency: \"EUR\" legs { kind: \"gift\" node: \"A\" account: \"a\" amount: \"1\" } } }" << "not \"gift\"";
         QTest::newRow("bad order") << "participants { node: \"A\" } steps { order { reference: \"P\" action: \"win\" } }" << "not \"win\"";
         QTest::newRow("stranger") << "participants { node: \"A\" } expect { reference: \"P\" }" << "no payment has the reference";

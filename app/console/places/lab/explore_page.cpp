@@ -200,7 +200,7 @@ ExploreOptions ExplorePage::options() const {
 void ExplorePage::sayNothingYet() {
     m_verdict->setText(tr("No results yet."));
     m_remarks->setText(tr("The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, "
-                          "votes, timeouts, crashes and restarts within the budget. Selecting a counter-example protocol sets a budget "
+                          "votes, timeouts, crashes and restarts within the budget. Selecting a counterexample protocol sets a budget "
                           "in which it fails."));
 }
 

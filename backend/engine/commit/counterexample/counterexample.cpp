@@ -28,14 +28,14 @@ Protocol refused(std::string_view title, Explained explained, Refuted refuted) {
 }  // namespace
 
 Protocol majority_two_phase() {
-    return refused<majority>(translatable("counter-example: commit by majority vote"),
+    return refused<majority>(translatable("counterexample: commit by majority vote"),
                              two_phase::refuted(two_phase::explained_presumed_abort(), msg("Difference: the coordinator commits as soon "
                                                                                            "as a majority has voted YES."), msg("A branch that voted NO, or has not voted, receives COMMIT for funds that it never put on hold.")),
                              {3, 0, 0});
 }
 
 Protocol premature_end() {
-    return refused<early>(translatable("counter-example: END before the ACKs"),
+    return refused<early>(translatable("counterexample: END before the ACKs"),
                           two_phase::refuted(two_phase::explained_presumed_abort(), msg("Difference: the coordinator logs END and "
                                                                                         "forgets the payment before all ACKs have "
                                                                                         "arrived."), msg("A branch that missed COMMIT inquires later. The coordinator has no record and presumes ABORT.")),
@@ -43,7 +43,7 @@ Protocol premature_end() {
 }
 
 Protocol unforced_collecting() {
-    Protocol protocol = refused<lazy_collecting>(translatable("counter-example: presumed commit without its forced collecting record"),
+    Protocol protocol = refused<lazy_collecting>(translatable("counterexample: presumed commit without its forced collecting record"),
                                     two_phase::refuted(two_phase::explained_presumed_commit(), msg("Difference: the list of branches is not forced to the log before PREPARE is sent."),
                                                        msg("The coordinator crashes before it decides. After the restart it has no "
                                                            "record and presumes COMMIT.")),
@@ -53,7 +53,7 @@ Protocol unforced_collecting() {
 }
 
 Protocol unfenced_backup() {
-    Protocol protocol = refused<unfenced>(translatable("counter-example: a backup coordinator without fencing"),
+    Protocol protocol = refused<unfenced>(translatable("counterexample: a backup coordinator without fencing"),
                                           two_phase::refuted(two_phase::explained_presumed_abort(), msg("Difference: a backup takes over from a coordinator that it suspects has failed, but the coordinator can still decide."),
                                                              msg("Both decide: the backup aborts a payment that the coordinator commits.")),
                                           {2, 1, 0});

@@ -107,7 +107,7 @@ Protocol e3pc_protocol() {
 }
 
 Protocol quorum_commit_counterexample() {
-    Protocol protocol = row<quorum_commit>(translatable("counter-example: quorum-commit 3PC"));
+    Protocol protocol = row<quorum_commit>(translatable("counterexample: quorum-commit 3PC"));
     protocol.declared = {.termination = Declared::sites, .delays = 5};
     protocol.explained = two_phase::refuted(explained({msg("If the coordinator stops responding, the connected branches decide from "
                                                            "their states: commit if one is pre-committed, otherwise abort.")},

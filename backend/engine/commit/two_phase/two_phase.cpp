@@ -40,8 +40,8 @@ Explained explained(std::vector<Text> own) {
     Explained words;
     words.rules = {msg("The coordinator asks every branch to prepare. A branch forces its PREPARED record to disk before it votes YES. "
                        "After that, it cannot decide unilaterally."),
-                   msg("If all branches vote YES, the coordinator commits. A NO vote or a vote timeout aborts. The commit decision is "
-                       "on the coordinator's disk before it is sent.")};
+                   msg("If all branches vote YES, the coordinator commits. A NO vote or a vote timeout aborts the payment. The commit "
+                       "decision is on the coordinator's disk before it is sent.")};
     words.rules.insert(words.rules.end(), own.begin(), own.end());
     words.blocks = {msg("When a branch has voted YES and cannot reach any node that knows the decision. If the coordinator is down, the "
                         "branch waits for it to recover. Asking other branches helps only if one of them knows the outcome.")};

@@ -43,7 +43,7 @@ class LabPlaceTest : public QObject {
         const auto xid = m_fed.pay("LAB-1");
         QVERIFY(m_fed.untilKnown(xid));  // lost once, asked for, told: it commits all the same
         QTRY_COMPARE_WITH_TIMEOUT(cell("faultsTable", 0, 3), QStringLiteral("1"), 5000);
-        QCOMPARE(cell("faultsTable", 0, 1), QStringLiteral("struck"));
+        QCOMPARE(cell("faultsTable", 0, 1), QStringLiteral("triggered"));
         QTRY_VERIFY(arm->isEnabled());
     }
 
