@@ -131,7 +131,7 @@ class TreasurerTest : public QObject {
         const Answer answer = m_daemon->ctl({"import", m_daemon->write("gift.csv",
                                                                        "end_to_end_id,debtor_account,creditor_account,amount,currency\n"
                                                                        "GIFT-1,C/outside,DE37900000010000471108,1000000.00,EUR\n")});
-        QVERIFY2(answer.code != 0 && answer.text().contains("own account"), answer.text());
+        QVERIFY2(answer.code != 0 && answer.text().contains("internal account"), answer.text());
         QCOMPARE(outside(), -2'000);
     }
 

@@ -194,7 +194,7 @@ class PastCausesTest : public QObject {
         const QStringList reported = read(live, then.at);
         QCOMPARE(reported.size(), 5);
         QCOMPARE(reported.mid(0, 4), (QStringList{"T unknown", "A unknown", "B unknown", "C unknown"}));
-        QVERIFY2(reported[4].startsWith("not-known.T.") && reported[4].contains("not known: "), qPrintable(reported[4]));
+        QVERIFY2(reported[4].startsWith("not-known.T.") && reported[4].contains("unknown cause: "), qPrintable(reported[4]));
     }
 
     // As if the process had been killed: T went down before, and the others with the process.

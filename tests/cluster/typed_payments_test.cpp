@@ -117,7 +117,7 @@ class TypedPaymentsTest : public QObject {
         theft.legs.front().account = theft.debtor.account = "A/reserved";
         theft.legs.pop_back();
         const auto refused = cards.client().submit(theft, std::nullopt, Wait::applied);
-        QVERIFY(!refused.ok() && refused.error().message.find("own account") != std::string::npos);
+        QVERIFY(!refused.ok() && refused.error().message.find("internal account") != std::string::npos);
         theft.type = "top-up";
         theft.legs.clear();
         QVERIFY(!cards.client().submit(theft, std::nullopt, Wait::applied).ok());

@@ -116,7 +116,7 @@ class UnfitPaymentsTest : public QObject {
         QVERIFY(events::comes_from_file(row));
         for (const auto& payment : {row, with_legs(a, "A/outside@HAFBDEH0", a, mara), with_legs(a, "A/outside", a, mara)}) {
             const QString answer = reported(send(payment));
-            QVERIFY2(answer.contains("own account"), qPrintable(answer));
+            QVERIFY2(answer.contains("internal account"), qPrintable(answer));
         }
         events::AccountSettings till;
         till.aliases = "till";
@@ -129,7 +129,7 @@ class UnfitPaymentsTest : public QObject {
         labelled.type = "card-capture";
         labelled.creditor.account = "A/outside";
         QCOMPARE(reported(send(labelled)), "paid");
-        QVERIFY(reported(send(after(labelled, 1, "refund", 100))).contains("own account"));
+        QVERIFY(reported(send(after(labelled, 1, "refund", 100))).contains("internal account"));
         QCOMPARE(posted("A/outside"), -500);
     }
 
@@ -152,8 +152,8 @@ class UnfitPaymentsTest : public QObject {
         QCOMPARE(reported(send(typed("card-authorise", mara, shop, 100))), "paid");
         for (const char* name : {"C/due-B", "C/for-A", "B/clearing", "B/at-C", "C/guarantee", "A/reserved"}) {
             const auto bank = base::NodeId::of(std::string(name, 1));
-            QVERIFY2(reported(send(with_legs(a, mara, bank, name))).contains("own account"), name);
-            QVERIFY2(reported(send(typed("transfer", mara, name, 100))).contains("own account"), name);
+            QVERIFY2(reported(send(with_legs(a, mara, bank, name))).contains("internal account"), name);
+            QVERIFY2(reported(send(typed("transfer", mara, name, 100))).contains("internal account"), name);
             QVERIFY2(close(name).contains("cannot be closed"), name);
             for (const auto state : {events::AccountState::closing, events::AccountState::closed})
                 QVERIFY2(set_state(name, state).contains("cannot be closed"), name);

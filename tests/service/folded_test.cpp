@@ -90,7 +90,7 @@ class FoldedTest : public QObject {
         const auto gap =
             std::find_if(events.begin(), events.end(), [](const Event& event) { return view::tried_again(event) == "COMMIT"; });
         QVERIFY(gap != events.end() && gap->note()->count > rounds / 2 && gap->note()->duration_ns > std::int64_t{rounds} * 4'000'000'000);
-        QVERIFY(view::gap_label(*gap).ends_with(" times more: COMMIT to B"));
+        QVERIFY(view::gap_label(*gap).ends_with(" more attempts: COMMIT to B"));
     }
 
     void an_abort_that_one_branch_never_hears_of_is_reported_with_what_it_holds() {

@@ -204,7 +204,7 @@ class PaymentAdmissionTest : public QObject {
     void only_the_service_may_debit_a_banks_own_account() {
         Pipeline pipeline;
         pipeline.host.open_own_account("A", "fees");
-        const QString why = "A/fees is the bank's own account: only payment types and settlement can debit it";
+        const QString why = "A/fees is an internal account: only payment types and settlement can debit it";
         QCOMPARE(pipeline.answer_to(transfer_request("A/fees")), "rejected: " + why);
         QCOMPARE(pipeline.answer_to(row_request("A/fees"), true), "failed: " + why);
         QCOMPARE(pipeline.answer_to(row_request("A/fees")), "failed: " + why);

@@ -24,7 +24,7 @@ constexpr std::size_t authorisations_named = 10;
 // `changes`: the settings that the account is to get, without those that stay as they are.
 Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& name, const events::AccountSettings& changes) {
     if (is_of_bank(kind) && !changes.aliases.value_or("").empty())
-        return base::failed_precondition(msg("aliases: %1 is the bank's own account and cannot have an alias", name));
+        return base::failed_precondition(msg("aliases: %1 is an internal account and cannot have an alias", name));
     if (kind == events::AccountKind::wallet && changes.floor_minor.value_or(0) < 0)
         return base::failed_precondition(msg("floor_minor: %1 is a wallet; only a current account can have an overdraft limit", name));
     if (!is_of_bank(kind)) return base::Ok{};
@@ -32,14 +32,14 @@ Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& n
     const bool may_have_floor = kind == events::AccountKind::settlement;
     const bool may_have_ceiling = types::purpose_of(node, name).starts_with("clearing");
     if (changes.state.value_or(events::AccountState::open) != events::AccountState::open)
-        return base::failed_precondition(msg("state: %1 is the bank's own account and cannot be frozen", name));
+        return base::failed_precondition(msg("state: %1 is an internal account and cannot be frozen", name));
     if (changes.floor_minor.value_or(0) != 0 && !may_have_floor)
         return base::failed_precondition(
-            msg("floor_minor: %1 is the bank's own account and cannot have an overdraft or a minimum balance", name));
+            msg("floor_minor: %1 is an internal account and cannot have an overdraft or a minimum balance", name));
     if (changes.ceiling_minor.value_or(0) != 0 && !may_have_ceiling)
-        return base::failed_precondition(msg("ceiling_minor: %1 is the bank's own account and cannot have a maximum balance", name));
+        return base::failed_precondition(msg("ceiling_minor: %1 is an internal account and cannot have a maximum balance", name));
     if (changes.day_limit_minor.value_or(0) != 0)
-        return base::failed_precondition(msg("day_limit_minor: %1 is the bank's own account and cannot have a daily limit", name));
+        return base::failed_precondition(msg("day_limit_minor: %1 is an internal account and cannot have a daily limit", name));
     return base::Ok{};
 }
 
@@ -106,10 +106,10 @@ Result<> fit_together(const events::AccountLine& line) {
 
 Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
     if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
-        return base::invalid_argument(msg("kind: the name of a bank's own account must begin with %1/", node.name()));
+        return base::invalid_argument(msg("kind: the name of an internal account must begin with %1/", node.name()));
     if (auto none = names_no_card(line.aliases); !none) return none;
     if (is_of_bank(line.kind) && line.limit_minor >= 0)
-        return base::failed_precondition(msg("limit_minor: %1 is the bank's own account and cannot have a payment limit", line.account));
+        return base::failed_precondition(msg("limit_minor: %1 is an internal account and cannot have a payment limit", line.account));
     return kind_allows(line.kind, node, line.account,
                        {.state = line.state,
                         .floor_minor = line.floor_minor,
@@ -121,7 +121,7 @@ Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
 Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
     if (is_of_bank(row.kind) && closes(settings))
         return base::failed_precondition(
-            msg("%1 is the bank's own account and cannot be closed: payments and settlement need it", row.account));
+            msg("%1 is an internal account and cannot be closed: payments and settlement need it", row.account));
     if (row.state == events::AccountState::closed && (settings.floor_minor || settings.ceiling_minor || settings.day_limit_minor))
         return base::failed_precondition(msg("account %1 is closed, so its limits cannot be changed", view::full_name(row)));
     if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;

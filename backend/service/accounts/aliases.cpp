@@ -57,7 +57,7 @@ base::Result<> check_new_aliases(const view::View& view, base::NodeId node, cons
     for (const std::string_view alias : view::aliases_of(aliases))
         for (const view::NodeRow& bank : view.nodes()) {
             if (!types::purpose_of(bank.node, alias).empty())
-                return base::failed_precondition(msg("aliases: %1 is reserved for a bank's own account", alias));
+                return base::failed_precondition(msg("aliases: %1 is reserved for an internal account", alias));
             auto rows = view.accounts_at_banks(bank.node, alias);
             if (auto row = view.account(bank.node, alias)) rows.push_back(std::move(*row));
             for (const view::AccountRow& row : rows)

@@ -17,12 +17,12 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
     if (row ? !is_of_bank(row->kind) : !types::is_usual_purpose(purpose)) return base::Ok{};
     if (types::is_for_settlement(purpose))
         return base::invalid_argument(
-            msg("%1 is the bank's own account and is reserved for settlement; specify a customer account", leg.account));
+            msg("%1 is an internal account and is reserved for settlement; specify a customer account", leg.account));
     if (events::takes(leg.kind))
-        return base::invalid_argument(msg("%1 is the bank's own account: only payment types and settlement can debit it", leg.account));
+        return base::invalid_argument(msg("%1 is an internal account: only payment types and settlement can debit it", leg.account));
     if (events::gives(leg.kind) && types::is_for_authorisations(purpose))
         return base::invalid_argument(
-            msg("%1 is the bank's own account: only authorisations can credit it; specify a customer account", leg.account));
+            msg("%1 is an internal account: only authorisations can credit it; specify a customer account", leg.account));
     return base::Ok{};
 }
 

@@ -19,8 +19,8 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         host.hub().catch_up();
         if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
             row && !is_of_bank(row->kind)) {
-            refused = base::failed_precondition(
-                msg("the name %1 is reserved for the bank's own account, but a customer account uses it", wanted));
+            refused =
+                base::failed_precondition(msg("the name %1 is reserved for an internal account, but a customer account uses it", wanted));
             continue;
         }
         auto first = first_answer();

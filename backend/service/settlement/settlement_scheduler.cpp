@@ -60,7 +60,7 @@ Result<> names_are_free(const view::View& view, NodeId agent) {
                   std::pair(agent, events::money_account(agent, bank, currency))})
                 if (const auto row = view.account(node, name); row && !is_of_bank(row->kind))
                     return base::failed_precondition(
-                        msg("the name %1 is reserved for the bank's own account, but a customer account uses it", name));
+                        msg("the name %1 is reserved for an internal account, but a customer account uses it", name));
     return base::Ok{};
 }
 
