@@ -47,7 +47,7 @@ int main(int argc, char** argv) {
     app.add_option("--connect", context.connect, "the cluster address, HOST:PORT or unix:PATH; may be repeated")
         ->type_name("ADDRESS")
         ->allow_extra_args(false);
-    app.add_option("--token-file", context.token_file, "a file with your token or that of a hidden cluster; other users must not be "
+    app.add_option("--token-file", context.token_file, "a file with your user token, or with the owner token of an unregistered cluster; other users must not be "
                                                        "able to read it")->type_name("FILE");
     app.add_flag("--json", context.json, "print one JSON document on stdout, and messages on stderr");
     app.add_option("--as,--actor", context.actor, "the name to record with actions and payments (default: your login name; ignored with "

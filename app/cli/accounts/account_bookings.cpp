@@ -16,7 +16,7 @@ void AccountBookings::read(client::OperatorClient& client, const view::AccountRo
     constexpr std::size_t very_many = 10'000;
     m_before_minor = balance_minor;
     m_file.reset(std::tmpfile());
-    const auto no_room = [this] { m_trouble = std::string("cannot write older bookings to a temporary file: ") + std::strerror(errno); };
+    const auto no_room = [this] { m_trouble = std::string("cannot write older postings to a temporary file: ") + std::strerror(errno); };
     if (!m_file) return no_room();
     while (before_hlc != 0 && !m_more) {
         auto page = client.older_bookings(row.node, row.account, before_hlc);

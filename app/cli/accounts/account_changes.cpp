@@ -123,7 +123,7 @@ base::Result<std::int64_t> typed_bound(const std::string& written, base::Currenc
 std::string settings_text(const view::AccountRow& row) {
     events::AccountLine line = view::line_of(row);
     if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return "";
-    return view::settings_words(line);
+    return events::display_text(view::settings_words(line));
 }
 
 std::string available_text(const view::AccountRow& row) {

@@ -196,12 +196,12 @@ void print_history(Context& context, const AccountOptions& options, const client
         tell_until(std::numeric_limits<std::int64_t>::max());
     } else {
         for (const auto& change : changes) say("{}  {}\n", local_time(change.hlc), change_text(change));
-        say("{}\n", found.complete ? "No bookings yet." : "No bookings are in memory.");
+        say("{}\n", found.complete ? "No postings yet." : "No postings are in memory.");
     }
     if (cut)
-        context.message(fmt::format("Showing the newest {}; --limit shows more.", counted(options.bookings, "booking")));
+        context.message(fmt::format("Showing the newest {}; --limit shows more.", counted(options.bookings, "posting")));
     else if (!found.complete)
-        context.message("The history is incomplete: older bookings are not available.");
+        context.message("The history is incomplete: older postings are not available.");
     context.message(missing_coverage(found.coverage));
 }
 
@@ -250,7 +250,7 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
                    options.bookings - newer.size(), [&] {
                        if (is_terminal(stderr) && options.bookings == AccountBookings::everything)
                            context.message("Reading the full history, which may take a while. Use --limit 100 to show only the newest "
-                                           "bookings.");
+                                           "postings.");
                    });
         cut = older.more();
         found->complete = older.whole();
@@ -259,11 +259,11 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
             found->account.opened = true;
             if (older.first_hlc() != 0) found->account.known_hlc = older.first_hlc();
         }
-        if (!older.trouble().empty()) context.message("Cannot read older bookings: " + older.trouble());
+        if (!older.trouble().empty()) context.message("Cannot read older postings: " + older.trouble());
     }
     found->complete = found->complete && !cut;
     const Bookings each = [&](const std::function<void(const view::Posting&)>& take) {
-        if (!older.each(take)) context.fail(base::data_loss("cannot read the temporary file with older bookings"));
+        if (!older.each(take)) context.fail(base::data_loss("cannot read the temporary file with older postings"));
         std::for_each(found->postings.begin(), found->postings.end(), take);
     };
     std::vector<view::GivenOrder> changes;
@@ -312,9 +312,9 @@ void add_account_commands(CLI::App& app, Context& context) {
     show->add_option("account", options->account, "the account number; use NUMBER@BANK if several banks have this number")->required();
     show->callback([&context, options] { history(context, *options, true); });
 
-    auto* past = account->add_subcommand("history", "list an account's bookings and their payments");
+    auto* past = account->add_subcommand("history", "list an account's postings and their payments");
     past->add_option("account", options->account, "the account number; use NUMBER@BANK if several banks have this number")->required();
-    past->add_option("--limit", options->bookings, "show only this many of the newest bookings (default: all)")->check(CLI::Range(1, 1'000'000'000));
+    past->add_option("--limit", options->bookings, "show only this many of the newest postings (default: all)")->check(CLI::Range(1, 1'000'000'000));
     past->callback([&context, options] { history(context, *options, false); });
 
     add_account_locks(*account, context);

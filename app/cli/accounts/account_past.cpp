@@ -31,7 +31,7 @@ std::vector<view::GivenOrder> account_changes(Context& context, client::Operator
 }
 
 std::string change_text(const view::GivenOrder& change) {
-    return change.action + " by " + change.actor + (change.reason.empty() ? "" : ": " + change.reason) + " (" + change.outcome + ")";
+    return fmt::format("{} by {}{}{} ({})", change.action, change.actor, change.reason.empty() ? "" : ": ", change.reason, change.outcome);
 }
 
 Json changes_json(const std::vector<view::GivenOrder>& changes) {

@@ -64,7 +64,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
             return "indoubtctl fault clear";
         case Kind::rule:
             if (cause.rule == events::schedule_alert_rule)
-                return "indoubtctl scheduled list --filter state:refused,expired, then indoubtctl alerts --acknowledge";
+                return "indoubtctl scheduled list --filter state:rejected,expired, then indoubtctl alerts --acknowledge";
             return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + shell_quoted(cause.filter));
         default:
             break;
@@ -129,7 +129,7 @@ void show_alerts(Context& context, client::OperatorClient& client) {
     Table table({{"SINCE"},
                  {"DESCRIPTION", Align::left, 0},
                  {"PAYMENTS", Align::right},
-                 {"ON HOLD OR AT STAKE", Align::right},
+                 {"ON HOLD OR AT RISK", Align::right},
                  {"NEXT STEP", Align::left, 0}});
     for (const auto& cause : causes)
         table.row({begin_text(view, cause),

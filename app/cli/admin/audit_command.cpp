@@ -78,8 +78,9 @@ void export_json(Context& context, client::OperatorClient& client, const client:
 }
 
 std::string reason_text(const view::GivenOrder& order) {
-    if (order.look_again_ns <= 0) return order.reason;
-    return order.reason + (order.reason.empty() ? "" : "; ") + "reminder " + local_time(order.look_again_ns);
+    const std::string reason = events::display_text(order.reason);
+    if (order.look_again_ns <= 0) return reason;
+    return reason + (reason.empty() ? "" : "; ") + "reminder " + local_time(order.look_again_ns);
 }
 
 // What it was about: the payment as people and as the program call it, or an account.
@@ -124,7 +125,7 @@ void list_audit(Context& context, client::OperatorClient& client, const AuditOpt
         const bool alone = press.payments == 0;
         table.row({local_time(order.hlc), order.actor, order.action, alone ? order_subject(order) : view::subject_of(press),
                    reason_text(order), order.ticket, alone ? view::node_of(order).name() : std::string(),
-                   alone ? view::shown_result(order).english() : std::string(view::result_of(press))});
+                   alone ? events::display_text(view::shown_result(order)) : view::result_of(press)});
     }
     table.print();
     if (many) say("{}\n", "Each bulk action is shown as one line; use --each for one line per payment.");

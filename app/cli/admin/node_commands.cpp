@@ -40,7 +40,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
                  {"IN DOUBT", Align::right},
                  {"PROBLEM"}});
     for (const auto& node : info->nodes)
-        table.row({node.node.name(), node.title, role_of(node), state_colour(node.state),
+        table.row({node.node.name(), events::stored_name(node.title), role_of(node), state_colour(node.state),
                    std::to_string(node.incarnation), count_text(node.last_lsn), count_text(node.forced_writes), count_text(node.syncs),
                    count_text(node.messages), count_text(node.in_doubt), node.problem});
     table.print();

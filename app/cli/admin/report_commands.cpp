@@ -105,8 +105,7 @@ void print_incidents(const summary::RangeSummary& found) {
     for (auto one = found.incidents.rbegin(); one != found.incidents.rend(); ++one) {
         const bool lasts = one->until_hlc == 0;
         table.row({local_time(one->from_hlc), lasts ? std::string("ongoing") : local_time(one->until_hlc),
-                   lasts ? std::string() : base::duration_text(one->until_hlc - one->from_hlc).english(),
-                   report::causes_text(*one).english()});
+                   lasts ? std::string() : base::duration_text(one->until_hlc - one->from_hlc).english(), report::causes_text(*one)});
     }
     if (table.empty()) return say("No incidents.\n");
     table.print();

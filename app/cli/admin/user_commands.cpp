@@ -55,7 +55,7 @@ void list_users(Context& context, client::OperatorClient& client) {
         table.print();
     for (const auto& amount : people->second_above) say("Forced outcomes above {} require four-eyes approval.\n", base::text(amount, true));
     if (people->owner)
-        say("You are using the cluster token, which has all permissions.\n");
+        say("You are using the owner token, which has all permissions.\n");
     else
         say("You are {}.\n", people->you.name);
 }

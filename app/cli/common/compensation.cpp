@@ -20,7 +20,7 @@ std::vector<Owed> owed_of(client::OperatorClient& client, const view::Transactio
 
 // A debit that is owed: the account has too much.
 void print_owed_table(const std::vector<Owed>& owed) {
-    Table table({{"NODE"}, {"ACCOUNT"}, {"HOLDER"}, {"BALANCE", Align::right}, {"DIFFERENCE", Align::right}, {"TO BOOK", Align::right}, {"NEW BALANCE", Align::right}});
+    Table table({{"NODE"}, {"ACCOUNT"}, {"HOLDER"}, {"BALANCE", Align::right}, {"DIFFERENCE", Align::right}, {"TO POST", Align::right}, {"NEW BALANCE", Align::right}});
     for (const auto& [leg, account] : owed) {
         const std::int64_t due = leg.signed_minor();
         const auto currency = leg.amount.currency;
@@ -47,7 +47,7 @@ void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
     if (owed.empty()) return;
     say("\n");
     print_owed_table(owed);
-    say("To compensate the heuristic damage by booking the decided outcome: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
+    say("To compensate the heuristic damage by posting the decided outcome: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
 }
 
 std::string damage_word(const view::Transaction& tx) { return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  HEURISTIC DAMAGE" : ""; }

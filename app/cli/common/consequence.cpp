@@ -21,8 +21,8 @@ std::string Consequence::text() const {
     const char* other = commit ? "ABORT" : "COMMIT";
     if (proof.outcome == events::Outcome::none)
         return "No logged decision is known. If the decision was or becomes " + std::string(other) + ", " + branch.name() +
-               " contradicts it: " + stakes + " at stake.";
-    return contradicts() ? proof.text + ": the forced outcome at " + branch.name() + " contradicts it, " + stakes + " at stake."
+               " contradicts it: " + stakes + " at risk.";
+    return contradicts() ? proof.text + ": the forced outcome at " + branch.name() + " contradicts it, " + stakes + " at risk."
                          : proof.text + ": the forced outcome at " + branch.name() + " matches it.";
 }
 

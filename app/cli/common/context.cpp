@@ -22,7 +22,7 @@ const char* hint(base::ErrorCode code) {
         return "Is the cluster running? Start one with `indoubtd`, or give its address with --connect HOST:PORT, --connect unix:PATH or "
                "INDOUBT_CONNECT.";
     if (code == base::ErrorCode::unauthenticated)
-        return "A token is required. Pass the cluster's token file, or your own, with --token-file.";
+        return "A token is required. Pass the owner token, or your user token, with --token-file.";
     return nullptr;
 }
 

@@ -10,11 +10,12 @@
 #include <type_traits>
 
 #include "base/text.h"
+#include "events/display_text.h"
 
 template <>
 struct fmt::formatter<indoubt::Text> : fmt::formatter<std::string_view> {
     auto format(const indoubt::Text& text, fmt::format_context& out) const {
-        return formatter<std::string_view>::format(text.english(), out);
+        return formatter<std::string_view>::format(indoubt::events::display_text(text), out);
     }
 };
 
@@ -24,6 +25,7 @@ namespace indoubt::cli {
 struct Coloured {
     template <class Plain>
     requires std::is_convertible_v<Plain, std::string_view> Coloured(const Plain& plain) : rest(std::string_view(plain)) {}
+    Coloured(const Text& text) : rest(events::display_text(text)) {}
     Coloured(std::string word_, const char* colour_) : word(std::move(word_)), colour(colour_) {}
     friend Coloured operator+(Coloured text, std::string_view more) { return text.rest += more, text; }
 
@@ -51,7 +53,9 @@ using Filled = std::conditional_t<TextGap<Gap>, std::string, Gap>;  // for fmt t
 template <class... Gaps>
 void write(std::FILE* stream, fmt::format_string<const Filled<Gaps>&...> sentence, const Gaps&... gaps) {
     [[maybe_unused]] const auto filled = [stream]<class Gap>(const Gap& gap) -> Filled<Gap> {
-        if constexpr (std::is_convertible_v<const Gap&, std::string_view>)
+        if constexpr (std::is_same_v<Gap, Text>)
+            return text_for(stream, Coloured(gap));
+        else if constexpr (std::is_convertible_v<const Gap&, std::string_view>)
             return text_for(stream, std::string_view(gap));
         else if constexpr (TextGap<Gap>)
             return text_for(stream, gap);

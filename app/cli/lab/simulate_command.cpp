@@ -26,8 +26,8 @@ void print_invariants(const std::vector<checks::CheckResult>& invariants) {
     Table table({{"INVARIANT"}, {"CHECKED", Align::right}, {"HOLDS"}, {"FIRST VIOLATION", Align::left, 100}});
     for (const auto& one : invariants)
         table.row(
-            {one.name, count_text(one.checked),
-             one.checked == 0                     ? "not exercised"
+            {one.name == "Parked payments" ? "Scheduled payments" : one.name, count_text(one.checked),
+             one.checked == 0                     ? "not applicable"
              : !one.holds                         ? "NO"
              : one.why.empty()                    ? "yes"
                                                   : "yes, except",

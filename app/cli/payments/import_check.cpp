@@ -62,7 +62,7 @@ Json preview_json(const workload::PaymentFile& file, const workload::Preview& pr
 }
 
 std::string why(const workload::PreviewRow& row) {
-    std::string text = row.reason.empty() ? row.remark : row.reason;
+    std::string text = events::display_text(row.reason.empty() ? row.remark : row.reason);
     if (row.fate == Fate::paid_before && row.earlier) text = row.earlier->xid.short_text() + " " + paid_then(*row.earlier);
     if (row.fate == Fate::ahead && row.reason.empty()) text = "on " + row.paid_on + (text.empty() ? "" : "; " + text);
     return row.code.empty() ? text : row.code + " " + text;
@@ -79,7 +79,7 @@ void print_warnings(const workload::Preview& preview, const ImportWords& words) 
         say("{} has {} available, but today's payments from it total {}; some will be rejected unless it receives funds\n", one.account,
             money(one.available.minor, one.available.currency), money(one.takes.minor, one.takes.currency));
     if (const auto suspected = preview.total(Fate::suspected).payments; suspected > 0)
-        say("{} may have been paid before: check the earlier payment shown for each; --allow-duplicates pays them anyway\n",
+        say("{} may already have been paid: check the earlier payment shown for each; --allow-duplicates pays them anyway\n",
             count_text(suspected));
     if (preview.strangers > 0)
         say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts and pay them\n",

@@ -115,11 +115,11 @@ Json result_json(const workload::PaymentOrder& order, const workload::OrderResul
 
 void print_line(const workload::PaymentOrder& order, const workload::OrderResult& result) {
     const bool paid_before = result.duplicate && result.outcome != workload::OrderOutcome::scheduled;
-    const std::string outcome = paid_before ? "paid before" : result.suspected ? "suspected duplicate"
+    const std::string outcome = paid_before ? "already paid" : result.suspected ? "suspected duplicate"
                                 : result.outcome == workload::OrderOutcome::scheduled ? "scheduled" : std::string(workload::word(result.outcome));
-    std::string why = result.reason.empty() || paid_before ? result.remark : result.reason;
+    std::string why = events::display_text(result.reason.empty() || paid_before ? result.remark : result.reason);
     if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
-    if (result.outcome == workload::OrderOutcome::scheduled && !result.reason.empty() && !result.remark.empty()) why += "; " + result.remark;
+    if (result.outcome == workload::OrderOutcome::scheduled && !result.reason.empty() && !result.remark.empty()) why += "; " + events::display_text(result.remark);
     if (!result.code.empty()) why = result.code + " " + why;
     say("{:>6}  {:<19}  {:>18}  {:<35}  {}  {}\n", order.position, outcome, money(order.amount.minor, order.amount.currency),
                known_as(order), result.xid.empty() ? "          " : result.xid.short_text(), why);
@@ -174,7 +174,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
         if (!written) document["report_error"] = written.error().message;
         return context.print(document);
     }
-    say("{}: {}, {} committed, {} rejected, {} paid before{}\n", file.name, counted(file.orders.size(), "payment"), report.committed,
+    say("{}: {}, {} committed, {} rejected, {} already paid{}\n", file.name, counted(file.orders.size(), "payment"), report.committed,
                report.rejected - static_cast<std::uint64_t>(not_begun), report.duplicates,
                report.unknown > 0 ? fmt::format(", {} not decided yet (it is safe to import the file again)", report.unknown) : "");
     if (not_begun > 0) say("{} not started, because the import was stopped. Import the file again; nothing is paid twice\n", not_begun);
@@ -307,7 +307,7 @@ void add_import(CLI::App& app, Context& context) {
                      "a file of BIC=NODE lines and one default=hash|NODE|refuse (default: the account's node, then the cluster's BICs, "
                      "then hash)")
         ->type_name("FILE");
-    command->add_option("--report", options->report, "write a pain.002 status report to this file, once all branches have booked or "
+    command->add_option("--report", options->report, "write a pain.002 status report to this file, once all branches have posted or "
                                                      "after 10 s")->type_name("OUT");
     command->add_option("--from", options->from, "the debtor account, if the file has none")->type_name("ACCOUNT");
     command->add_option("--dates", options->dates, "how to read ambiguous dates such as 03/04/2026 or 26-12-28: day-first, month-first "

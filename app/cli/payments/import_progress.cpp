@@ -63,7 +63,7 @@ void ImportProgress::begin(workload::ImportStage stage, std::size_t payments) {
         case ImportStage::paying:
             return m_line.show(progress_text(0, payments, {}));
         case ImportStage::booking:
-            return m_line.show("waiting until every bank has booked " + counted(payments, "payment"));
+            return m_line.show("waiting until every bank has posted " + counted(payments, "payment"));
     }
 }
 

@@ -19,9 +19,12 @@ struct ScheduledOptions {
 
 const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
 
+// JSON keeps the stored names of the states. The filter accepts both.
+std::string state_label(const std::string& state) { return state == "withdrawn" ? "cancelled" : state == "refused" ? "rejected" : state; }
+
 std::string end_of(const client::ParkedPayment& scheduled) {
     if (scheduled.state == "started") return scheduled.xid.short_text();
-    return scheduled.actor.empty() ? scheduled.reason : scheduled.actor + ": " + scheduled.reason;
+    return (scheduled.actor.empty() ? "" : scheduled.actor + ": ") + events::display_text(scheduled.reason);
 }
 
 void list_scheduled(Context& context, client::OperatorClient& client, const ScheduledOptions& options) {
@@ -45,7 +48,7 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
     for (const auto& scheduled : found->payments) {
         const events::Payment& payment = *scheduled.payment;
         table.row({scheduled.due, money(payment.amount.minor, payment.amount.currency), party_name(payment.debtor),
-                   party_name(payment.creditor), events::best_reference(payment), scheduled.state, end_of(scheduled)});
+                   party_name(payment.creditor), events::best_reference(payment), state_label(scheduled.state), end_of(scheduled)});
     }
     table.print();
     if (found->matched > found->payments.size())
@@ -80,7 +83,7 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
     if (scheduled.state == "waiting")
         say("{} for its execution date, {}\n", state_colour(scheduled.state), scheduled.due);
     else
-        say("{} ({}){}\n", state_colour(scheduled.state), local_time(scheduled.over_ns),
+        say("{} ({}){}\n", state_colour(state_label(scheduled.state)), local_time(scheduled.over_ns),
             end_of(scheduled).empty() ? "" : ": " + end_of(scheduled));
     say("key {}, submitted {}{}\n", payment.idempotency_key, local_time(scheduled.parked_ns),
         payment.by.empty() ? "" : " by " + payment.by);
@@ -109,7 +112,7 @@ void add_scheduled_commands(CLI::App& app, Context& context) {
 
     auto* all = scheduled->add_subcommand("list", "list scheduled payments by date, including those that ended in the last 30 days");
     all->add_option("--filter", options->filter,
-                    "a filter such as 'due<1d'; state: accepts waiting, started, refused, withdrawn and expired")
+                    "a filter such as 'due<1d'; state: accepts waiting, started, rejected, cancelled and expired")
         ->type_name("EXPR");
     all->add_option("--limit", options->limit, "the maximum number of rows")
         ->capture_default_str()

@@ -58,7 +58,7 @@ void print_evidence(const std::vector<commit::Reading>& readings, const commit::
 
 // Whose account is wrong by how much, whichever way stands.
 void print_apart(const view::Transaction& tx) {
-    Table table({{"NODE"}, {"ACCOUNT"}, {"BOOKED"}, {"ERROR IF COMMIT", Align::right}, {"ERROR IF ROLLBACK", Align::right}});
+    Table table({{"NODE"}, {"ACCOUNT"}, {"POSTED"}, {"ERROR IF COMMIT", Align::right}, {"ERROR IF ROLLBACK", Align::right}});
     const auto wrong = [&](const events::Leg& owed) { return view::off_by(money(owed.amount.minor, owed.amount.currency), owed.signed_minor() < 0); };
     for (const auto& leg : view::wrong_if(tx, events::Outcome::commit)) table.row({leg.node.name(), leg.name(), "no", wrong(leg), "none"});
     for (const auto& leg : view::wrong_if(tx, events::Outcome::abort)) table.row({leg.node.name(), leg.name(), "yes", "none", wrong(leg)});
@@ -129,12 +129,15 @@ void advise(Context& context, const base::Xid& xid) {
         return context.message(missing_coverage(coverage));
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(against));
-    if (against.branches.empty() || advice.verdict != Verdict::settled) say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
-    if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at stake: any step that could produce the "
+    if (advice.verdict != Verdict::settled)
+        say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
+    else if (against.branches.empty())
+        say("Finished: {}.\n", advice::reason_of(advice));
+    if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at risk: any step that could produce the "
                                                                                    "opposite outcome is unsafe.\n", amounts(stake));
     if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would resolve it. The waiting time is not evidence "
                                                                                "of the outcome.\n", capitalized(settled));
-    if (payment->damage_open()) say("To compensate by booking the decided outcome: {}\n{}\n", next, overdraft_hint);
+    if (payment->damage_open()) say("To compensate by posting the decided outcome: {}\n{}\n", next, overdraft_hint);
     else if (!safe.empty()) say("Next step (forces nothing): {}\n", safe);
     else if (advice.ground == Ground::records_lost) say("To force an outcome: {}\n", next);
     else if (advice.ground == Ground::ended_apart) print_apart(*payment);

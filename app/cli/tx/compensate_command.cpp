@@ -37,7 +37,7 @@ void preview(Context& context, client::OperatorClient& client, const CompensateO
                    : tx.damage           ? "nothing is left to compensate"
                                          : "no heuristic damage; there is nothing to compensate");
     print_owed_table(owed);
-    say("Nothing has been booked yet. To book it: indoubtctl tx compensate {} --reason TEXT [--ticket TICKET]\n{}\n", tx.xid.text(),
+    say("Nothing has been posted yet. To post it: indoubtctl tx compensate {} --reason TEXT [--ticket TICKET]\n{}\n", tx.xid.text(),
         overdraft_hint);
 }
 
@@ -85,12 +85,12 @@ void compensate(Context& context, client::OperatorClient& client, const Compensa
 void add_compensate(CLI::App* tx, Context& context) {
     auto options = std::make_shared<CompensateOptions>();
     auto* command =
-        tx->add_subcommand("compensate", "show the balance errors caused by heuristic damage; with --reason, book the decided outcome");
+        tx->add_subcommand("compensate", "show the balance errors caused by heuristic damage; with --reason, post the decided outcome");
     command->add_option("payment", options->reference, "the payment's XID (full or short), key or full reference")
         ->required()
         ->type_name("XID");
     command->add_option("--branch", options->branch, "compensate only at this participant")->type_name("NODE");
-    command->add_option("--reason", options->reason, "the reason to record in the audit log; without it, nothing is booked")
+    command->add_option("--reason", options->reason, "the reason to record in the audit log; without it, nothing is posted")
         ->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");

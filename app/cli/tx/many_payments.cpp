@@ -150,18 +150,12 @@ struct Results {
     std::size_t of(End end) const { return count[static_cast<std::size_t>(end)]; }
 };
 
-// batch::word() is the value in JSON.
-std::string_view result_label(End end) {
-    constexpr std::array labels{"not attempted", "done", "partly done", "rejected", "changed in the meantime", "unknown"};
-    return labels.at(static_cast<std::size_t>(end));
-}
-
 // The service says "done: delivered to B" itself.
 std::string outcome_text(const batch::Outcome& outcome) {
-    if (outcome.by_itself != events::Outcome::none) return outcome.text;
-    std::string end(result_label(outcome.end));
+    if (outcome.by_itself != events::Outcome::none) return events::display_text(outcome.text);
+    std::string end = batch::label(outcome.end).english();
     if (outcome.text.empty()) return end;
-    return outcome.end == End::done ? outcome.text.english() : end + ": " + outcome.text.english();
+    return (outcome.end == End::done ? "" : end + ": ") + events::display_text(outcome.text);
 }
 
 void add(Results& results, const Context& context, const batch::Group& group, std::size_t index, const batch::Outcome& outcome,
@@ -225,7 +219,7 @@ void print(const Results& results, const batch::Summary& summary) {
     append(results.aborted_by_then, "aborted in the meantime");
     append(results.committed_by_then, "committed in the meantime");
     for (const End end : {End::in_part, End::refused, End::changed, End::not_known, End::not_tried})
-        append(results.of(end), result_label(end));
+        append(results.of(end), batch::label(end));
     append(selected - summary.ordered(), "skipped");
     say("{}\n", text);
 }

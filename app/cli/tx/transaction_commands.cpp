@@ -212,7 +212,7 @@ void timeline(Context& context, client::OperatorClient& client, const PaymentOpt
     view::TimelineOptions how;
     events::ClusterShape shape;
     if (auto info = client.info()) {
-        for (const auto& member : info->shape.members) how.titles.emplace_back(member.node, member.title);
+        for (const auto& member : info->shape.members) how.titles.emplace_back(member.node, events::display_text(events::stored_name(member.title)));
         shape = info->shape;
     }
     const auto own = static_cast<std::ptrdiff_t>(events->size());

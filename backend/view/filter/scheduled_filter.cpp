@@ -13,13 +13,15 @@ base::Result<ScheduledFilter> ScheduledFilter::parse(std::string text) {
     for (std::size_t at = text.find(field); at != text.npos; at = text.find(field, at)) {
         const std::size_t end = std::min(text.find_first_of(" )", at), text.size());
         std::vector<events::ParkedEnd> named;
-        for (const std::string_view state : split_at(std::string_view(text).substr(0, end).substr(at + field.size()), ','))
+        for (const std::string_view given : split_at(std::string_view(text).substr(0, end).substr(at + field.size()), ',')) {
+            const std::string_view state = given == "cancelled" ? "withdrawn" : given == "rejected" ? "refused" : given;
             for (int i = 0; i <= events::scheduled_ends; ++i)
                 if (events::word(static_cast<events::ParkedEnd>(i)) == state) named.push_back(static_cast<events::ParkedEnd>(i));
+        }
         const bool alone = at == 0 || text[at - 1] == ' ';
         if (named.empty() || !alone)
             return base::invalid_argument(
-                msg("filter: the state of a scheduled payment is waiting, started, refused, withdrawn or expired"));
+                msg("filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired"));
         filter.m_states = std::move(named);
         text.erase(at, end - at);
     }
