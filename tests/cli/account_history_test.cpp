@@ -22,7 +22,7 @@ class AccountHistoryTest : public QObject {
         QCOMPARE(newest.value("postings").toArray(), (QJsonArray{bookings[1], bookings[2]}));
         QVERIFY(!newest.value("complete").toBool(true));
         QCOMPARE(daemon.ctl(history + QStringList{"--limit", "2"}).err.trimmed(),
-                 QStringLiteral("Only the newest 2 bookings: --limit shows more."));
+                 QStringLiteral("Showing the newest 2 postings; --limit shows more."));
         const QJsonObject as_many = daemon.json(history + QStringList{"--limit", "3"}).json();
         QCOMPARE(as_many.value("postings").toArray(), bookings);
         QVERIFY(as_many.value("complete").toBool());

@@ -33,18 +33,18 @@ class AccountLifeTest : public QObject {
         QCOMPARE(wallet.value("account").toString(), QString("W-1"));
         QVERIFY(wallet.value("kind") == "wallet" && wallet.value("state") == "open" && wallet.value("ceiling_minor") == 10000 &&
                 wallet.value("day_limit_minor") == 3000);
-        QVERIFY(refusal(m_mara, "W-1", "100.01").contains("may hold at most"));
+        QVERIFY(refusal(m_mara, "W-1", "100.01").contains("has a maximum balance of"));
         QCOMPARE(refusal(m_mara, "W-1", "90.00"), QString());
-        QVERIFY(refusal("W-1", m_mara, "30.01").contains("may pay at most"));
+        QVERIFY(refusal("W-1", m_mara, "30.01").contains("has a daily limit of"));
         QCOMPARE(refusal("W-1", m_mara, "20.00"), QString());
         m_daemon->kill();
         m_daemon->start();
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
-        QVERIFY2(refusal("W-1", m_mara, "10.01").contains("20.00 EUR is paid"), "what was spent today outlasts a crash");
+        QVERIFY2(refusal("W-1", m_mara, "10.01").contains("20.00 EUR is spent"), "what was spent today outlasts a crash");
         const QJsonArray wallets = m_daemon->json({"account", "list", "--filter", "kind:wallet"}).json().value("accounts").toArray();
         QCOMPARE(wallets.size(), 1);
         const Answer second = m_daemon->ctl({"account", "set", m_mara, "--alias", "phone:+4940123"});
-        QVERIFY2(second.code == 1 && second.err.contains("another name of account W-1"), second.text());
+        QVERIFY2(second.code == 1 && second.err.contains("an alias of account W-1"), second.text());
     }
     void a_frozen_account_says_so_and_its_history_tells_who_and_why() {
         const Answer silent = m_daemon->ctl({"account", "freeze", m_mara});
@@ -65,24 +65,24 @@ class AccountLifeTest : public QObject {
         QCOMPARE(m_daemon->ctl({"account", "open", "CARD", "--node", "B", "--holder", "Noor"}).code, 0);
         QVERIFY(!refusal("CARD", m_mara, "10.00").isEmpty());
         const Answer silent = m_daemon->ctl({"account", "set", "CARD", "--floor", "-500.00"});
-        QVERIFY2(silent.code == 2 && silent.err.contains("say why"), silent.text());
+        QVERIFY2(silent.code == 2 && silent.err.contains("--reason is required"), silent.text());
         const Answer set = m_daemon->ctl({"account", "set", "CARD", "--floor", "-500.00", "--reason", "regular income"});
-        QVERIFY2(set.code == 0 && set.out.contains("credit line 500.00 EUR"), set.text());
+        QVERIFY2(set.code == 0 && set.out.contains("overdraft limit 500.00 EUR"), set.text());
         QCOMPARE(refusal("CARD", m_mara, "10.00"), QString());
         QCOMPARE(shown("CARD").value("available_minor").toInt(), 49'000);
         const Answer closed = m_daemon->ctl({"account", "close", "CARD", "--to", m_mara, "--reason", "moved"});
-        QVERIFY2(closed.code == 1 && closed.err.contains("below zero"), closed.text());
+        QVERIFY2(closed.code == 1 && closed.err.contains("is overdrawn by"), closed.text());
     }
     void a_closed_account_has_given_all_away_and_never_opens_again() {
         QCOMPARE(m_daemon->ctl({"account", "open", "OLD", "--node", "B", "--holder", "Noor", "--balance", "70.00"}).code, 0);
         const Answer nobody = m_daemon->ctl({"account", "close", "OLD", "--reason", "moved"});
-        QVERIFY2(nobody.code == 2 && nobody.err.contains("name the account that is to get it"), nobody.text());
+        QVERIFY2(nobody.code == 2 && nobody.err.contains("specify an account to transfer it to"), nobody.text());
         QCOMPARE(shown("OLD").value("state").toString(), QString("open"));
         const Answer closed = m_daemon->json({"account", "close", "OLD", "--to", m_mara, "--reason", "moved"});
         QVERIFY2(closed.code == 0 && closed.json().value("state") == "closed" && closed.json().value("moved_minor") == 7000, closed.text());
         QVERIFY(refusal(m_mara, "OLD", "1.00").contains("is closed"));
         const Answer again = m_daemon->ctl({"account", "unfreeze", "OLD", "--reason", "sorry"});
-        QVERIFY2(again.code == 1 && again.err.contains("closed for good"), again.text());
+        QVERIFY2(again.code == 1 && again.err.contains("permanently closed"), again.text());
     }
 
   private:

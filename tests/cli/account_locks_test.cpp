@@ -14,7 +14,7 @@ class AccountLocksTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer nobody = daemon.ctl({"account", "locks"});
-        QVERIFY2(nobody.code == 0 && nobody.out == "Nobody waits for a lock.\n", nobody.text());
+        QVERIFY2(nobody.code == 0 && nobody.out == "No payment is waiting for a lock.\n", nobody.text());
         QCOMPARE(daemon.ctl({"account", "set", mara, "--alone", "on"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "drop COMMIT from T to A always"}).code, 0);
         QVERIFY2(pay(daemon, "L-1")->waitForFinished(), "the first is decided");
@@ -39,7 +39,7 @@ class AccountLocksTest : public QObject {
         QCOMPARE(holders[0].toObject().value("reference"), QJsonValue("L-1"));
         QCOMPARE(waiters.size(), 1);
         QVERIFY(waiters[0].toObject().value("reference").toString().startsWith("L-"));
-        QVERIFY2(table.contains("L-1 ") && table.contains("1 payment waits for 1 lock"), qPrintable(table));
+        QVERIFY2(table.contains("L-1 ") && table.contains("1 payment waiting for 1 lock"), qPrintable(table));
     }
 
   private:

@@ -33,12 +33,12 @@ class AccountSettingsTest : public QObject {
         const QString log = m_daemon->json({"events", "--from", "1", "--node", "A"}).out;
         QVERIFY2(log.contains("ACCOUNT-SET") && log.contains("a lesson") && log.contains("CASE-3") && log.contains("ana"), qPrintable(log));
         const Answer off = m_daemon->ctl({"account", "set", m_mara, "--alone", "off"});
-        QVERIFY2(off.code == 0 && off.out.contains("debits wait only where money is short"), off.text());
+        QVERIFY2(off.code == 0 && off.out.contains("debits wait only if funds are insufficient"), off.text());
         QCOMPARE(alone(), QJsonValue(false));
     }
     void what_cannot_be_set_is_said() {
         const Answer nobody = m_daemon->ctl({"account", "set", "NOBODY", "--alone", "on"});
-        QVERIFY2(nobody.code == 2 && nobody.err.contains("no account 'NOBODY'"), nobody.text());
+        QVERIFY2(nobody.code == 2 && nobody.err.contains("account 'NOBODY' not found"), nobody.text());
         const Answer nothing = m_daemon->ctl({"account", "set", m_mara});
         QVERIFY2(nothing.code == 2 && nothing.err.contains("--serial-debits on"), nothing.text());
         QCOMPARE(m_daemon->ctl({"account", "set", m_mara, "--alone", "maybe"}).code, 2);

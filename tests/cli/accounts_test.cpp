@@ -110,7 +110,7 @@ class AccountsTest : public QObject {
             daemon.json({"import", daemon.write("none.xml", transfers_file("US-3", {{"U-3", "Ann Able", "", other_number("0001234567")}})),
                          "--open-accounts", "5000"});
         QVERIFY2(unclear.code == 1 && unclear.json().value("rejected").toInteger() == 1, unclear.text());
-        QVERIFY2(unclear.text().contains("name the bank"), unclear.text());
+        QVERIFY2(unclear.text().contains("specify the bank"), unclear.text());
     }
 
     void the_spelling_of_a_bic_makes_no_other_account() {
@@ -165,7 +165,7 @@ class AccountsTest : public QObject {
         const std::string csv = std::string(csv_head) + "S-1,DE24900000010000990001,6.22202E+18,120.00,CNY,Velo,\r\n";
         const Answer answer = daemon.json({"import", daemon.write("batch.csv", csv), "--open-accounts", "5000"});
         QVERIFY2(answer.code == 2, answer.text());
-        for (const char* part : {"line 2", "creditor_account", "6.22202E+18", "spreadsheet has shortened"})
+        for (const char* part : {"line 2", "creditor_account", "6.22202E+18", "shortened by a spreadsheet"})
             QVERIFY2(answer.err.contains(part), answer.text());
     }
 
@@ -210,7 +210,7 @@ class AccountsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer second = daemon.ctl({"account", "open", "DE37900000010000471108", "--node", "B"});
-        QVERIFY2(second.code == 1 && second.err.contains("is at A already"), second.text());
+        QVERIFY2(second.code == 1 && second.err.contains("already exists at A"), second.text());
         const Answer typo = daemon.ctl({"account", "open", "LU479990000000990003", "--node", "B"});
         QVERIFY2(typo.code == 2 && typo.err.contains("check digits are wrong"), typo.text());
         QCOMPARE(daemon.ctl({"account", "open", "0001234567", "--node", "A", "--bank", "CHASUS33"}).code, 0);

@@ -15,7 +15,7 @@ class AlertsTest : public QObject {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer calm = daemon.ctl({"alerts"});
-        QVERIFY2(calm.code == 0 && calm.out.contains("Nothing is wrong."), calm.text());
+        QVERIFY2(calm.code == 0 && calm.out.contains("No alerts."), calm.text());
         QCOMPARE(daemon.ctl({"node", "crash", "B"}).code, 0);
         const Answer down = daemon.json({"alerts"});
         QCOMPARE(down.code, 1);
@@ -36,7 +36,7 @@ class AlertsTest : public QObject {
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
         QVERIFY(daemon.ctl({"submit", "--first"}).code != 0);
         const Answer notified = daemon.ctl({"alerts"});
-        QVERIFY2(notified.code == 1 && notified.out.contains("new payments are turned away"), notified.text());
+        QVERIFY2(notified.code == 1 && notified.out.contains("new payments are rejected"), notified.text());
     }
 
     // T decides, is gone, and comes back to a link that carries nothing to B.
@@ -52,7 +52,7 @@ class AlertsTest : public QObject {
                                   1, 15'000);
         QTRY_COMPARE_WITH_TIMEOUT(alerts(daemon).at(0).toObject().value("kind").toString(), QString("cut-link"), 15'000);
         const Answer notified = daemon.ctl({"alerts"});
-        QVERIFY2(notified.code == 1 && notified.out.contains("the link from T to B is cut: B does not hear T") &&
+        QVERIFY2(notified.code == 1 && notified.out.contains("the link from T to B is cut: B receives no messages from T") &&
                      notified.out.contains("indoubtctl fault clear"),
                  notified.text());
         const QJsonObject cut = alerts(daemon).at(0).toObject();
@@ -83,9 +83,8 @@ class AlertsTest : public QObject {
         QCOMPARE(alerts(daemon).at(0).toObject().value("payments").toArray().size(), 1);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         Answer notified;
-        QTRY_VERIFY2_WITH_TIMEOUT(
-            (notified = daemon.ctl({"alerts"})).out.contains("wait: 1 is aborted when the coordinator's time for votes runs out"),
-            notified.text(), 15'000);
+        QTRY_VERIFY2_WITH_TIMEOUT((notified = daemon.ctl({"alerts"})).out.contains("wait: 1 is aborted when the vote timeout expires"),
+                                  notified.text(), 15'000);
     }
 };
 

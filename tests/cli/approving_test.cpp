@@ -17,20 +17,20 @@ class ApprovingTest : public QObject {
         QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
         const QStringList force{"--as", "Ana", "tx", "resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "she waits"};
         Answer asked;
-        const auto written_down = [&] { return asked.out.contains("needs a second person"); };  // asked again, it says something else
+        const auto written_down = [&] { return asked.out.contains("requires four-eyes approval"); };  // asked again, it says something else
         QTRY_VERIFY2_WITH_TIMEOUT(written_down() || (asked = daemon.ctl(force), written_down()), asked.text(), 15'000);
         // The usual way: it says what is so, who may answer and how long it holds, and nothing of a failure. Scripts know it by the exit
         // code.
         QCOMPARE(asked.code, 1);
-        QVERIFY2(asked.out.contains("the request is made") && asked.out.contains("who may approve it: you under another name") &&
-                     asked.out.contains("It holds until one of these facts changes: A prepared, B prepared") &&
+        QVERIFY2(asked.out.contains("the request is made") && asked.out.contains("approvers: you under another name") &&
+                     asked.out.contains("The request expires if any of these facts changes: A prepared, B prepared") &&
                      asked.out.contains("To approve it: indoubtctl tx approve"),
                  asked.text());
         QVERIFY2(asked.err.isEmpty(), asked.text());
         const Answer own = daemon.ctl({"--as", "Ana", "tx", "approve", "INV-2042"});
-        QVERIFY2(own.code == 1 && own.err.contains("you have asked for this"), own.text());
+        QVERIFY2(own.code == 1 && own.err.contains("you cannot approve your own request"), own.text());
         const Answer another = daemon.ctl({"--as", "Ben", "tx", "approve", "INV-2042", "--asked-at", "1"});
-        QVERIFY2(another.code == 1 && another.err.contains("that was another request"), another.text());
+        QVERIFY2(another.code == 1 && another.err.contains("the request has changed"), another.text());
         const Answer other = daemon.ctl({"--as", "Ben", "tx", "approve", "INV-2042"});
         QVERIFY2(other.code == 0, other.text());
     }

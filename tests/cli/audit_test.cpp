@@ -31,7 +31,7 @@ class AuditTest : public QObject {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(orders(daemon).size(), 0);
-        QVERIFY2(daemon.ctl({"audit"}).out.startsWith("Nobody has ordered anything yet"), daemon.ctl({"audit"}).text());
+        QVERIFY2(daemon.ctl({"audit"}).out.startsWith("No operator actions yet"), daemon.ctl({"audit"}).text());
 
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7"}).code, 0);
@@ -94,7 +94,7 @@ class AuditTest : public QObject {
         QCOMPARE(csv.size(), 3);
         QVERIFY2(csv[1].contains(",ana,note,INV-7,") && csv[1].contains(",'=called the customer back,CASE-7,"), qPrintable(csv[1]));
         const Answer table = daemon.ctl({"audit", "--limit", "2"});
-        QVERIFY2(table.out.contains("more with --limit") && table.out.contains("restart node B"), table.text());
+        QVERIFY2(table.out.contains("--limit shows more") && table.out.contains("restart node B"), table.text());
     }
 
     // Who pays stands in the record of the payment. Programs that pay name nobody.
@@ -142,7 +142,7 @@ class AuditTest : public QObject {
                 if (row.toObject().contains("by")) made[reference.isEmpty() ? id : reference] = row.toObject().value("by").toString();
             }
             QCOMPARE(made, (QMap<QString, QString>{{"INV-8", "ben"}, {"PAY-1", "cem"}, {"PAY-2", "cem"}}));
-            QVERIFY(daemon.ctl({"tx", "show", "INV-8"}).out.contains(QRegularExpression("made by +ben")));
+            QVERIFY(daemon.ctl({"tx", "show", "INV-8"}).out.contains(QRegularExpression("submitted by +ben")));
             QCOMPARE(daemon.json({"parked", "show", "RENT-8"}).json().value("by").toString(), "ben");
         }
     }

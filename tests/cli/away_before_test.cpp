@@ -44,8 +44,8 @@ class AwayBeforeTest : public QObject {
         QCOMPARE(daemon.ctl({"node", how, "C"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash after receive YES at T"}).code, 0);
         const auto submit = daemon.begin({"submit", "--first"});
-        QTRY_COMPARE_WITH_TIMEOUT(why(daemon, "C"), is + ", and has not voted: may still refuse", 20'000);
-        QTRY_COMPARE_WITH_TIMEOUT(advised(daemon, "T"), QString("no answer"), 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(why(daemon, "C"), is + " and has not voted: can still vote NO", 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(advised(daemon, "T"), QString("not responding"), 20'000);
         QCOMPARE(advised(daemon, "C"), QString("has not voted"));
         const QString line = reported(daemon, "C");
         QVERIFY2(line.contains("has not voted"), qPrintable(line));
@@ -57,8 +57,8 @@ class AwayBeforeTest : public QObject {
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force PREPARED at C"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "crash after receive YES at T"}).code, 0);
         const auto submit = daemon.begin({"submit", "--first"});
-        QTRY_COMPARE_WITH_TIMEOUT(why(daemon, "C"), QString("C is down: may have voted, not known"), 20'000);
-        QCOMPARE(advised(daemon, "C"), QString("no answer"));
+        QTRY_COMPARE_WITH_TIMEOUT(why(daemon, "C"), QString("C is down: vote unknown"), 20'000);
+        QCOMPARE(advised(daemon, "C"), QString("not responding"));
     }
 };
 

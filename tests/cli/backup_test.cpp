@@ -63,7 +63,7 @@ class BackupTest : public QObject {
         indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto nowhere = daemon.ctl({"log", "verify", "--data", daemon.file("nowhere")});
-        QVERIFY2(nowhere.code == 2 && nowhere.err.contains("there is no directory"), nowhere.text());
+        QVERIFY2(nowhere.code == 2 && nowhere.err.contains("no such directory"), nowhere.text());
         const auto none = daemon.ctl({"restore", daemon.data(), "--data", daemon.file("copy")});
         QVERIFY2(none.code == 2 && none.err.contains("there is no backup"), none.text());
         daemon.stop();

@@ -87,8 +87,8 @@ class BalancesAtTest : public QObject {
             return names;
         };
         QCOMPARE(lost_at(1), QStringList{"T was down"});
-        QCOMPARE(lost_at(3), (QStringList{"B was suspended", "C may have been down, no record tells", "T was down"}));
-        QCOMPARE(lost_at(4), (QStringList{"B was suspended", "C may have been down, no record tells"}));
+        QCOMPARE(lost_at(3), (QStringList{"B was suspended", "C may have been down (no record)", "T was down"}));
+        QCOMPARE(lost_at(4), (QStringList{"B was suspended", "C may have been down (no record)"}));
     }
 };
 

@@ -76,7 +76,7 @@ class BranchesJsonTest : public QObject {
     }
     void a_filter_that_cannot_be_read_is_refused() {
         const Answer answer = m_beside->ctl({"branches", "list", "--filter", "colour:red"});
-        QVERIFY2(answer.code == 2 && answer.err.contains("no field is called"), answer.text());
+        QVERIFY2(answer.code == 2 && answer.err.contains("unknown field"), answer.text());
     }
 };
 

@@ -79,15 +79,15 @@ class DatabaseNodesTest : public QObject {
         auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
         QVERIFY(connection && connection->command("ROLLBACK PREPARED '" + databases::gid_of({77, name.toStdString(), "p"}) + "'"));
         const auto list = [&] { return daemon.ctl({"branches", "list"}).out; };
-        QTRY_VERIFY_WITH_TIMEOUT(list().contains("Ended both ways: "), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(list().contains("Mixed outcome: "), 20'000);
         QVERIFY2(list().contains(name) && list().contains("pg has rolled back"), qPrintable(list()));
         QCOMPARE(daemon.json({"branches", "list"}).json().value("ended_both_ways").toArray().size(), 1);
         const auto advice = daemon.ctl({"tx", "advise", xid});
         QVERIFY2(advice.out.contains("tx forget " + xid + " --branch pg") && !advice.out.contains("compensate"), advice.text());
         const auto forget = daemon.ctl({"tx", "forget", xid, "--branch", "pg", "--reason", "the row was written by hand"});
         QVERIFY2(forget.code == 0, forget.text());
-        QTRY_VERIFY(!list().contains("Ended both ways"));
-        QVERIFY(daemon.ctl({"tx", "advise", xid}).out.contains("put right"));
+        QTRY_VERIFY(!list().contains("Mixed outcome"));
+        QVERIFY(daemon.ctl({"tx", "advise", xid}).out.contains("Mixed outcome, corrected"));
     }
 
     // It ends what it has prepared by itself, and stops for good if somebody else does.
@@ -98,10 +98,10 @@ class DatabaseNodesTest : public QObject {
         const auto& daemon = m_stuck.daemon();
         const auto alerts = [&] { return daemon.ctl({"alerts"}).out; };
         QTRY_VERIFY_WITH_TIMEOUT(alerts().contains("PostgreSQL subscription"), 30'000);
-        QVERIFY2(alerts().contains("leave them alone") && !alerts().contains("pg-subs") && !alerts().contains("tx advise"),
+        QVERIFY2(alerts().contains("it will resolve automatically") && !alerts().contains("pg-subs") && !alerts().contains("tx advise"),
                  qPrintable(alerts()));
         const auto advice = daemon.ctl({"tx", "advise", "pg_gid_24597_1114"});
-        QVERIFY2(advice.out.startsWith("Leave it alone."), advice.text());
+        QVERIFY2(advice.out.startsWith("No action needed."), advice.text());
         for (const char* wrong : {"tx retry", "customer", "resolve", "Undetermined"}) QVERIFY2(!advice.out.contains(wrong), advice.text());
         QVERIFY(connection->command("ROLLBACK PREPARED 'pg_gid_24597_1114'"));
     }

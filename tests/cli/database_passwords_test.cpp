@@ -49,14 +49,14 @@ class DatabasePasswordsTest : public QObject {
         const Daemon daemon({"--databases", "--environment", "test"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto why = [&] { return daemon.json({"audit"}).out; };
-        QTRY_VERIFY_WITH_TIMEOUT(why().contains("it wants a password"), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(why().contains("a password is required"), 15'000);
         const Answer listed = daemon.json({"database", "list"});
-        QVERIFY2(listed.out.contains("that of ana at 127.0.0.1 stands in no file"), listed.text());
+        QVERIFY2(listed.out.contains("no password file has an entry for ana at 127.0.0.1"), listed.text());
         QProcess other;
         other.setProcessEnvironment(daemon.environment());
         other.setProcessChannelMode(QProcess::MergedChannels);
         other.start(program("indoubtd"), {"--databases", "--environment", "test", "--data", m_directory.filePath("other")});
-        until(other, "Write it into ~/.pgpass");
+        until(other, "Add the password to ~/.pgpass");
         other.terminate();
         QVERIFY(other.waitForFinished(20'000));
     }
@@ -65,25 +65,25 @@ class DatabasePasswordsTest : public QObject {
         const Daemon beside({"--participants", "1"});  // for its directories
         const auto daemon =
             at_terminal(beside, program("indoubtd") + " --databases --environment test --data " + m_directory.filePath("data"));
-        QByteArray seen = until(*daemon, "Password of ana at 127.0.0.1");
+        QByteArray seen = until(*daemon, "Password for ana at 127.0.0.1");
         daemon->write("r1ght\n");
         seen += until(*daemon, "operator.sock");
-        QVERIFY2(!seen.contains("r1ght") && seen.count("Password of") == 1, seen);
+        QVERIFY2(!seen.contains("r1ght") && seen.count("Password for") == 1, seen);
         daemon->write("\x03");
         QVERIFY(daemon->waitForFinished(20'000));
 
         const auto list = at_terminal(beside, program("indoubtctl") + " database list");
-        until(*list, "Password of ana at 127.0.0.1");
+        until(*list, "Password for ana at 127.0.0.1");
         list->write("r1ght\n");
         QVERIFY(list->waitForFinished(20'000));
         const QByteArray listed = list->readAll();
-        QVERIFY2(listed.contains("PostgreSQL") && !listed.contains("does not answer"), listed);
+        QVERIFY2(listed.contains("PostgreSQL") && !listed.contains("unreachable"), listed);
     }
 
     void ctrl_c_ends_the_question_and_the_program() {
         const Daemon beside({"--participants", "1"});
         const auto list = at_terminal(beside, program("indoubtctl") + " database list; stty -a");
-        until(*list, "Password of ana at 127.0.0.1");
+        until(*list, "Password for ana at 127.0.0.1");
         list->write("r1g\x03");
         QVERIFY(list->waitForFinished(20'000));
         const QByteArray seen = list->readAll();

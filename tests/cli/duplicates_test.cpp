@@ -72,7 +72,7 @@ class DuplicatesTest : public QObject {
         std::reverse(lines.begin(), lines.end());
         QCOMPARE(import_counts(daemon.json({"import", daemon.write("sorted.csv", csv(lines))})), QString("0 0 3 0 0"));
         const Answer words = daemon.ctl({"import", daemon.file("sorted.csv")});
-        QVERIFY2(words.out.contains("paid before") && words.out.contains("Invoice 17, wages.csv"), words.text());
+        QVERIFY2(words.out.contains("already paid") && words.out.contains("Invoice 17, wages.csv"), words.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
     }
 

@@ -41,7 +41,7 @@ class EarlierTest : public QObject {
             daemon.start();
             QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         }
-        QVERIFY(daemon.ctl({"events", "--from", "soon"}).err.contains("is no time"));
+        QVERIFY(daemon.ctl({"events", "--from", "soon"}).err.contains("is not a valid time"));
         QCOMPARE(daemon.ctl({"events", "--from", "3", "--node", "T"}).code, 0);  // a record number, as ever
     }
 
@@ -63,7 +63,7 @@ class EarlierTest : public QObject {
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
         const auto then = daemon.json({"tx", "list", "--at", over, "--filter", "is:open"});
         QVERIFY2(then.code == 0 && then.json().value("matched").toInt(-1) == 0, then.text());
-        QVERIFY2(then.err.contains("1 payment left out"), then.text());
+        QVERIFY2(then.err.contains("1 payment omitted"), then.text());
         QVERIFY(paying->waitForFinished(30'000));
     }
 };

@@ -15,10 +15,11 @@ class EventsCutTest : public QObject {
             QCOMPARE(daemon.ctl({"submit", "--first", "--wait", "applied", "--reference", QStringLiteral("INV-%1-X").arg(i)}).code, 0);
         const QString earlier = QDateTime::currentDateTimeUtc().addSecs(-3600).toString(Qt::ISODate);
         const auto reported = [&](const QStringList& words) { return daemon.ctl(QStringList{"events"} + words).err.trimmed(); };
-        QCOMPARE(reported({"--limit", "3"}), QStringLiteral("Only the newest 3 events: --limit shows more."));
-        QCOMPARE(reported({"--limit", "1", "--filter", "kind:append"}), QStringLiteral("Only the newest 1 event: --limit shows more."));
-        QCOMPARE(reported({"--limit", "2", "--from", "1", "--node", "T"}), QStringLiteral("Only the first 2 events: --limit shows more."));
-        QCOMPARE(reported({"--limit", "2", "--from", earlier}), QStringLiteral("Only the first 2 events: --limit shows more."));
+        QCOMPARE(reported({"--limit", "3"}), QStringLiteral("Showing the newest 3 events; --limit shows more."));
+        QCOMPARE(reported({"--limit", "1", "--filter", "kind:append"}), QStringLiteral("Showing the newest 1 event; --limit shows more."));
+        QCOMPARE(reported({"--limit", "2", "--from", "1", "--node", "T"}),
+                 QStringLiteral("Showing the first 2 events; --limit shows more."));
+        QCOMPARE(reported({"--limit", "2", "--from", earlier}), QStringLiteral("Showing the first 2 events; --limit shows more."));
         for (const QStringList& all : {QStringList{}, {"--from", "1"}, {"--from", earlier}})
             QCOMPARE(reported(all + QStringList{"--limit", "100000"}), QString());
         // It has all that match then, and does not read on to know that.
@@ -26,9 +27,9 @@ class EventsCutTest : public QObject {
         const auto of_first = daemon.json(QStringList{"events"} + first + QStringList{earlier}).json().value("events").toArray().size();
         QVERIFY(of_first > 0);
         QCOMPARE(reported(first + QStringList{earlier, "--limit", QString::number(of_first)}),
-                 QStringLiteral("Only the first %1 events: there may be more, which a higher --limit shows.").arg(of_first));
+                 QStringLiteral("Showing the first %1 events; a higher --limit may show more.").arg(of_first));
         QCOMPARE(reported(first + QStringList{"1", "--node", "T", "--limit", "1"}),
-                 QStringLiteral("Only the first 1 event: --limit shows more."));
+                 QStringLiteral("Showing the first 1 event; --limit shows more."));
     }
 };
 

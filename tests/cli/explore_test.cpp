@@ -39,19 +39,19 @@ class ExploreTest : public QObject {
         int classes = 0;
         for (const auto& count : advisor["verdicts"].toObject()) classes += count.toInt();
         QCOMPARE(classes, advisor["evidence_classes"].toInt());
-        QVERIFY(m_nobody.ctl({"explore", "--participants", "1"}).out.contains("0 unsound, 0 incomplete\n  so what the advisor calls safe is safe"));
+        QVERIFY(m_nobody.ctl({"explore", "--participants", "1"}).out.contains("0 unsound, 0 incomplete\n  all advice marked safe is safe"));
 
         const Answer bounded = m_nobody.json({"explore", "--protocol", "2pc-pa", "--crashes", "1", "--advisor-states", "1000"});
         QVERIFY2(bounded.code == 0, bounded.text());
         const QJsonObject not_computed = bounded.json()["advisor"].toObject();
         QVERIFY(not_computed.contains("unsound") && not_computed["unsound"].isNull() && not_computed["evidence_classes"].isNull());
-        QVERIFY2(not_computed["reason"].toString().contains("not complete"), bounded.text());
+        QVERIFY2(not_computed["reason"].toString().contains("incomplete"), bounded.text());
     }
     void interchangeable_participants_are_named_and_counted() {
         const Answer answer = m_nobody.json({"explore", "--protocol", "2pc-pa", "--crashes", "1", "--restarts", "1"});
         QVERIFY2(answer.code == 0, answer.text());
         QVERIFY(answer.json()["states_without_symmetry"].toInt() > answer.json()["states"].toInt());
-        QVERIFY(answer.out.contains("interchangeable: A, B"));
+        QVERIFY(answer.out.contains("symmetric nodes: A, B"));
     }
     void a_counter_example_is_refuted_with_exit_code_one() {
         const Answer answer = m_nobody.json({"explore", "--mutant", "x-premature-end"});
@@ -72,7 +72,7 @@ class ExploreTest : public QObject {
         QVERIFY2(answer.code == 1, answer.text());
         QVERIFY(!answer.json()["violations"].toArray().first().toObject()["shortest"].toBool(true));
         QVERIFY(answer.json()["likely_states"].toInt() > 0);
-        QVERIFY(m_nobody.ctl(asked).out.contains("this way may not be the shortest"));
+        QVERIFY(m_nobody.ctl(asked).out.contains("this counterexample may not be the shortest"));
         const Answer insisted = m_nobody.json(asked + QStringList{"--shortest", "--exact", "--advisor-states", "0"});
         QVERIFY2(insisted.code == 0 && !insisted.json()["complete"].toBool(true), insisted.text());
     }

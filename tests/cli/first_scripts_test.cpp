@@ -71,7 +71,7 @@ class FirstScriptsTest : public QObject {
         // Whatever it did is the owner's: nothing but the abort was refused, and that for what had been decided.
         const auto refused = daemon.json({"audit", "--filter", "is:refused"}).json().value("orders").toArray();
         QCOMPARE(refused.size(), 1);
-        QVERIFY2(!refused[0].toObject().value("reason").toString().contains("right to"), "the owner lacks no right");
+        QVERIFY2(!refused[0].toObject().value("reason").toString().contains("permission denied"), "the owner has every permission");
         const QJsonObject you = daemon.json({"person", "list"}).json();
         QVERIFY2(you.value("owner").toBool(), QJsonDocument(you).toJson());
     }

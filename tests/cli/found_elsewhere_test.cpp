@@ -43,7 +43,7 @@ class FoundElsewhereTest : public QObject {
         daemon.kill();
         daemon.runtime = session(daemon, "one");
         const Answer nobody = daemon.ctl({"node", "list"});
-        QVERIFY2(nobody.code == 2 && nobody.err.contains("no cluster of this user is running"), nobody.text());
+        QVERIFY2(nobody.code == 2 && nobody.err.contains("no cluster is running for this user"), nobody.text());
     }
 
     void several_elsewhere_are_named_and_none_is_chosen() {

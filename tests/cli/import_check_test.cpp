@@ -63,7 +63,7 @@ class ImportCheckTest : public QObject {
         const auto at = [&](const char* text) { return words.out.indexOf(text); };
         QVERIFY2(at("110.00 EUR") > 0 && at("110.00 EUR") < at("I-4") && at("I-4") < at("first.csv") && at("first.csv") < at("I-3"),
                  words.text());
-        QVERIFY2(words.out.contains("1 may have been paid before") && words.out.contains("with --open-accounts 0"), words.text());
+        QVERIFY2(words.out.contains("1 may already have been paid") && words.out.contains("use --open-accounts 0"), words.text());
 
         const Answer done = daemon.json({"import", path});
         const auto rows = said.json().value("rows").toArray(), results = done.json().value("results").toArray();
@@ -86,7 +86,7 @@ class ImportCheckTest : public QObject {
         const QString path = daemon.write("large.csv", checked_columns + checked_line("I-1", checked_payee, "9000000.00") +
                                                            checked_line("I-2", "NL09KSTL0009999999", "1.00"));
         const Answer words = daemon.ctl({"import", path, "--check", "--open-accounts", "10"});
-        QVERIFY2(words.code == 0 && words.out.contains("9,000,001.00 EUR are to be paid from it today"), words.text());
+        QVERIFY2(words.code == 0 && words.out.contains("today's payments from it total 9,000,001.00 EUR"), words.text());
         QVERIFY2(words.out.contains("1 account would be opened with 10 each"), words.text());
         QVERIFY2(daemon.json({"account", "show", "NL09KSTL0009999999"}).code != 0, "it was opened");
     }
@@ -95,7 +95,7 @@ class ImportCheckTest : public QObject {
         const Daemon nobody(QStringList{"--version"});
         const QString path = nobody.write("one.csv", checked_columns + checked_line("I-1", "LU479990000000990003", "1.00"));
         const Answer words = nobody.ctl({"import", path, "--check"});
-        QVERIFY2(words.code == 0 && words.out.contains("1 payment;") && words.out.contains("Only the file was read"), words.text());
+        QVERIFY2(words.code == 0 && words.out.contains("1 payment;") && words.out.contains("Only the file was checked"), words.text());
         const Answer json = nobody.json({"import", path, "--check"});
         QVERIFY2(json.code == 0 && !json.json().value("compared").toBool(true), json.text());
         QCOMPARE(json.json().value("doubtful_accounts").toArray().size(), 1);

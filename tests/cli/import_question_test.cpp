@@ -73,7 +73,7 @@ class ImportQuestionTest : public QObject {
         for (const char* word : {"dmy", "DMY", "day", "day-first", "mdy", "month"})
             QCOMPARE(nobody.ctl({"import", path, "--check", "--dates", word}).code, 0);
         const Answer wrong = nobody.ctl({"import", path, "--check", "--dates", "yes"});
-        QVERIFY2(wrong.code == 2 && wrong.err.contains("write day-first, month-first or year-first"), wrong.text());
+        QVERIFY2(wrong.code == 2 && wrong.err.contains("must be day-first, month-first or year-first"), wrong.text());
     }
 };
 

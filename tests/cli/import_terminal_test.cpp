@@ -46,11 +46,11 @@ class ImportTerminalTest : public QObject {
         const QString file = daemon.write("payroll.xml", payroll_of(count));
         const auto import = at_terminal(daemon, "import " + file + " --open-accounts 1000000000 --in-flight 1");
         QByteArray seen;
-        QTRY_VERIFY_WITH_TIMEOUT((seen += import->readAll()).contains(" a second"), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT((seen += import->readAll()).contains(" per second"), 30'000);
         import->write("\x03");
         QVERIFY(import->waitForFinished(30'000));
         seen += import->readAll();
-        QVERIFY2(seen.contains("Stopping") && seen.contains("not begun") && seen.contains("nothing is paid twice"), seen.right(2000));
+        QVERIFY2(seen.contains("Stopping") && seen.contains("not started") && seen.contains("nothing is paid twice"), seen.right(2000));
         QCOMPARE(import->exitCode(), 130);  // it ended by the signal, so a loop of a shell around it ends too
         const qint64 paid = daemon.json({"tx", "list", "--filter", "state:committed", "--limit", "1"}).json().value("matched").toInteger();
         QVERIFY(paid > 0 && paid < count);

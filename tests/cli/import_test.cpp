@@ -87,7 +87,7 @@ class ImportTest : public QObject {
             QFile status(report);
             return status.open(QIODevice::ReadOnly) ? status.readAll() : QByteArray();
         };
-        QVERIFY2(said().contains("<TxSts>PDNG</TxSts>") && said().contains("<GrpSts>PDNG</GrpSts>") && said().contains("not every branch has booked"), said().constData());
+        QVERIFY2(said().contains("<TxSts>PDNG</TxSts>") && said().contains("<GrpSts>PDNG</GrpSts>") && said().contains("not yet posted at every participant"), said().constData());
         QCOMPARE(daemon.json({"fault", "clear"}).code, 0);
         QCOMPARE(daemon.json({"import", file, "--report", report}).json().value("duplicates").toInteger(), 1);
         QVERIFY2(said().contains("<TxSts>ACSC</TxSts>") && said().contains("<GrpSts>ACSC</GrpSts>"), said().constData());
@@ -134,7 +134,7 @@ class ImportTest : public QObject {
         QCOMPARE(answer.json().value("rejected").toInteger(), 2);
         const auto line = answer.json().value("results").toArray().at(0).toObject();
         QCOMPARE(line.value("code").toString(), QString("AC01"));
-        QVERIFY2(line.value("reason").toString().contains("no account"), answer.text());
+        QVERIFY2(line.value("reason").toString().contains("does not exist"), answer.text());
     }
 
     void a_list_without_ids_is_paid_for_whoever_is_named_and_once() {
@@ -162,13 +162,13 @@ class ImportTest : public QObject {
         std::string decimals = file_of(2);
         decimals.replace(decimals.find("2.00</InstdAmt>"), 4, "2.005");
         const std::pair<std::string, QString> files[] = {
-            {file_of(5, wrong_count), "declares 2 payments, the file holds 5"},
+            {file_of(5, wrong_count), "declares 2 payments, but the file contains 5"},
             {file_of(2, wrong_sum), "declares 17.00"},
             {file_of(2, bomb), "DOCTYPE"},
             {decimals, "more decimals than EUR allows"},
-            {file_of(2).substr(0, 300), "broken XML"},
+            {file_of(2).substr(0, 300), "malformed XML"},
             {"", "empty"},
-            {"hello\n", "no line names the columns"},
+            {"hello\n", "no header line found"},
             {"<?xml version=\"1.0\"?><Workbook xmlns=\"urn:schemas-microsoft-com:office:spreadsheet\"/>", "is an Excel workbook"},
             {"end_to_end_id,debtor_account,creditor_account,amount,currency\nE1,DE12,LU34,1.005,EUR\n", "line 2: amount"},
         };
@@ -212,7 +212,7 @@ class ImportTest : public QObject {
         QCOMPARE(daemon.json({"tx", "show", "KONTOR-3"}).json().value("branches").toArray().size(), 1);  // one bank, one branch
         const qint64 before = daemon.total("EUR");
         const Answer refused = daemon.json({"import", files + "declares-two-holds-five.pain.001.001.09.xml", "--open-accounts", "5000"});
-        QVERIFY2(refused.code == 2 && refused.err.contains("declares 2 payments, the file holds 5"), refused.text());
+        QVERIFY2(refused.code == 2 && refused.err.contains("declares 2 payments, but the file contains 5"), refused.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR"), before, 30'000);
     }
 

@@ -68,10 +68,10 @@ class ManyPaymentsTest : public QObject {
             const Answer reported = daemon.ctl({"tx", order, "--filter", still_stuck, "--yes", "--reason", "T is away"});
             const QStringList lines = QString(reported.out).trimmed().split('\n');
             const auto names_both = [](const QString& line) {
-                return line.contains("ben has claimed it (2)") && line.contains("cara has claimed it (1)");
+                return line.contains("claimed by ben (2)") && line.contains("claimed by cara (1)");
             };
-            QVERIFY2(reported.code == 1 && names_both(lines.filter("Next for 3 payments left out").value(0)), reported.text());
-            if (reported.out.contains(" done")) QVERIFY2(lines.last().contains(" left out: ") && names_both(lines.last()), reported.text());
+            QVERIFY2(reported.code == 1 && names_both(lines.filter("Next step for 3 payments skipped").value(0)), reported.text());
+            if (reported.out.contains(" done")) QVERIFY2(lines.last().startsWith("Skipped: ") && names_both(lines.last()), reported.text());
         }
     }
 
@@ -88,8 +88,8 @@ class ManyPaymentsTest : public QObject {
         const QStringList deliver{"tx", "deliver", "--filter", still_stuck};
         const Answer shown = daemon.ctl(deliver);
         QVERIFY2(shown.code == 2 && shown.err.contains("Commit 47 payments, ") && shown.err.contains("--yes"), shown.text());
-        QVERIFY2(shown.out.contains("T has decided COMMIT") && shown.out.contains("ben has claimed it") &&
-                     shown.out.contains("only the coordinator may have decided"),
+        QVERIFY2(shown.out.contains("T has decided COMMIT") && shown.out.contains("claimed by ben") &&
+                     shown.out.contains("only the coordinator knows whether it has decided"),
                  shown.text());
         QVERIFY2(shown.out.contains("indoubtctl tx claim ") && shown.out.contains("indoubtctl tx advise "), shown.text());
         const QJsonObject summary = daemon.json(deliver).json();
@@ -139,7 +139,7 @@ class ManyPaymentsTest : public QObject {
         QVERIFY(run->waitForFinished(30'000));
         QCOMPARE(run->exitStatus(), QProcess::CrashExit);  // ended by the signal: a shell sees 130
         const QByteArray said = run->readAllStandardError();
-        QVERIFY2(said.contains("Stopping: orders under way are waited for, no other begins."), said);
+        QVERIFY2(said.contains("Stopping after the actions in progress"), said);
         const QJsonObject answer = QJsonDocument::fromJson(run->readAllStandardOutput()).object();
         const int done = static_cast<int>(done_in(answer).size());
         int left = 0;
@@ -160,7 +160,7 @@ class ManyPaymentsTest : public QObject {
         const QStringList note{"tx", "note", "--filter", "ref:INV-*", "the shop was told", "--key", "k-note", "--yes"};
         for (int turn = 0; turn < 2; ++turn) {
             const Answer written = daemon.ctl(note);
-            QVERIFY2(written.code == 0 && written.out.contains("3 of 3 payments done"), written.text());
+            QVERIFY2(written.code == 0 && written.out.contains("3 payments selected: 3 done\n"), written.text());
         }
         QCOMPARE(daemon.json({"audit", "--filter", "\"the shop was told\""}).json().value("orders").toArray().size(), 3);
         const QString all = daemon.ctl({"audit"}).out, each = daemon.ctl({"audit", "--each"}).out;
@@ -168,7 +168,21 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(each.count("the shop was told") == 3, qPrintable(each));
         QCOMPARE(daemon.ctl({"audit", "--csv"}).out.count("the shop was told"), 3);
         const Answer claimed = daemon.ctl({"tx", "claim", "--filter", "ref:INV-*", "--yes"});
-        QVERIFY2(claimed.code == 0 && claimed.out.contains("over before, nothing is left to do"), claimed.text());
+        QVERIFY2(claimed.code == 0 && claimed.out.contains("already finished"), claimed.text());
+    }
+
+    void a_bulk_result_accounts_for_every_selected_payment() {
+        const Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-1", "--wait", "applied"}).code, 0);
+        QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--demo", "--reference", "INV-2"}).code, 1);
+        const auto matched = [&](const char* filter) {
+            return daemon.json({"tx", "list", "--filter", filter}).json().value("matched").toInt();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(matched("ref:INV-1 state:committed") == 1 && matched("ref:INV-2 is:stuck") == 1, 30'000);
+        const Answer claimed = daemon.ctl({"tx", "claim", "--filter", "ref:INV-*", "--yes"});
+        QVERIFY2(claimed.out.contains("2 payments selected: 1 done, 1 skipped\nSkipped: nothing to do (1)\n"), claimed.text());
     }
 
     void two_who_claim_at_once_do_not_both_have_it() {
@@ -198,7 +212,7 @@ class ManyPaymentsTest : public QObject {
         const Answer left = daemon.ctl({"tx", "deliver", "--filter", filter});
         QVERIFY2(left.code == 1 && left.out.contains(R"(indoubtctl tx refuse --filter 'is:open not party:"D'\''Arc"')"), left.text());
         const Answer refused = daemon.ctl({"tx", "refuse", "--filter", filter, "--yes"});
-        QVERIFY2(refused.code == 0 && refused.out.contains("1 of 1 payment"), refused.text());
+        QVERIFY2(refused.code == 0 && refused.out.contains("1 payment selected: "), refused.text());
         const Answer nobody = daemon.ctl({"tx", "refuse", "INV-2042"});
         QVERIFY2(nobody.code == 2 && nobody.err.contains("--branch"), nobody.text());
         (void)daemon.ctl({"tx", "deliver", "--filter", filter, "--yes"});  // unless A has heard it from B by now
@@ -221,7 +235,7 @@ class ManyPaymentsTest : public QObject {
         };
         QTRY_COMPARE_WITH_TIMEOUT(decided(), QString("ABORT"), 20'000);
         const Answer asked = daemon.ctl({"tx", "retry", "--filter", "is:open", "--yes"});
-        QVERIFY2(asked.code == 0 && asked.out.contains("1 of 1 payment done"), asked.text());
+        QVERIFY2(asked.code == 0 && asked.out.contains("1 payment selected: 1 done\n"), asked.text());
     }
 
     // B's votes are lost, and C only sleeps: what waits for C ends before somebody has said yes.
@@ -251,8 +265,8 @@ class ManyPaymentsTest : public QObject {
         process->write("y\n");
         QVERIFY(process->waitForFinished(30'000));
         seen += process->readAll();
-        QVERIFY2(seen.contains("2 of 4 payments done, 2 had ended by themselves (committed)"), seen);
-        QVERIFY2(seen.contains("it was committed by then") && !seen.contains("changed since"), seen);
+        QVERIFY2(seen.contains("4 payments selected: 2 done, 2 committed in the meantime"), seen);
+        QVERIFY2(seen.contains("it had already committed") && !seen.contains("state changed"), seen);
         QCOMPARE(process->exitCode(), 1);  // somebody wanted them aborted
     }
 
@@ -268,7 +282,7 @@ class ManyPaymentsTest : public QObject {
             process->write(answer);
             QVERIFY(process->waitForFinished(30'000));
             seen += process->readAll();
-            QVERIFY2(seen.contains(*answer == 'y' ? "5 of 5 payments done" : "Nothing was ordered."), seen);
+            QVERIFY2(seen.contains(*answer == 'y' ? "selected: 5 done" : "Cancelled; nothing was done."), seen);
         }
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), 1, 20'000);
     }

@@ -31,7 +31,7 @@ class ManyReportsBenchTest : public QObject {
             const QByteArray text = html.readAll();
             qInfo("report %s: %.1f s, at most %ld MB, %lld KB of HTML", qPrintable(of.front()), seconds, used.ru_maxrss / 1024,
                   static_cast<long long>(text.size() / 1024));
-            QVERIFY2(text.contains(QByteArray::number(stuck.all) + " payments of "), text.left(3000));
+            QVERIFY2(text.contains(QByteArray::number(stuck.all) + " payments totalling "), text.left(3000));
             QVERIFY2(text.contains("And " + QByteArray::number(stuck.all - 25) + " more"), text.left(3000));
         }
     }

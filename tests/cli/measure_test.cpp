@@ -22,7 +22,7 @@ class MeasureTest : public QObject {
                 nobody.json({"simulate", "--seed", "18"}).json().value("trace_hash").toString());
         QVERIFY(first.json().value("payments").toInteger() >= 20);
         const QString told = nobody.ctl({"simulate", "--seed", "17"}).out;
-        QVERIFY2(told.contains(QString("%1 decisions, retries counted each: %2 committed, %3 aborted")
+        QVERIFY2(told.contains(QString("%1 decisions, including retries: %2 committed, %3 aborted")
                                    .arg(first.json().value("committed").toInteger() + first.json().value("aborted").toInteger())
                                    .arg(first.json().value("committed").toInteger())
                                    .arg(first.json().value("aborted").toInteger())),

@@ -37,7 +37,7 @@ class NextStepTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(advised(daemon), step, 20'000);
         QCOMPARE(reported(daemon), step);
         const Answer text = daemon.ctl({"tx", "advise", "INV-2042"});
-        QVERIFY2(text.out.contains("nothing is forced by it: " + step), text.text());
+        QVERIFY2(text.out.contains("Next step (forces nothing): " + step), text.text());
         QCOMPARE(daemon.ctl({"node", "restart", node}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(advised(daemon), QString(), 20'000);  // it is over
         QTRY_COMPARE_WITH_TIMEOUT(submit->state(), QProcess::NotRunning, 20'000);
@@ -54,10 +54,10 @@ class NextStepTest : public QObject {
         const Answer forced = daemon.ctl({"tx", "resolve", "INV-2042", "--commit", "--branch", "A", "--reason", "she waits"});
         QVERIFY2(forced.code == 0, forced.text());
         const Answer text = daemon.ctl({"tx", "advise", "INV-2042"});
-        QVERIFY2(
-            text.out.contains("what was forced at A would be damage then") && text.out.contains("120.00 EUR at stake: no step is safe"),
-            text.text());
-        QVERIFY2(!text.out.contains("Safe") && !text.out.contains("Next, and nothing"), text.text());
+        QVERIFY2(text.out.contains("the outcome forced at A would then cause heuristic damage") &&
+                     text.out.contains("120.00 EUR at risk: any step"),
+                 text.text());
+        QVERIFY2(!text.out.contains("Safe") && !text.out.contains("forces nothing"), text.text());
         QCOMPARE(advised(daemon), QString());
     }
 };

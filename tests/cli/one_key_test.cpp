@@ -25,7 +25,9 @@ QStringList keyed(const QString& key, const QString& banks, const QString& amoun
            QStringList{"--from", from + "-000001", "--from-node", from, "--to", to + "-000002", "--to-node", to};
 }
 
-bool rejects_key(const Answer& answer) { return answer.code == 2 && answer.err.contains("another payment"); }
+bool rejects_key(const Answer& answer) {
+    return answer.code == 2 && answer.err.contains(QRegularExpression("(another|a different) payment"));
+}
 
 bool repeats_key(const Answer& answer) {
     return answer.code == 0 && answer.json().value("outcome") == "committed" && answer.json().value("duplicate").toBool();
@@ -112,7 +114,7 @@ class OneKeyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.ctl(keyed("K", "AA") + own_protocol).code, 0, 30'000);
         for (const char* node : {"T", "A"}) QCOMPARE(daemon.ctl({"node", "crash", node}).code, 0);
         const Answer unknown = daemon.ctl(keyed("K", "CD"));
-        QVERIFY2(unknown.code != 0 && unknown.err.contains("node A does not answer"), unknown.text());
+        QVERIFY2(unknown.code != 0 && unknown.err.contains("node A is not responding"), unknown.text());
         QCOMPARE(debited_at(daemon, "C"), 0);
         const Answer fresh = daemon.ctl(keyed("new", "CD"));
         QVERIFY2(fresh.code == 0, fresh.text());

@@ -22,12 +22,12 @@ class OperationsTest : public QObject {
         QVERIFY(row().value("held_minor").toInteger() == 12000);
         QTRY_VERIFY_WITH_TIMEOUT(row().value("cause").toString().contains("T"), 10'000);
         const Answer shown = m_daemon->ctl({"tx", "show", "INV-2042"});  // each branch says what it waits for
-        QVERIFY2(shown.out.count("T is down: may not decide alone") == 3, shown.text());
+        QVERIFY2(shown.out.count("T is down: cannot decide alone") == 3, shown.text());
         const Answer refused = m_daemon->ctl({"tx", "abort", "INV-2042", "--reason", "stuck"});
         QVERIFY2(refused.code == 1 && refused.err.contains("T") && !refused.err.contains("Is the cluster running"), refused.text());
         // What is known is said, and what is safe: nobody is sent to force what only has to be told.
         QVERIFY2(shown.out.contains("COMMIT is on disk at T") && shown.out.contains("tx deliver"), shown.text());
-        QVERIFY2(refused.err.contains("COMMIT is decided, by record") && refused.err.contains("tx deliver") && !refused.err.contains("resolved on its own"), refused.text());
+        QVERIFY2(refused.err.contains("the decision is COMMIT (record") && refused.err.contains("tx deliver") && !refused.err.contains("resolve each in-doubt branch"), refused.text());
         const Answer advised = m_daemon->json({"tx", "advise", "INV-2042"});
         QVERIFY2(advised.code == 0 && advised.json().value("verdict").toString() == "safe to commit", advised.text());
         QVERIFY2(advised.json().value("next").toString().contains("tx deliver") && advised.json().value("to_tell").toArray().size() == 3, advised.text());
@@ -37,8 +37,8 @@ class OperationsTest : public QObject {
         QCOMPARE(m_daemon->total("EUR"), 248000 + 31075);
         for (const auto& sum : m_daemon->json({"account", "list"}).json().value("sums").toArray()) QVERIFY(sum.toObject().value("agrees").toBool());
         const Answer accounts = m_daemon->ctl({"account", "list"});
-        QVERIFY2(accounts.out.contains("Sum 2,790.75 EUR: sums agree"), accounts.text());
-        QVERIFY2(!m_daemon->ctl({"account", "list", "--limit", "1"}).out.contains("Sum "), "part of the accounts agrees with nothing");
+        QVERIFY2(accounts.out.contains("Total 2,790.75 EUR: matches the opening balances"), accounts.text());
+        QVERIFY2(!m_daemon->ctl({"account", "list", "--limit", "1"}).out.contains("Total "), "part of the accounts agrees with nothing");
         submit->waitForFinished(10'000);
     }
 
@@ -51,7 +51,7 @@ class OperationsTest : public QObject {
         QCOMPARE(m_daemon->ctl({"tx", "deliver", "INV-2042"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(m_daemon->total("EUR", "held_minor"), 0, 10'000);
         const Answer told = m_daemon->ctl({"tx", "timeline", "INV-2042"});
-        QVERIFY2(told.code == 0 && !told.out.contains("BROKEN"), told.text());
+        QVERIFY2(told.code == 0 && !told.out.contains("Violated"), told.text());
         submit->waitForFinished(10'000);
     }
 
@@ -99,7 +99,7 @@ class OperationsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("in-doubt"), 10'000);
         QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
         const Answer advised = m_daemon->ctl({"tx", "advise", "INV-2042"});
-        QVERIFY2(advised.code == 0 && advised.out.startsWith("Undetermined: ") && advised.out.contains("An answer from T would settle it") && advised.out.contains("indoubtctl node restart T"), advised.text());
+        QVERIFY2(advised.code == 0 && advised.out.startsWith("Undetermined: ") && advised.out.contains("A response from T would resolve it") && advised.out.contains("indoubtctl node restart T"), advised.text());
         for (const char* branch : {"A", "B", "C"}) {
             const Answer forced = m_daemon->json(
                 {"tx", "resolve", "INV-2042", "--rollback", "--branch", branch, "--reason", "T is lost", "--ticket", "CASE-8"});
@@ -155,7 +155,7 @@ class OperationsTest : public QObject {
 
         // First it shows what is wrong, by how much, and what it would book; nothing happens.
         const Answer advised = m_daemon->ctl({"tx", "advise", "INV-2042"});
-        QVERIFY2(advised.out.startsWith("Damage: the decision is COMMIT, and A was forced the other way") && advised.out.contains("indoubtctl tx compensate") && !advised.out.contains("nothing is left to do"), advised.text());
+        QVERIFY2(advised.out.startsWith("Heuristic damage: the decision is COMMIT, and A was forced to the opposite outcome") && advised.out.contains("indoubtctl tx compensate") && !advised.out.contains("no action is needed"), advised.text());
         const Answer seen = m_daemon->ctl({"tx", "compensate", "INV-2042"});
         QVERIFY2(seen.code == 0 && seen.out.contains("Mara Lindholm") && seen.out.contains("120.00 EUR too much") && seen.out.contains("-120.00 EUR") && seen.out.contains("--reason"), seen.text());
         const Answer read = m_daemon->json({"tx", "compensate", "INV-2042"});
@@ -166,17 +166,17 @@ class OperationsTest : public QObject {
         const Answer wrong = m_daemon->ctl({"tx", "compensate", "INV-2042", "--branch", "B", "--reason", "x"});
         QVERIFY2(wrong.code == 1, wrong.text());
         const Answer done = m_daemon->ctl({"tx", "compensate", "INV-2042", "--reason", "T had decided COMMIT", "--ticket", "CASE-9"});
-        QVERIFY2(done.code == 0 && done.out.contains("A has booked what was decided"), done.text());
+        QVERIFY2(done.code == 0 && done.out.contains("compensated the heuristic damage at A"), done.text());
         const Answer sums = m_daemon->ctl({"account", "list"});
-        QVERIFY2(sums.out.contains("Sum 2,790.75 EUR: sums agree"), sums.text());
+        QVERIFY2(sums.out.contains("Total 2,790.75 EUR: matches the opening balances"), sums.text());
         QVERIFY(row().value("compensated").toBool() && row().value("damage").toBool());
         const Answer shown = m_daemon->ctl({"tx", "show", "INV-2042"});
-        QVERIFY2(shown.out.contains("it is compensated") && shown.out.contains("compensate") && shown.out.contains("CASE-9") && !shown.out.contains("too much"), shown.text());
+        QVERIFY2(shown.out.contains("and was compensated") && shown.out.contains("compensate") && shown.out.contains("CASE-9") && !shown.out.contains("too much"), shown.text());
         QVERIFY(m_daemon->json({"tx", "list", "--filter", "is:compensated"}).json().value("transactions").toArray().size() == 1);
 
         // Once: not by another order, not after the whole cluster was killed.
         const Answer twice = m_daemon->ctl({"tx", "compensate", "INV-2042", "--reason", "again"});
-        QVERIFY2(twice.code == 1 && twice.err.contains("compensated already"), twice.text());
+        QVERIFY2(twice.code == 1 && twice.err.contains("already compensated"), twice.text());
         m_daemon->kill();
         m_daemon->start();
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
@@ -189,20 +189,20 @@ class OperationsTest : public QObject {
         for (int round = 0; round < 2; ++round) {
             QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 0);
             const Answer drawn = m_daemon->ctl({"tx", "timeline", "INV-2042"});
-            QVERIFY2(drawn.code == 0 && (round == 0 || drawn.err.contains("2 payments are called INV-2042; this is the newest")), drawn.text());
+            QVERIFY2(drawn.code == 0 && (round == 0 || drawn.err.contains("2 payments match INV-2042; showing the newest")), drawn.text());
             QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
             QCOMPARE(m_daemon->ctl({"submit", "--first", "--reference", "INV-2043"}).code, 1);
             QTRY_COMPARE_WITH_TIMEOUT(node_state("T"), QString("down"), 10'000);
             const Answer shown = m_daemon->ctl({"tx", "show", "INV-2043"});
             QVERIFY2(shown.out.contains("prepared") || shown.out.contains("blocked"), shown.text());
             const Answer refused = m_daemon->ctl({"tx", "abort", "INV-2043"});  // the one that is open is meant
-            QVERIFY2(refused.code == 1 && refused.err.contains("COMMIT is decided"), refused.text());
+            QVERIFY2(refused.code == 1 && refused.err.contains("the decision is COMMIT"), refused.text());
             QCOMPARE(m_daemon->ctl({"node", "restart", "T"}).code, 0);
             QTRY_COMPARE_WITH_TIMEOUT(m_daemon->total("EUR", "held_minor"), 0, 20'000);
-            QVERIFY(m_daemon->ctl({"account", "list"}).out.contains("sums agree"));
+            QVERIFY(m_daemon->ctl({"account", "list"}).out.contains("matches the opening balances"));
         }
         const Answer several = m_daemon->ctl({"tx", "note", "INV-2042", "which one?"});
-        QVERIFY2(several.code == 1 && several.err.contains("2 payments are called INV-2042") && several.err.contains("by its xid"), several.text());
+        QVERIFY2(several.code == 1 && several.err.contains("2 payments match INV-2042") && several.err.contains("by its XID"), several.text());
     }
 
     // The newest of one reference may be settled while an older one has money wrong: what to do is asked of that one.
@@ -219,7 +219,7 @@ class OperationsTest : public QObject {
         const Answer advised = m_daemon->json({"tx", "advise", "INV-2042"});
         QCOMPARE(advised.json().value("xid").toString(), xid);
         QVERIFY2(advised.json().value("next").toString().contains(xid), advised.text());  // whole: short ids may be alike
-        QVERIFY2(m_daemon->ctl({"tx", "advise", "INV-2042"}).err.contains("the one that still needs somebody"), advised.text());
+        QVERIFY2(m_daemon->ctl({"tx", "advise", "INV-2042"}).err.contains("the one that needs attention"), advised.text());
         QVERIFY(m_daemon->ctl({"tx", "compensate", "INV-2042"}).out.contains("120.00 EUR too much"));
     }
 
@@ -229,7 +229,7 @@ class OperationsTest : public QObject {
                                          {"abort", "INV-2042"}, {"retry", "INV-2042"}, {"deliver", "INV-2042"}, {"compensate", "INV-2042", "--reason", "x"}}) {
             const Answer answer = m_daemon->ctl(QStringList{"tx"} + order);
             QVERIFY2(answer.code == 1 && !answer.err.contains("open branch"), answer.text());
-            QVERIFY2(answer.err.contains("committed") || answer.err.contains("arrived everywhere") || answer.err.contains("nothing to compensate"), answer.text());
+            QVERIFY2(answer.err.contains("committed") || answer.err.contains("all branches have the decision") || answer.err.contains("nothing to compensate"), answer.text());
         }
     }
 
@@ -252,7 +252,7 @@ class OperationsTest : public QObject {
         QVERIFY2(back.code == 0 && back.json().value("state").toString() == "up", back.text());
         QCOMPARE(back.json().value("incarnation").toInteger(), 2);
         const Answer again = m_daemon->ctl({"node", "restart", "B"});
-        QVERIFY2(again.code == 0 && again.out.contains("B was running: it was crashed first") && again.out.contains("life 3"), again.text());
+        QVERIFY2(again.code == 0 && again.out.contains("B was running and was crashed first") && again.out.contains("incarnation 3"), again.text());
         QCOMPARE(m_daemon->json({"node", "pause", "C"}).code, 0);
         QCOMPARE(node_state("C"), QString("suspended"));
         QCOMPARE(m_daemon->json({"node", "resume", "C"}).code, 0);

@@ -54,7 +54,7 @@ class PaymentsTest : public QObject {
         QVERIFY2(human.out.contains("decides COMMIT") && human.out.contains("Mara Lindholm"), human.text());
 
         // Which invariants it was judged by, and that nothing is said of what it could not break.
-        QVERIFY2(human.out.contains(" invariants hold, ") && human.out.contains(" not exercised") && human.out.contains(" 1 not traced"), human.text());  // the accounts' bounds
+        QVERIFY2(human.out.contains("No violations (") && human.out.contains(" checks apply") && human.out.contains(" 1 more not traced"), human.text());  // the accounts' bounds
         std::map<QString, QJsonValue> holds;
         for (const auto& one : timeline.json().value("invariants").toArray()) holds[one.toObject().value("name").toString()] = one.toObject().value("holds");
         for (const char* name : {"TCConsistent", "Commit validity", "Log before send", "PA forgetting", "Conservation"}) QVERIFY2(holds[name].toBool(), name);
@@ -110,7 +110,7 @@ class PaymentsTest : public QObject {
         QTest::newRow("unknown account history") << QStringList{"account", "history", "XX"} << "XX";
         QTest::newRow("time") << QStringList{"account", "history", kMara, "--at", "noon"} << "--at";
         QTest::newRow("time with more behind it") << QStringList{"account", "show", kMara, "--at", "2020-01-01T00:00:00ZZ"} << "--at";
-        QTest::newRow("time to come") << QStringList{"account", "list", "--at", "2199-01-01T00:00:00Z"} << "not over yet";
+        QTest::newRow("time to come") << QStringList{"account", "list", "--at", "2199-01-01T00:00:00Z"} << "is in the future";
     }
     void bad_input_is_exit_code_two_and_names_the_option() {
         QFETCH(QStringList, arguments);
@@ -195,16 +195,16 @@ class PaymentsTest : public QObject {
         QCOMPARE(daemon.ctl({"traffic", "--rate", "50", "--count", "3"}).code, 0);  // opens the accounts
         for (const char* node : {"A", "B", "C"}) QCOMPARE(daemon.ctl({"fault", "add", QString("drop YES from %1 to T always").arg(node)}).code, 0);
         const Answer said = daemon.ctl({"traffic", "--rate", "50", "--seconds", "1"});
-        QVERIFY2(said.out.contains("What became of all of them by now: ") && said.out.contains("indoubtctl tx list --filter 'ref:MORNING-"), said.text());
+        QVERIFY2(said.out.contains("Current state: ") && said.out.contains("indoubtctl tx list --filter 'ref:MORNING-"), said.text());
         const QString filter = said.out.section('\'', 1, 1);
         const qint64 listed = daemon.json({"tx", "list", "--filter", filter, "--limit", "1"}).json().value("matched").toInteger();
-        static const QRegularExpression counts("by now: ([0-9]+) committed, ([0-9]+) aborted, ([0-9]+) open");
+        static const QRegularExpression counts("Current state: ([0-9]+) committed, ([0-9]+) aborted, ([0-9]+) open");
         const auto became = counts.match(said.out);
         qint64 reported = 0;
         for (int i = 1; i <= 3; ++i) reported += became.captured(i).toLongLong();
         // The last of them may reach T after the command has counted, or never: then the command says that, too.
         QVERIFY2(reported > 0 && listed >= reported && listed <= said.out.section(' ', 0, 0).toLongLong(), said.text() + QByteArray::number(listed));
-        QVERIFY2(reported == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("not known to the nodes") || said.out.contains("not counted") || said.out.contains("still being indexed"), said.text());
+        QVERIFY2(reported == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("unknown to the reachable nodes") || said.out.contains("not counted") || said.out.contains("still being indexed"), said.text());
     }
 
     void traffic_waits_for_the_answers_to_its_last_payments() {

@@ -87,7 +87,7 @@ class RefundKeysTest : public QObject {
         for (const bool restarted : {false, true}) {
             if (restarted) bank.restart();
             for (const QString& xid : {by_key, by_reference}) {
-                QTRY_VERIFY_WITH_TIMEOUT(advice(xid).contains("Another attempt went through"), 60'000);
+                QTRY_VERIFY_WITH_TIMEOUT(advice(xid).contains("Another attempt, for "), 60'000);
                 QVERIFY(!bank.run("report payment " + xid).out.contains("may pay again"));
             }
             QVERIFY2(advice(alone).contains("may pay again"), qPrintable(advice(alone)));

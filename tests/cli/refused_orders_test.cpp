@@ -21,7 +21,7 @@ class RefusedOrdersTest : public QObject {
         QCOMPARE(m_daemon->ctl({"submit", "--first", "--reference", "STUCK-1"}).code, 1);
         const QStringList force{"tx", "resolve", "STUCK-1", "--rollback", "--branch", "A", "--reason", "she waits", "--as", "Ana"};
         Answer asked;
-        const auto written_down = [&] { return asked.out.contains("needs a second person"); };
+        const auto written_down = [&] { return asked.out.contains("requires four-eyes approval"); };
         QTRY_VERIFY2_WITH_TIMEOUT(written_down() || (asked = m_daemon->ctl(force), written_down()), asked.text(), 15'000);
     }
 
@@ -51,23 +51,26 @@ class RefusedOrdersTest : public QObject {
         QTest::addColumn<QString>("why");
         const auto row = [](const char* name, const QStringList& words, const char* who, const char* action, const char* payment,
                             const char* why) { QTest::newRow(name) << words << who << action << payment << why; };
-        row("missing right", {"tx", "note", "PAID-1", "hello", "--token-file", "chen"}, "Chen Li", "note", "PAID-1", "right to act");
+        row("missing right", {"tx", "note", "PAID-1", "hello", "--token-file", "chen"}, "Chen Li", "note", "PAID-1",
+            "does not have the act permission");
         row("a key that was used", {"tx", "note", "PAID-1", "something else", "--key", "note-1"}, "ana", "note", "PAID-1",
             "idempotency_key");
         row("decided already", {"tx", "abort", "PAID-1", "--as", "Ben"}, "Ben", "abort", "PAID-1", "committed");
         row("nothing was forced", {"tx", "forget", "PAID-1", "--branch", "A", "--as", "Ben"}, "Ben", "forget", "PAID-1", "");
-        row("somebody else's claim", {"tx", "release", "PAID-1", "--as", "Ben"}, "Ben", "release claim", "PAID-1", "Ana has claimed it");
-        row("nothing to approve", {"tx", "approve", "PAID-1", "--as", "Ben"}, "Ben", "approve", "PAID-1", "nobody has asked");
+        row("somebody else's claim", {"tx", "release", "PAID-1", "--as", "Ben"}, "Ben", "release claim", "PAID-1",
+            "only Ana, who claimed it");
+        row("nothing to approve", {"tx", "approve", "PAID-1", "--as", "Ben"}, "Ben", "approve", "PAID-1", "no approval request");
         row("withdrawn before", {"parked", "withdraw", "NEVER-1", "--reason", "why not"}, "ana", "withdraw parked: NEVER-1", "", "NEVER-1");
         row("unknown node", {"node", "restart", "Q"}, "ana", "restart node Q", "", "Q");
         row("no such fault", {"fault", "add", "make", "coffee"}, "ana", "add fault: make coffee", "", "");
         row("no such account", {"account", "set", "NOBODY-1", "--alone", "on"}, "ana", "set account: NOBODY-1", "", "NOBODY-1");
         row("no such person", {"person", "remove", "Nobody"}, "ana", "change people", "", "Nobody");
-        row("one's own request", {"tx", "approve", "STUCK-1", "--as", "Ana"}, "Ana", "approve", "STUCK-1", "you have asked for this");
+        row("one's own request", {"tx", "approve", "STUCK-1", "--as", "Ana"}, "Ana", "approve", "STUCK-1",
+            "you cannot approve your own request");
         row("stale approval", {"tx", "approve", "STUCK-1", "--as", "Ben", "--asked-at", "1"}, "Ben", "approve", "STUCK-1",
-            "that was another request");
+            "the request has changed");
         row("asked for again", {"tx", "resolve", "STUCK-1", "--rollback", "--branch", "A", "--reason", "she waits", "--as", "Ana"}, "Ana",
-            "force ROLLBACK", "STUCK-1", "you have asked for this already");
+            "force ROLLBACK", "STUCK-1", "you already requested this");
         row("wrong node", {"tx", "resolve", "STUCK-1", "--commit", "--branch", "Q", "--reason", "why not", "--as", "Dora"}, "Dora",
             "force COMMIT", "STUCK-1", "Q");
     }

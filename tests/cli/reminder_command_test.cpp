@@ -27,10 +27,10 @@ class ReminderCommandTest : public QObject {
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(again_at().toInteger(), nine.toMSecsSinceEpoch() * 1'000'000, 20'000);
-        QVERIFY(daemon.ctl({"audit", "--filter", "by:Ana claim"}).out.contains("look again"));
+        QVERIFY(daemon.ctl({"audit", "--filter", "by:Ana claim"}).out.contains("reminder "));
 
         const Answer over = daemon.ctl({"tx", "note", "INV-2042", "again", "--due", "2020-01-01T09:00"});
-        QVERIFY2(over.code == 2 && over.err.contains("is over"), over.text());
+        QVERIFY2(over.code == 2 && over.err.contains("is in the past"), over.text());
         QCOMPARE(daemon.ctl({"tx", "note", "INV-2042", "--due", "none"}).code, 0);
         QVERIFY(again_at().isNull());
     }

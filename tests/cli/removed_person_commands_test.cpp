@@ -19,7 +19,7 @@ class RemovedPersonCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"person", "remove", "Ana Ruiz"}).code, 0);
         QVERIFY(following->waitForFinished(30'000));
         const QByteArray reported = following->readAllStandardError();
-        QVERIFY2(following->exitCode() == 2 && reported.contains("Ana Ruiz was removed from the people of this cluster"), reported);
+        QVERIFY2(following->exitCode() == 2 && reported.contains("user Ana Ruiz was removed from this cluster"), reported);
     }
 };
 

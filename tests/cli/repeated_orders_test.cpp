@@ -79,7 +79,7 @@ class RepeatedOrdersTest : public QObject {
         QCOMPARE(orders_in_logs(), known);  // nothing was done again
         QCOMPARE(m_daemon->total("EUR"), total);
         const Answer other = m_daemon->ctl({"tx", "note", "INV-2042", "something else", "--key", "k-note"});
-        QVERIFY2(other.code == 2 && other.err.contains("belongs to another"), other.text());
+        QVERIFY2(other.code == 2 && other.err.contains("already used for another"), other.text());
     }
 
     // A new payment of the same name must not get what was ordered for the old one.
@@ -111,7 +111,7 @@ class RepeatedOrdersTest : public QObject {
         QCOMPARE(part.json().value("missed").toArray(), QJsonArray{"B"});
         // The key stands for what was ordered then: what was missed needs another.
         const Answer reported = m_daemon->ctl({"tx", "deliver", "INV-2042", "--key", "k-part"});
-        QVERIFY2(reported.code == 1 && reported.err.contains("with another --key"), reported.text());
+        QVERIFY2(reported.code == 1 && reported.err.contains("with a new --key"), reported.text());
         kill_and_start();
         const Answer again = m_daemon->json({"tx", "deliver", "INV-2042", "--key", "k-part"});
         QCOMPARE(again.json().value("text"), part.json().value("text"));

@@ -43,29 +43,29 @@ class ReportCommandsTest : public QObject {
         const Answer report = daemon.json({"report", "payment", reference});
         QVERIFY2(report.code == 0, report.text());
         QVERIFY2((QStringList{"in doubt", "blocked"}.contains(fact(report, "state"))), report.text());
-        QVERIFY2(!fact(report, "begun at").isEmpty() && !fact(report, "for so long").isEmpty(), report.text());
-        QVERIFY2(fact(report, "waits because").contains("T is down"), report.text());
+        QVERIFY2(!fact(report, "start time").isEmpty() && !fact(report, "age").isEmpty(), report.text());
+        QVERIFY2(fact(report, "cause").contains("T is down"), report.text());
         QCOMPARE(fact(report, "advice"), QString("undetermined"));
-        QCOMPARE(fact(report, "would settle it"), QString("an answer from T"));
-        QVERIFY2(fact(report, "tell the customer").contains("The amount is reserved. Please do not pay again"), report.text());
+        QCOMPARE(fact(report, "needed to resolve"), QString("a response from T"));
+        QVERIFY2(fact(report, "customer message").contains("The amount is reserved. Please do not pay again"), report.text());
         QCOMPARE(fact(report, "on hold"), QString("120.00 EUR"));
-        QCOMPARE(fact(report, "worked on by"), QString("ben"));
-        QVERIFY2(fact(report, "look at it again").contains(" 09:00"), report.text());
-        QVERIFY2(fact(report, "payer").startsWith("Mara Lindholm, DE37"), report.text());
-        const QJsonArray orders = rows(report, "Who did what");
+        QCOMPARE(fact(report, "claimed by"), QString("ben"));
+        QVERIFY2(fact(report, "reminder").contains(" 09:00"), report.text());
+        QVERIFY2(fact(report, "debtor").startsWith("Mara Lindholm, DE37"), report.text());
+        const QJsonArray orders = rows(report, "Operator actions");
         QCOMPARE(column(orders, 2), (QStringList{"note", "claim"}));  // that she paid stands in the log of T
         QCOMPARE(orders.at(0).toArray().at(3).toString(), note);
         QCOMPARE(orders.at(0).toArray().at(4).toString(), QString("CASE-7"));
         QCOMPARE(column(orders, 5), (QStringList{"done", "done"}));  // as the audit says, and not what became of the payment
-        const QStringList happened = column(rows(report, "What happened"), 2);
-        QCOMPARE(happened.first(), QString("began it"));
-        QCOMPARE(happened.filter("said YES").size(), 3);
+        const QStringList happened = column(rows(report, "Events"), 2);
+        QCOMPARE(happened.first(), QString("started the payment"));
+        QCOMPARE(happened.filter("voted YES").size(), 3);
         QVERIFY2(!happened.filter("went down").isEmpty(), report.text());
         QCOMPARE(rows(report, "Evidence").size(), 4);
         QVERIFY2(!report.out.contains("DE37900000010000471108"), "an account number stands there whole");
 
         const Answer text = daemon.ctl({"report", "payment", reference});
-        QVERIFY2(text.code == 0 && text.out.contains("Tell the customer:"), text.text());
+        QVERIFY2(text.code == 0 && text.out.contains("Customer message:"), text.text());
         QCOMPARE(text.out.split('\n').filter(QRegularExpression("^State:")).size(), 1);
         QVERIFY2(!text.out.contains('\x1b'), text.text());
 
@@ -87,13 +87,13 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "FIRST"}).code, 1);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(
-            fact(daemon.json({"report", "payment", "FIRST"}), "tell the customer").contains("you may pay again", Qt::CaseInsensitive),
+            fact(daemon.json({"report", "payment", "FIRST"}), "customer message").contains("you may pay again", Qt::CaseInsensitive),
             20'000);
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "SECOND"}).code, 1);
         const Answer report = daemon.json({"report", "payment", "FIRST"});
-        QVERIFY2(fact(report, "tell the customer").contains("please do not pay again"), report.text());
-        QVERIFY2(fact(report, "also open for this payer").startsWith("SECOND 120.00 EUR"), report.text());
+        QVERIFY2(fact(report, "customer message").contains("please do not pay again"), report.text());
+        QVERIFY2(fact(report, "debtor's other open payments").startsWith("SECOND 120.00 EUR"), report.text());
     }
 
     // T dies with a payment in doubt, comes back, and the payment ends: all that stands in the logs afterwards.
@@ -117,31 +117,31 @@ class ReportCommandsTest : public QObject {
 
         const Answer report = daemon.json({"report", "incident", "--since", begin});
         QVERIFY2(report.code == 0, report.text());
-        const QJsonArray causes = rows(report, "What was wrong");
-        QCOMPARE(column(causes, 2), QStringList{"Coordinator T does not answer; new payments are turned away"});
+        const QJsonArray causes = rows(report, "Causes");
+        QCOMPARE(column(causes, 2), QStringList{"Coordinator T is not responding; new payments are rejected"});
         QCOMPARE(column(causes, 3), QStringList{"1"});
         QCOMPARE(column(causes, 4), QStringList{"120.00 EUR"});
         QVERIFY2(column(causes, 1) != QStringList{"ongoing"}, report.text());
-        const QStringList happened = column(rows(report, "What happened"), 2);
+        const QStringList happened = column(rows(report, "Events"), 2);
         QVERIFY2(!happened.filter("went down").isEmpty() && happened.contains("restarted"), report.text());
-        QCOMPARE(column(rows(report, "One by one"), 0), QStringList{"INV-7"});
+        QCOMPARE(column(rows(report, "Affected payments"), 0), QStringList{"INV-7"});
         QCOMPARE(report.json().value("summary").toArray().at(0).toString(),
                  QString("1 payment of 120.00 EUR took more than two seconds or was forced."));
-        QCOMPARE(report.json().value("summary").toArray().at(1).toString(), QString("1 payment was turned away: T was down."));
-        QCOMPARE(rows(report, "Payments that had to wait"), (QJsonArray{QJsonArray{"committed", "1", "120.00 EUR"}}));
+        QCOMPARE(report.json().value("summary").toArray().at(1).toString(), QString("1 payment was rejected: T was down."));
+        QCOMPARE(rows(report, "Payments delayed over 2 s or forced"), (QJsonArray{QJsonArray{"committed", "1", "120.00 EUR"}}));
         const QJsonArray plots = report.json().value("plots").toArray();
         QCOMPARE(plots.size(), 2);
         QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Committed: 1, aborted: 0, from "), report.text());
         const QString page = daemon.ctl({"report", "incident", "--since", begin, "--html"}).out;
         QVERIFY2(page.count("<svg") == 2 && page.contains("Longest time without a commit decision"), qPrintable(page));
-        const QStringList who = column(rows(report, "Who did what"), 1);
+        const QStringList who = column(rows(report, "Operator actions"), 1);
         QVERIFY2(who.contains("ben") && who.contains("ana"), report.text());
         QVERIFY2(!report.out.contains("BEFORE"), report.text());
-        QCOMPARE(fact(report, "at its end"), QString("nothing was wrong"));
+        QCOMPARE(fact(report, "at the end"), QString("no ongoing problems"));
 
         const Answer shift = daemon.json({"report", "shift", "--hours", "1"});
         QVERIFY2(shift.code == 0, shift.text());
-        const QJsonArray paid = rows(shift, "Payments that began in this time");
+        const QJsonArray paid = rows(shift, "Payments started in this time range");
         QCOMPARE(paid.at(0).toArray().at(0).toString(), QString("committed"));
         QCOMPARE(paid.at(0).toArray().at(1).toString(), QString("2"));
         QCOMPARE(paid.at(0).toArray().at(2).toString(), QString("240.00 EUR"));
@@ -156,10 +156,10 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(incidents.size() == 1, listed.text());
         const QJsonObject outage = report.json().value("causes").toArray().at(0).toObject();
         QCOMPARE(incidents.at(0).toObject().value("until"), outage.value("until"));
-        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("Coordinator T does not answer"), listed.text());
+        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("Coordinator T is not responding"), listed.text());
 
         const Answer wrong = daemon.ctl({"report", "incident", "--since", "2020-01-02", "--until", "2020-01-01"});
-        QVERIFY2(wrong.code == 2 && wrong.err.contains("--since is not before --until"), wrong.text());
+        QVERIFY2(wrong.code == 2 && wrong.err.contains("--since must be earlier than --until"), wrong.text());
     }
 
     void what_cannot_be_reported_is_said() {

@@ -117,7 +117,7 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.pay("--amount 100.00 --key INV"), 1);
         VERIFY_EXIT(bank.run("tx resolve INV --rollback --branch A --reason test"), 0);
         VERIFY_EXIT(bank.run("node restart T"), 0);
-        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx compensate INV").out.contains("Nothing is booked yet") && bank.balance("SHOP") == 10000,
+        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx compensate INV").out.contains("Nothing has been posted yet") && bank.balance("SHOP") == 10000,
                                  60'000);
         QVERIFY(bank.run("tx show INV --json").json().value("next_types").toArray().isEmpty());
         VERIFY_EXIT(bank.submit("--type return --of INV"), 1);

@@ -32,7 +32,7 @@ class RuleCommandsTest : public QObject {
         refuse_payments(daemon, 21);
         QTRY_VERIFY_WITH_TIMEOUT(!alert_of(daemon).isEmpty(), 30'000);
         const QJsonObject live = alert_of(daemon);
-        QVERIFY2(live.value("text").toString().contains(" payments were refused within 5 min"), qPrintable(live.value("text").toString()));
+        QVERIFY2(live.value("text").toString().contains(" payments were aborted within 5 min"), qPrintable(live.value("text").toString()));
 
         const Answer tried = daemon.json({"rule", "try", "many refusals"});
         QVERIFY2(tried.code == 0 && tried.json().value("count") == QJsonValue(1), tried.text());
@@ -53,8 +53,8 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"rule", "remove", "many refusals", "--reason", "it was a drill"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(alert_of(daemon).isEmpty(), 10'000);
         const QString audit = daemon.ctl({"audit"}).out;
-        for (const char* line :
-             {"set rule \"many refusals\"", "remove rule \"many refusals\"", "it was a drill", "rule many refusals", "alert is over"})
+        for (const char* line : {"set alert rule \"many refusals\"", "remove rule \"many refusals\"", "it was a drill",
+                                 "rule many refusals", "alert resolved"})
             QVERIFY2(audit.contains(line), qPrintable(audit));
     }
 
@@ -87,7 +87,7 @@ class RuleCommandsTest : public QObject {
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer refused = daemon.ctl({"rule", "add", "other", "--when", "took>2s"});
-        QVERIFY2(refused.code != 0 && refused.err.contains("rules.json cannot be read"), refused.text());
+        QVERIFY2(refused.code != 0 && refused.err.contains("cannot read rules.json"), refused.text());
         QCOMPARE(file.size(), whole.size() / 2);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(whole) == whole.size());
         file.close();
@@ -103,7 +103,7 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"rule", "ways", "--mail", "ops@example.org"}).code, 0);
         QCOMPARE(daemon.ctl({"backup", daemon.file("backup")}).code, 0);
         const Answer restored = daemon.ctl({"restore", daemon.file("backup"), "--data", daemon.file("copy")});
-        QVERIFY2(restored.code == 0 && restored.out.contains("Its alerts stay in its windows"), restored.text());
+        QVERIFY2(restored.code == 0 && restored.out.contains("Notifications are disabled"), restored.text());
         daemon.stop();
         QFile rules(daemon.data() + "/rules.json");
         QVERIFY(rules.open(QIODevice::ReadOnly));
@@ -115,7 +115,7 @@ class RuleCommandsTest : public QObject {
         const Answer listed = daemon.ctl({"rule", "list"});
         QVERIFY2(listed.out.contains("slow") && listed.err.contains("channel set --enable"), listed.text());
         const Answer test = daemon.ctl({"rule", "test", "mail"});
-        QVERIFY2(test.code != 0 && test.err.contains("restored copy"), test.text());
+        QVERIFY2(test.code != 0 && test.err.contains("restored from a backup"), test.text());
         const Answer on = daemon.json({"rule", "ways", "--on"});
         QVERIFY2(on.code == 0 && on.json().value("off") == QJsonValue(false), on.text());
         QCOMPARE(on.json().value("mail").toArray(), QJsonArray{"ops@example.org"});
@@ -136,8 +136,8 @@ class RuleCommandsTest : public QObject {
         const Answer window = daemon.ctl({"rule", "test", "window"});
         QVERIFY2(window.code == 0, window.text());
         QCOMPARE(alert_of(daemon).value("rule").toString(), QString("Test of the window"));
-        QVERIFY(daemon.ctl({"rule", "test", "mail"}).err.contains("no address is set"));
-        QVERIFY(daemon.ctl({"rule", "test", "desktop"}).err.contains("there is no session bus"));
+        QVERIFY(daemon.ctl({"rule", "test", "mail"}).err.contains("no recipient is configured"));
+        QVERIFY(daemon.ctl({"rule", "test", "desktop"}).err.contains("no session bus"));
         QCOMPARE(daemon.ctl({"rule", "ways", "--mail", "ops@example.org"}).code, 0);
         const Answer mail = daemon.ctl({"rule", "test", "mail"});
         QVERIFY2(mail.code == 0, mail.text());
@@ -165,7 +165,7 @@ class RuleCommandsTest : public QObject {
         QVERIFY2(both.code == 0 && both.json().value("webhook") == QJsonValue(hook), both.text());
         QCOMPARE(both.json().value("mail").toArray(), (QJsonArray{"ana@example.org", "ben@example.org"}));
         const Answer empty = channels({"--webhook", "-"}, "\n");
-        QVERIFY2(empty.code == 2 && empty.err.contains("standard input holds no line"), empty.text());
+        QVERIFY2(empty.code == 2 && empty.err.contains("no value on standard input"), empty.text());
         const Answer kept = channels({}, {});
         QCOMPARE(kept.json().value("webhook"), QJsonValue(hook));
         const Answer old = channels({"--webhook", "http://127.0.0.1:9/plain", "--mail", ""}, {});
@@ -178,7 +178,7 @@ class RuleCommandsTest : public QObject {
         QVERIFY2(plain.up(), qPrintable(plain.problem()));
         QVERIFY(plain.metrics().isEmpty());
         const Daemon anywhere({"--metrics", "0.0.0.0:0"});
-        QVERIFY2(!anywhere.up() && anywhere.problem().contains("only loopback is served"), qPrintable(anywhere.problem()));
+        QVERIFY2(!anywhere.up() && anywhere.problem().contains("must be a loopback address"), qPrintable(anywhere.problem()));
         const Daemon daemon({"--metrics", "127.0.0.1:0"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QVERIFY(daemon.metrics().startsWith("http://127.0.0.1:"));

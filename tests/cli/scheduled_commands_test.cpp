@@ -54,7 +54,7 @@ class ScheduledCommandsTest : public QObject {
                                 "over_at", "actor", "reason"})
             QVERIFY2(row.contains(key), key);
         QCOMPARE(row.value("why").toString(), QString("dated"));
-        QVERIFY2(daemon.ctl({"parked", "show", "RENT-01"}).out.contains("waiting until " + tomorrow()),
+        QVERIFY2(daemon.ctl({"parked", "show", "RENT-01"}).out.contains("waiting for its execution date, " + tomorrow()),
                  daemon.ctl({"parked", "show", "RENT-01"}).text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before, 30'000);
 
@@ -65,7 +65,7 @@ class ScheduledCommandsTest : public QObject {
         QVERIFY2(paid.code == 0 && paid.json().value("outcome").toString() == "committed" && paid.json().value("duplicate").toBool(),
                  paid.text());
         const Answer late = daemon.json({"parked", "withdraw", "RENT-01", "--reason", "too late"});
-        QVERIFY2(late.code == 1 && late.err.contains("paid on its day"), late.text());
+        QVERIFY2(late.code == 1 && late.err.contains("already executed"), late.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 70000, 30'000);
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 0);
     }
@@ -91,15 +91,18 @@ class ScheduledCommandsTest : public QObject {
             QCOMPARE(gone.json().value("actor").toString(), QString("ana"));
             QCOMPARE(gone.json().value("reason").toString(), QString("given by hand"));
         }
+        const Answer cancelled = daemon.ctl({"scheduled", "list", "--filter", "state:cancelled"});
+        QVERIFY2(cancelled.out.contains(QRegularExpression("GIFT +cancelled")) && !cancelled.out.contains("BEHIND-IT"), cancelled.text());
+        QCOMPARE(rows(daemon, {"--filter", "state:withdrawn"}).size(), 1);
         const Answer again = daemon.ctl(gift);  // a script that repeats its command does not undo the withdrawal
-        QVERIFY2(again.code == 1 && again.out.startsWith("not begun") && again.out.contains("withdrawn by ana on "), again.text());
+        QVERIFY2(again.code == 1 && again.out.startsWith("not started") && again.out.contains("cancelled by ana on "), again.text());
         wake_up_tomorrow(daemon);
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(rows(daemon).at(0).toObject().value("state").toString(), QString("withdrawn"));
         QTRY_COMPARE_WITH_TIMEOUT(rows(daemon).at(1).toObject().value("state").toString(), QString("started"), 30'000);
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 700, 30'000);
         const Answer on_its_day = daemon.ctl(gift);
-        QVERIFY2(on_its_day.code == 1 && on_its_day.out.contains("withdrawn by ana on "), on_its_day.text());
+        QVERIFY2(on_its_day.code == 1 && on_its_day.out.contains("cancelled by ana on "), on_its_day.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 700, 30'000);
         daemon.stop();
         const Answer verified = daemon.ctl({"log", "verify", "--data", daemon.data()});
@@ -165,7 +168,7 @@ class ScheduledCommandsTest : public QObject {
         QVERIFY2(after.code == 1 && after.json().value("suspected").toInt() == 1 && after.json().value("parked").toInt() == 1,
                  after.text());
         const QJsonObject withdrawn = after.json().value("results").toArray().at(1).toObject();
-        QVERIFY2(withdrawn.value("reason").toString().contains("withdrawn by ana on "), after.text());
+        QVERIFY2(withdrawn.value("reason").toString().contains("cancelled by ana on "), after.text());
         QCOMPARE(withdrawn.value("earlier").toObject().value("withdrawn_reason").toString(), QString("she has left"));
         QVERIFY(withdrawn.value("earlier").toObject().value("xid").isNull());  // it never began
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 2);

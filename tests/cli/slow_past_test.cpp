@@ -51,7 +51,7 @@ class SlowPastTest : public QObject {
         service.host.end();
         QVERIFY(alerts.waitForFinished());
         const QByteArray delivered = alerts.readAllStandardOutput() + alerts.readAllStandardError();
-        QVERIFY2(alerts.exitCode() == 0 && delivered.contains("Nothing is wrong."), delivered);
+        QVERIFY2(alerts.exitCode() == 0 && delivered.contains("No alerts."), delivered);
     }
 
     // Else it would say of payments that a busy cluster has not told of yet that nobody knows them.
@@ -64,10 +64,10 @@ class SlowPastTest : public QObject {
         traffic.start(tests::program("indoubtctl"), {"--connect", QString::fromStdString(service.address), "--token-file",
                                                      service.token_file, "traffic", "--rate", "50", "--seconds", "0.1"});
         QByteArray remarks;
-        QTRY_VERIFY2_WITH_TIMEOUT((remarks += traffic.readAllStandardError()).contains("Waiting until"), remarks, 60'000);
+        QTRY_VERIFY2_WITH_TIMEOUT((remarks += traffic.readAllStandardError()).contains("Waiting for the payments"), remarks, 60'000);
         service.host.end();
         QVERIFY(traffic.waitForFinished(60'000));
-        QVERIFY(traffic.readAllStandardOutput().contains("What became of all of them"));
+        QVERIFY(traffic.readAllStandardOutput().contains("Current state: "));
     }
 
     void a_payment_that_has_not_ended_is_one() {

@@ -111,7 +111,7 @@ class StandardNamesTest : public QObject {
 
         QCOMPARE(daemon.ctl(spelled("submit --demo/--first --reference INV-1")).code, 0);
         QCOMPARE(daemon.ctl(spelled("tx note INV-1 paid --customer-informed/--told")).code, 0);
-        QVERIFY(daemon.ctl({"report", "payment", "INV-1"}).out.contains(QRegularExpression("customer was told\\W+paid")));
+        QVERIFY(daemon.ctl({"report", "payment", "INV-1"}).out.contains(QRegularExpression("ustomer informed\\W+paid")));
 
         const Answer import = daemon.ctl(spelled("import none.csv --timeout/--patience 0"));
         QVERIFY2(import.code == 2 && import.err.contains("--timeout: Value 0"), import.text());

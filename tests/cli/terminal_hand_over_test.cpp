@@ -37,7 +37,7 @@ class TerminalHandOverTest : public QObject {
         QCOMPARE(daemon.ctl({"tx", "release", "INV-3", "--actor", "zoe"}).code, 0);
 
         const Answer refused = daemon.ctl({"tx", "release", "INV-1", "--as", "ben"});
-        QVERIFY2(refused.code == 1 && refused.err.contains("mia has claimed it"), refused.text());
+        QVERIFY2(refused.code == 1 && refused.err.contains("only mia, who claimed it"), refused.text());
         const Answer released = daemon.ctl({"tx", "release", "INV-1", "--as", "mia", "--reason", "my shift ends"});
         QVERIFY2(released.code == 0, released.text());
         QCOMPARE(listed(daemon, "claimed:none", "ben"), (QStringList{"INV-1", "INV-3"}));

@@ -35,8 +35,9 @@ class TreasurerTest : public QObject {
         QCOMPARE(settle({"credit", "A", "60.00", "--reason", "bonds"}).code, 0);
         QCOMPARE(ofA("lacks_minor"), 4'000);
         const Answer refused = m_daemon->ctl({"settle", "run"});
-        QVERIFY2(refused.code == 1 && refused.text().contains("lacks 40.00 EUR") && refused.text().contains("settle credit A 100.00"),
-                 refused.text());
+        QVERIFY2(
+            refused.code == 1 && refused.text().contains("a shortfall of 40.00 EUR") && refused.text().contains("settle credit A 100.00"),
+            refused.text());
         QCOMPARE(settle({"credit", "A", "100.00", "--reason", "more bonds"}).code, 0);
         QCOMPARE(euros().value("state").toString(), QString("due"));
         QCOMPARE(settle({"run"}).code, 0);
@@ -56,9 +57,9 @@ class TreasurerTest : public QObject {
         QCOMPARE(banks("amount>100 -node:A"), QString("B"));
         QCOMPARE(banks("is:open (party:lac or hafenbank)"), QString("AB"));
         QCOMPARE(banks("amount>500"), QString());
-        QVERIFY(m_daemon->ctl({"settle", "positions", "--filter", "amount>500"}).text().contains("No bank fits"));
+        QVERIFY(m_daemon->ctl({"settle", "positions", "--filter", "amount>500"}).text().contains("No bank matches"));
         const Answer refused = m_daemon->ctl({"settle", "positions", "--filter", "vote:no"});
-        QVERIFY2(refused.code != 0 && refused.text().contains("positions are filtered by"), refused.text());
+        QVERIFY2(refused.code != 0 && refused.text().contains("positions can be filtered by"), refused.text());
     }
 
     void types_and_accounts_take_it_too() {
@@ -72,13 +73,13 @@ class TreasurerTest : public QObject {
         QVERIFY(listed("type", "account:fees", "name").contains("fee"));
         QVERIFY(!listed("type", "account:fees", "name").contains("transfer"));
         QCOMPARE(listed("account", "node:C account:for-A currency:EUR amount:20", "account"), QStringList{"C/for-A"});
-        QVERIFY(m_daemon->ctl({"account", "list", "--filter", "node:C age>3s"}).text().contains("accounts are filtered by"));
+        QVERIFY(m_daemon->ctl({"account", "list", "--filter", "node:C age>3s"}).text().contains("accounts can be filtered by"));
     }
 
     void a_bank_that_is_stopped_sends_nothing_and_still_settles() {
         QCOMPARE(settle({"stop", "A"}).code, 0);
         const Answer refused = maraPays("INV-2");
-        QVERIFY2(refused.code == 1 && refused.text().contains("may owe other banks"), refused.text());
+        QVERIFY2(refused.code == 1 && refused.text().contains("net debit cap"), refused.text());
         QCOMPARE(settle({"fund", "A", "100.00"}).code, 0);
         QCOMPARE(settle({"run"}).code, 0);
         QCOMPARE(maraPays("INV-3").code, 1);

@@ -54,15 +54,15 @@ class UsageTest : public QObject {
     void a_mistyped_word_is_named_with_the_nearest_data() {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QStringList>("says");
-        QTest::newRow("no command") << QStringList{} << QStringList{"needs a command", "submit", "simulate", "indoubtctl --help"};
+        QTest::newRow("no command") << QStringList{} << QStringList{"requires a command", "submit", "simulate", "indoubtctl --help"};
         QTest::newRow("unknown command") << QStringList{"bogus"} << QStringList{"unknown command \"bogus\"", "submit", "node", "indoubtctl --help"};
         QTest::newRow("mistyped command") << QStringList{"sbmit", "--first"} << QStringList{"unknown command \"sbmit\"; did you mean submit?"};
         QTest::newRow("mistyped subcommand") << QStringList{"tx", "lst"} << QStringList{"unknown command \"lst\"; did you mean list?", "indoubtctl tx --help"};
         QTest::newRow("with options of the one meant") << QStringList{"tx", "lst", "--filter", "state:blocked"} << QStringList{"unknown command \"lst\"; did you mean list?"};
-        QTest::newRow("half a command") << QStringList{"account"} << QStringList{"indoubtctl account needs a command: list, show, history"};
+        QTest::newRow("half a command") << QStringList{"account"} << QStringList{"indoubtctl account requires a command: list, show, history"};
         QTest::newRow("mistyped option") << QStringList{"tx", "list", "--filtre", "x"} << QStringList{"unknown option --filtre; did you mean --filter?", "indoubtctl tx list --help"};
         QTest::newRow("mistyped global option") << QStringList{"tx", "list", "--jsn"} << QStringList{"unknown option --jsn; did you mean --json?"};
-        QTest::newRow("one word too many") << QStringList{"node", "list", "A"} << QStringList{"knows no word \"A\" here"};
+        QTest::newRow("one word too many") << QStringList{"node", "list", "A"} << QStringList{"unexpected argument \"A\""};
     }
     void a_mistyped_word_is_named_with_the_nearest() {
         QFETCH(QStringList, arguments);
@@ -78,12 +78,12 @@ class UsageTest : public QObject {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QString>("says");
         QTest::newRow("first and another payer") << QStringList{"submit", "--first", "--from", "X"} << "--from excludes --demo";
-        QTest::newRow("nothing paid") << QStringList{"submit", "--from", "X", "--to", "Y", "--amount", "0"} << "--amount: a payment moves more than nothing";
+        QTest::newRow("nothing paid") << QStringList{"submit", "--from", "X", "--to", "Y", "--amount", "0"} << "--amount: must be greater than zero";
         QTest::newRow("no rows") << QStringList{"tx", "list", "--limit", "0"} << "--limit";
         QTest::newRow("fewer than no rows") << QStringList{"account", "list", "--limit", "-1"} << "--limit";
-        QTest::newRow("no number") << QStringList{"fault", "clear", "many"} << "id = many is no value that it takes";
+        QTest::newRow("no number") << QStringList{"fault", "clear", "many"} << "invalid value: id = many";
         QTest::newRow("node without from") << QStringList{"events", "--node", "T"} << "--node requires --from";
-        QTest::newRow("no such protocol") << QStringList{"simulate", "--seed", "3", "--protocol", "9pc"} << "no protocol is named \"9pc\"";
+        QTest::newRow("no such protocol") << QStringList{"simulate", "--seed", "3", "--protocol", "9pc"} << "unknown protocol \"9pc\"";
         QTest::newRow("no rate") << QStringList{"traffic", "--rate", "0"} << "--rate";
     }
     void what_contradicts_itself_is_refused() {
@@ -106,7 +106,7 @@ class UsageTest : public QObject {
                 shell.start("/bin/sh", {"-c", QString("exec %1 %2 %3").arg(program("indoubtctl"), command, where)});
                 QVERIFY(shell.waitForFinished(30'000));
                 const QByteArray err = shell.readAllStandardError();
-                QVERIFY2(shell.exitStatus() == QProcess::NormalExit && shell.exitCode() == 2 && err.contains("could not be written to stdout"),
+                QVERIFY2(shell.exitStatus() == QProcess::NormalExit && shell.exitCode() == 2 && err.contains("cannot write to stdout"),
                          QByteArray(command) + " " + where + " " + QByteArray::number(shell.exitCode()) + "\n" + err);
             }
         QCOMPARE(daemon.json({"tx", "list"}).json().value("transactions").toArray().size(), 2);  // and yet both were paid
@@ -117,7 +117,7 @@ class UsageTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (const QStringList& command : {QStringList{"tx", "list"}, {"events"}}) {
             const Answer field = daemon.ctl(command + QStringList{"--filter", "bogus:1"});
-            QVERIFY2(field.code == 2 && field.err.contains("no field is called \"bogus\"; the fields are state, age, node") && field.err.contains("protocol"), field.text());
+            QVERIFY2(field.code == 2 && field.err.contains("unknown field \"bogus\"; the fields are state, age, node") && field.err.contains("protocol"), field.text());
             const Answer near = daemon.ctl(command + QStringList{"--filter", "stat:open"});
             QVERIFY2(near.code == 2 && near.err.contains("did you mean state? The fields are"), near.text());
         }
@@ -234,7 +234,7 @@ class UsageTest : public QObject {
             QVERIFY(console.waitForFinished(30'000));
             const QByteArray said = console.readAllStandardError();
             QVERIFY2(console.exitStatus() == QProcess::NormalExit && console.exitCode() == 2, said);
-            QVERIFY2(said.contains(*display ? "the display :4711 cannot be reached" : "there is no display here") && said.count('\n') == 1, said);
+            QVERIFY2(said.contains(*display ? "cannot connect to display :4711" : "no display (") && said.count('\n') == 1, said);
         }
     }
 

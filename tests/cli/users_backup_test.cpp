@@ -76,7 +76,7 @@ class UsersBackupTest : public QObject {
         QVERIFY(removed ? QFile::remove(path) : QFile::resize(path, 20));
         const tests::Answer refused = m_daemon->ctl({"restore", m_daemon->file("backup"), "--data", m_daemon->file("never")});
         QVERIFY(QFile::remove(path) == !removed && QFile::copy(aside, path));
-        QVERIFY2(refused.code != 0 && refused.err.contains(file) && refused.err.contains(removed ? "is not complete" : "is damaged"),
+        QVERIFY2(refused.code != 0 && refused.err.contains(file) && refused.err.contains(removed ? "is incomplete" : "is damaged"),
                  refused.text());
         QVERIFY(!QFile::exists(m_daemon->file("never") + "/T.db"));
     }

@@ -54,7 +54,7 @@ class WrongMoneyTest : public QObject {
 
     void a_sum_that_proves_nothing_is_not_reported_as_a_plain_yes() {
         const QByteArray damage = conservation("heuristic_damage"), right = conservation("first_payment");
-        QVERIFY2(damage.contains(" yes, except ") && damage.endsWith("off by 120.00 EUR"), damage);
+        QVERIFY2(damage.contains(" yes, except ") && damage.endsWith("out of balance by 120.00 EUR"), damage);
         QVERIFY2(right.endsWith(" yes"), right);
     }
 
@@ -66,7 +66,7 @@ class WrongMoneyTest : public QObject {
         const QByteArray reported = printed_by_ctl(
             {"--connect", QString::fromStdString(service.address), "--token-file", service.token_file, "tx", "advise", "INV-1"});
         QVERIFY2(reported.count("1.00 EUR too little") == 2, reported);
-        QVERIFY2(!reported.toLower().contains("settled:") && !reported.contains("nothing is left to do"), reported);
+        QVERIFY2(!reported.contains("Finished:") && !reported.contains("no action is needed"), reported);
     }
 };
 

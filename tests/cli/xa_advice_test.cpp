@@ -111,7 +111,7 @@ class XaAdviceTest : public QObject {
         QCOMPARE(daemon.ctl({"database", "decisions", m_logs.filePath("read")}).code, 0);
         QVERIFY(postgres().command(preparing(gid.toStdString())));
         const QString xid = listed(daemon, "6b000001").value("xid").toString();
-        QVERIFY(QTest::qWaitFor([&] { return daemon.ctl({"tx", "advise", xid}).out.startsWith("Roll it back."); }, 20'000));
+        QVERIFY(QTest::qWaitFor([&] { return daemon.ctl({"tx", "advise", xid}).out.startsWith("Safe to roll back."); }, 20'000));
         QCOMPARE(resolve(gid, "--commit").code, 1);
         const auto report = [&] { return daemon.ctl({"report", "payment", xid}).out; };
         QVERIFY2(QTest::qWaitFor([&] { return report().contains("ROLLBACK PREPARED"); }, 20'000), qPrintable(report()));
@@ -226,7 +226,9 @@ class XaAdviceTest : public QObject {
         const auto& daemon = m_stuck.daemon();
         m_stuck.servers().postgres->kill();
         const auto list = daemon.ctl({"branches", "list"});
-        QVERIFY2(list.code == 1 && !list.out.contains("Nothing is prepared") && list.out.contains("prepared at pg"), list.text());
+        QVERIFY2(
+            list.code == 1 && !list.out.contains("No prepared transaction") && list.out.contains("prepared transactions at pg are unknown"),
+            list.text());
         const auto json = daemon.json({"branches", "list"});
         QCOMPARE(json.code, 1);
         QCOMPARE(json.json().value("unchecked").toArray(), QJsonArray{"pg"});

@@ -21,7 +21,7 @@ class ZonesTest : public QObject {
             const Answer answer = daemon.json({"tx", "list", "--filter", filter});
             return answer.code == 0 && answer.json().value("transactions").toArray().size() == 1;
         };
-        static const QRegularExpression begun("begun ((?:[-0-9]+ )?([0-9:]+)[.][0-9]+ [-+][0-9:]+)");
+        static const QRegularExpression begun("started ((?:[-0-9]+ )?([0-9:]+)[.][0-9]+ [-+][0-9:]+)");
         QStringList printed;
         for (const char* zone : {"UTC", "Asia/Tokyo", "America/New_York", "Asia/Kathmandu"}) {
             daemon.zone = zone;
