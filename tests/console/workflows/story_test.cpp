@@ -211,7 +211,7 @@ class StoryTest : public QObject {
         QVERIFY(console.press(QStringLiteral("recipe.2")));
         QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList{QStringLiteral("1 | armed | hold YES from B to T | 0 | ")});
         QVERIFY(console.pay(QStringLiteral("INV-2043")));
-        QTRY_COMPARE(console.row(QStringLiteral("faultsTable"), QStringLiteral("1 |")), QStringLiteral("1 | struck | hold YES from B to T | 1 | 1"));
+        QTRY_COMPARE(console.row(QStringLiteral("faultsTable"), QStringLiteral("1 |")), QStringLiteral("1 | triggered | hold YES from B to T | 1 | 1"));
         console.go(2);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTRY_COMPARE(console.text(QStringLiteral("caseReference")), QStringLiteral("INV-2043"));
