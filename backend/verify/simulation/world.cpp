@@ -33,7 +33,7 @@ World::World(const WorldSetup& setup)
     for (std::uint32_t i = 2; i <= 2 * setup.faults + 1; ++i) {
         const NodeId spare = NodeId::of(setup.coordinator.name() + std::to_string(i));
         m_order.push_back(spare);
-        shape->members.push_back({spare, "Standby " + spare.name(), "", events::ClusterShape::manager});
+        shape->members.push_back({spare, "Manager " + spare.name(), "", events::ClusterShape::manager});
     }
     m_managers = shape->managers();
     m_config.shape = std::move(shape);
