@@ -138,7 +138,7 @@ void ClusterCommands::orderStuck(client::Action action, const QString& ofCause) 
     }
     if (stuck.empty()) {
         const QString notKnown = m_context.feed->notKnown();
-        m_context.navigator->say(notKnown.isEmpty() ? (ofCause.isEmpty() ? tr("Nothing is stuck.") : tr("No payments are affected any more.")) : notKnown, !notKnown.isEmpty());
+        m_context.navigator->say(notKnown.isEmpty() ? (ofCause.isEmpty() ? tr("Nothing is stuck.") : tr("This cause no longer affects any payments.")) : notKnown, !notKnown.isEmpty());
         return;
     }
     const batch::Wanted wanted{action, m_context.session->actor()};

@@ -86,7 +86,7 @@ QString ClusterStatus::answersText() const {
     }
     const QString at = feed::timeText(m_feed.nowHlc(), m_session.zone(), feed::Precision::Seconds);
     const bool reported = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
-    if (!reported) return tr("%1: from the logs").arg(at);
+    if (!reported) return tr("%1: reconstructed from the logs").arg(at);
     if (silent.isEmpty()) return nodes.size() == 1 ? tr("%1: node up").arg(at) : tr("%1: all %2 nodes up").arg(at).arg(nodes.size());
     return tr("%1: %2 not responding", "a time, then nodes").arg(at, names);
 }

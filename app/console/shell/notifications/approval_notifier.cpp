@@ -79,7 +79,7 @@ void ApprovalNotifier::showAwaited(const Payments& toApprove) {
             if (opened && open == payment->xid) m_notifications->setRead(payment->xid, request.asked_hlc);
             lines.push_back({request.asked_hlc,
                              {payment->xid},
-                             tr("%1 requests your approval: %2, for %3. Reason: %4")
+                             tr("%1 requests your approval to %2 for %3. Reason: %4")
                                  .arg(qs(request.asked_by), desk::wantedText(now, request), feed::referenceText(*payment),
                                       qs(request.reason).simplified())});
         }
@@ -175,7 +175,7 @@ void ApprovalNotifier::tellAnswer(const view::Transaction& payment, std::int64_t
     }
     const auto& request = payment.request;
     if (!request || request->asked_hlc != asked || request->changed.empty()) return;
-    m_context.navigator->tell(tr("Your request to %1, for %2, has expired. What changed: %3")
+    m_context.navigator->tell(tr("Your request to %1 for %2 has expired because the evidence changed: %3")
                                   .arg(desk::wantedText(m_context.feed->newest(), *request), reference, feed::localized(request->changed)),
                               payment.xid, request->changed_hlc);
 }

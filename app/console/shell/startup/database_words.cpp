@@ -26,6 +26,7 @@ const std::unordered_map<std::string_view, const char*>& others() {
         {"heuristic", QT_TRANSLATE_NOOP("DatabaseWords", "resolved manually")},
         {"damage", QT_TRANSLATE_NOOP("DatabaseWords", "mixed outcome")},
         {"heuristic damage", QT_TRANSLATE_NOOP("DatabaseWords", "mixed outcome")},
+        {"heuristic outcome", QT_TRANSLATE_NOOP("DatabaseWords", "resolved manually")},
         {"reminder: inform the customer", QT_TRANSLATE_NOOP("DatabaseWords", "reminder: review and release")},
         {"reminders due", QT_TRANSLATE_NOOP("DatabaseWords", "reminders")},
         {"Flow", QT_TRANSLATE_NOOP("DatabaseWords", "Duration")},

@@ -24,7 +24,7 @@ Traffic::Traffic(const feed::Context& context, QObject* parent) : QObject(parent
     };
     commands->add(this, {QStringLiteral("traffic.start"), tr("Generate traffic"), tr("20 payments per second"), {}, theme::Glyph::Play, [this] { start(m_rate); },
                          [this, sandbox] { return running() ? tr("traffic is already running") : sandbox(); }});
-    commands->add(this, {QStringLiteral("traffic.morning"), tr("Generate 2,000 payments"), tr("traffic at 40 per second"), {}, theme::Glyph::Watch, [this] { start(40, 2000); },
+    commands->add(this, {QStringLiteral("traffic.morning"), tr("Generate 2,000 payments"), tr("40 payments per second"), {}, theme::Glyph::Watch, [this] { start(40, 2000); },
                          [this, sandbox] { return running() ? tr("traffic is already running") : sandbox(); }});
     commands->add(this, {QStringLiteral("traffic.stop"), tr("Stop traffic"), {}, {}, theme::Glyph::Pause, [this] { stop(); }, [this] { return running() ? QString() : tr("no traffic is running"); }});
     commands->add(this, {QStringLiteral("traffic.faster"), tr("Double the traffic rate"), {}, {}, theme::Glyph::ChevronUp, [this] { setRate(m_rate * 2); }, [this] { return running() ? QString() : tr("no traffic is running"); }});
