@@ -32,7 +32,7 @@ echo "A cluster of one coordinator (T) and three participants:"
 echo
 ctl node list
 echo
-echo "Mara pays for a mended wheel: 120.00 = 119.40 shop + 0.60 fee."
+echo "Mara pays for a bicycle repair: 120.00 = 119.40 shop + 0.60 fee."
 echo
 ctl submit --demo --wait applied
 echo

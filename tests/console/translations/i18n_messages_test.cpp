@@ -57,7 +57,7 @@ class I18nMessagesTest : public QObject {
 
     void the_parts_of_notes_are_translated() {
         using namespace console::feed;
-        const Text reading = msg("%1 % of %2 payments were refused within %3", 63, 412, base::duration_text(300'000'000'000));
+        const Text reading = msg("%1 % of %2 payments were aborted within %3", 63, 412, base::duration_text(300'000'000'000));
         const auto fired = events::note_of(events::Alert{"Spät", 1'700'000'000'000'000'000, true, reading, "is:refused"});
         expectChinese(fired.action);
         expectChinese(fired.reason, {QStringLiteral("is:refused")});
@@ -110,7 +110,7 @@ class I18nMessagesTest : public QObject {
     }
 
     void the_stage_of_an_answer_is_translated() {
-        for (const auto& [stage, chinese] : {std::pair{"decided", "已决定"}, std::pair{"applied", "已执行"}}) {
+        for (const auto& [stage, chinese] : {std::pair{"decided", "已决定"}, std::pair{"applied", "已应用"}}) {
             events::Note note;
             note.text = base::verbatim(stage);
             if (note.text == "applied") note.topic = events::NoteTopic::applied;
@@ -137,9 +137,9 @@ class I18nMessagesTest : public QObject {
         const auto row = [](const char* rule, const char* chinese) {
             QTest::newRow(rule) << QString::fromUtf8(rule) << QString::fromUtf8(chinese);
         };
-        row("crash after force COMMIT at T", "T 在 COMMIT 落盘后崩溃");
-        row("crash before force HEURISTIC COMMIT at T", "T 在 HEURISTIC COMMIT 落盘前崩溃");
-        row("crash after send COMMIT 1 of 3 at T", "T 在发出第 1 条 COMMIT 后崩溃");
+        row("crash after force COMMIT at T", "T 在 COMMIT 写盘后崩溃");
+        row("crash before force HEURISTIC COMMIT at T", "T 在 HEURISTIC COMMIT 写盘前崩溃");
+        row("crash after send COMMIT 1 of 3 at T", "T 在发送第 1 条 COMMIT 后崩溃");
         row("crash before receive any at B", "B 在任一报文到达时崩溃");
         row("drop COMMIT from T to B", "T 发往 B 的下一条 COMMIT 丢失");
         row("drop COMMIT to B", "发往 B 的下一条 COMMIT 丢失");
@@ -147,8 +147,8 @@ class I18nMessagesTest : public QObject {
         row("hold any from C times 3", "C 发出的接下来 3 条报文被扣住");
         row("delay 2s COMMIT from T to B", "T 发往 B 的所有 COMMIT 迟到 2 秒");
         row("drop YES from A to T for T.1.7 always", "A 发往 T 的所有 YES 丢失（仅限支付 T.1.7）");
-        row("cut T and A", "T 与 A 之间的链路切断");
-        row("cut T to A", "从 T 到 A 的链路切断");
+        row("cut T and A", "T 与 A 之间的链路中断");
+        row("cut T to A", "从 T 到 A 的链路中断");
     }
     void fault_rules_are_shown_as_sentences() {
         QFETCH(QString, rule);
@@ -172,7 +172,7 @@ class I18nMessagesTest : public QObject {
     void rejected_payments_are_listed_without_their_reason() {
         for (const std::uint64_t payments : {1, 11})
             QCOMPARE(console::log::kindText(view::rejected_at(base::NodeId::of("T"), payments, msg("%1 was down", "T"), 1)),
-                     QStringLiteral("拒收 %1 笔支付").arg(payments));
+                     QStringLiteral("拒绝了 %1 笔支付").arg(payments));
     }
 
     void a_broken_invariant_says_why_in_chinese() {
@@ -228,8 +228,8 @@ class I18nMessagesTest : public QObject {
     }
 
     void simulated_runs_leave_no_english() {
-        const QStringList typed{QStringLiteral("the customer waits"), QStringLiteral("the decision was the other way"),
-                                QStringLiteral("the customer has changed his mind"), QStringLiteral("ana"), QStringLiteral("ben")};
+        const QStringList typed{QStringLiteral("the customer is waiting"), QStringLiteral("the forced outcome contradicts the decision"),
+                                QStringLiteral("cancelled at the customer's request"), QStringLiteral("ana"), QStringLiteral("ben")};
         // The simulator explains these events in words that only developers read.
         using Kind = events::EventKind;
         const QList<Kind> simulated{Kind::crash, Kind::suspend, Kind::resume, Kind::fault_on};

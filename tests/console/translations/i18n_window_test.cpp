@@ -167,8 +167,8 @@ class I18nWindowTest : public QObject {
         QVERIFY(named("watch", "paymentsTable", "支付"));
         QVERIFY(named("watch", "paymentsFilter", "筛选支付"));
         QVERIFY(named("money", "accountsTable", "账户"));
-        QVERIFY(named("lab", "labNodesTable", "集群的节点"));
-        QVERIFY(named("log", "logFilter", "日志的筛选"));
+        QVERIFY(named("lab", "labNodesTable", "集群节点"));
+        QVERIFY(named("log", "logFilter", "日志筛选条件"));
     }
 
     void the_language_changes_while_the_cluster_runs() {

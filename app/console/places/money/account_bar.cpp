@@ -77,7 +77,7 @@ void AccountBar::showAgain() {
     feed::allow(m_close,
                 !off.isEmpty() ? off
                 : closed       ? tr("The account is closed")
-                : ofABank      ? tr("A bank's own account cannot be closed")
+                : ofABank      ? tr("An internal account cannot be closed")
                                : QString(),
                 tr("Close the account and transfer its balance to another account"));
 }

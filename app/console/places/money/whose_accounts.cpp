@@ -16,8 +16,8 @@ WhoseAccounts::WhoseAccounts(AccountsModel* accounts, widgets::DataTable* table,
       m_elsewhere(new widgets::EmptyState(table->viewport())),
       m_other(m_elsewhere->setAction(tr("Show them"))) {
     setObjectName(QStringLiteral("accounts.whose"));
-    setAccessibleName(tr("Customer accounts or the banks' own accounts"));
-    setToolTip(tr("Banks keep accounts of their own for fees, cards, clearing and settlement"));
+    setAccessibleName(tr("Customer accounts or internal accounts"));
+    setToolTip(tr("Banks keep internal accounts for fees, cards, clearing and settlement"));
     m_elsewhere->followParent(8, 120);
     m_elsewhere->hide();
     m_other->setObjectName(QStringLiteral("accounts.elsewhere"));
@@ -42,8 +42,8 @@ void WhoseAccounts::count() {
     m_other->setVisible(others > 0);
     if (others == 0) return m_elsewhere->setText(tr("No account matches."), {});
     m_elsewhere->setText(
-        banks ? tr("None of the banks' own accounts matches.") : tr("No customer account matches."),
-        (banks ? tr("Matching customer accounts: %1.") : tr("Matching accounts of the banks: %1.")).arg(feed::countText(others)));
+        banks ? tr("No internal account matches.") : tr("No customer account matches."),
+        (banks ? tr("Matching customer accounts: %1.") : tr("Matching internal accounts: %1.")).arg(feed::countText(others)));
 }
 
 }  // namespace indoubt::console::money

@@ -52,7 +52,7 @@ class PayFileTest : public QObject {
 
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Refused 1", "Paid before 2"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Refused 1", "Already paid 2"}));
         QVERIFY(!payButton(console)->isEnabled());
         // The earlier payment stands beside the row, and a click leads to it.
         QVERIFY(tests::cellOf(console, QStringLiteral("Bill W-2"), FileRows::Earlier).startsWith(QStringLiteral("Bill W-2, ")));
@@ -136,24 +136,25 @@ class PayFileTest : public QObject {
             files.csv(QStringLiteral("rent.csv"), {{"R-1", tests::velo, "10.00"}, {"R-2", tests::velo, "7.00", day.toString(Qt::ISODate)}});
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Kept, and paid on their day 1", "Paid now 1"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"To be scheduled for their execution date 1", "Paid now 1"}));
         QCOMPARE(payButton(console)->text(),
-                 QStringLiteral("Pay 1 now, keep 1 until ") + QLocale::c().toString(day, QStringLiteral("d MMMM")));
+                 QStringLiteral("Pay 1 now, schedule 1 for ") + QLocale::c().toString(day, QStringLiteral("d MMMM")));
         QVERIFY(console.press(QStringLiteral("file.pay")) && untilDone(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Kept until their day 1", "Paid 1"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Scheduled 1", "Paid 1"}));
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Paid before 1", "Kept until their day 1"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Already paid 1", "Scheduled 1"}));
         QVERIFY(!payButton(console)->isEnabled());
         const auto scheduled = console.client().scheduled("state:waiting", 10);
         QVERIFY(scheduled.ok() && scheduled->payments.size() == 1);
 
         QVERIFY(console.client().withdraw_scheduled({"Bill R-2", "ana", "paid in cash", "", ""}).ok());
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Suspected duplicates 1", "Paid before 1"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Suspected duplicates 1", "Already paid 1"}));
         QCOMPARE(tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Why),
-                 QStringLiteral("withdrawn by ana: paid in cash (AM05)"));
-        QVERIFY(tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Earlier).startsWith(QStringLiteral("Bill R-2, withdrawn ")));
+                 QStringLiteral("cancelled by ana: paid in cash (AM05)"));
+        QVERIFY(
+            tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Earlier).startsWith(QStringLiteral("Bill R-2, cancelled on ")));
         QVERIFY(!payButton(console)->isEnabled());
     }
 
@@ -193,7 +194,7 @@ class PayFileTest : public QObject {
         const auto message = [&] { return console.find<QWidget>(QStringLiteral("file.message")); };
         const auto refused = [&](const QList<QUrl>& urls) {
             return tests::dropOn(console.window(), urls) &&
-                   QTest::qWaitFor([&] { return message() && message()->accessibleName().contains(QStringLiteral("cannot be paid")); },
+                   QTest::qWaitFor([&] { return message() && message()->accessibleName().contains(QStringLiteral("Cannot import")); },
                                    8000) &&
                    !payButton(console);
         };
@@ -255,7 +256,7 @@ class PayFileTest : public QObject {
         QVERIFY(console.press(QStringLiteral("file.stop")));
         QVERIFY(untilDone(console));
         QStringList kinds = tests::kindsOf(console);
-        QVERIFY2(kinds.size() == 2 && kinds[0].startsWith(QStringLiteral("Not begun")) && kinds[1].startsWith(QStringLiteral("Paid")),
+        QVERIFY2(kinds.size() == 2 && kinds[0].startsWith(QStringLiteral("Not submitted")) && kinds[1].startsWith(QStringLiteral("Paid")),
                  qPrintable(kinds.join(u'|')));
         const auto number = [](const QString& kind) { return kind.section(u' ', -1).remove(u',').toInt(); };
         QCOMPARE(number(kinds[0]) + number(kinds[1]), 12'000);
@@ -263,8 +264,9 @@ class PayFileTest : public QObject {
                      std::int64_t{248'000 - number(kinds[1])});
         // What was not begun can be, and nothing else.
         QVERIFY(console.press(QStringLiteral("file.again")) && untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{kinds[1].replace(QStringLiteral("Paid"), QStringLiteral("Paid before")),
-                                                       kinds[0].replace(QStringLiteral("Not begun"), QStringLiteral("Paid now"))}));
+        QCOMPARE(tests::kindsOf(console),
+                 (QStringList{kinds[1].replace(QStringLiteral("Paid"), QStringLiteral("Already paid")),
+                              kinds[0].replace(QStringLiteral("Not submitted"), QStringLiteral("To be paid now"))}));
     }
 
     void the_status_report_is_saved_where_the_person_wants_it() {

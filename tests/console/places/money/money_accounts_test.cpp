@@ -106,7 +106,7 @@ class MoneyAccountsTest : public QObject {
         const auto scan = console::money::scanAccounts(view, QStringLiteral("Tom"), false);
         QCOMPARE(scan.keys.size(), std::size_t{1});
         QCOMPARE(scan.sums.unopened.at(base::Currency::of("EUR")), std::size_t{1});
-        QCOMPARE(console::money::holderText(*view.account(script.A, "DE40900000010000990001")), QStringLiteral("Tom (opening lost)"));
+        QCOMPARE(console::money::holderText(*view.account(script.A, "DE40900000010000990001")), QStringLiteral("Tom (opening record lost)"));
     }
 
     void damage_is_no_agreement_for_a_console_that_comes_later_either() {

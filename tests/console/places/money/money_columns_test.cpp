@@ -26,7 +26,7 @@ class MoneyColumnsTest : public QObject {
         QVERIFY(console.client().open_accounts(base::NodeId::of("A"), lines, "ana").ok());
         console.go(5);
         QTRY_COMPARE_WITH_TIMEOUT(console.row(QStringLiteral("sumsTable"), QStringLiteral("CHF |")),
-                                  QStringLiteral("CHF | too large to show | 0.00 CHF | 0.00 CHF | 0.00 CHF | sums agree"), 15'000);
+                                  QStringLiteral("CHF | too large to show | 0.00 CHF | 0.00 CHF | 0.00 CHF | balanced"), 15'000);
     }
     void a_total_that_overflowed_is_shown_as_a_lower_bound() {
         events::Sums total;

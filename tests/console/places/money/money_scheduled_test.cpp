@@ -47,7 +47,7 @@ class MoneyScheduledTest : public QObject {
         QVERIFY(console.type(QStringLiteral("newPayment.amount"), QStringLiteral("12.00")) &&
                 console.type(QStringLiteral("newPayment.reference"), QStringLiteral("RENT-1")));
         console.find<QDateEdit>(QStringLiteral("newPayment.day"))->setDate(QDate::currentDate().addDays(3));
-        QVERIFY(console.find<QAbstractButton>(QStringLiteral("newPayment.pay"))->text().startsWith(QStringLiteral("Keep until")));
+        QVERIFY(console.find<QAbstractButton>(QStringLiteral("newPayment.pay"))->text().startsWith(QStringLiteral("Schedule for")));
         QVERIFY(console.press(QStringLiteral("newPayment.pay")));
         QTRY_VERIFY2(console.said().contains(QStringLiteral("RENT-1 is kept")), qPrintable(console.said()));
         QTRY_COMPARE(console.rows(QStringLiteral("parkedTable")).size(), 2);
@@ -66,10 +66,10 @@ class MoneyScheduledTest : public QObject {
         table->setHandRest(3'600'000);
         QTRY_COMPARE(table->model()->rowCount(), 3);
         const auto* pages = console.find<console::widgets::SegmentedControl>(QStringLiteral("moneyPages"));
-        QTRY_COMPARE(pages->label(1), QStringLiteral("Parked 2"));
+        QTRY_COMPARE(pages->label(1), QStringLiteral("Scheduled 2"));
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(1, 1)).center());
         console.feed().scrubTo(before);
-        QTRY_COMPARE(pages->label(1), QStringLiteral("Parked"));
+        QTRY_COMPARE(pages->label(1), QStringLiteral("Scheduled"));
         QTRY_COMPARE(table->model()->rowCount(), 0);
         QTest::mouseClick(table->viewport(), Qt::LeftButton);
         console.feed().setLive();
@@ -137,7 +137,7 @@ class MoneyScheduledTest : public QObject {
         QVERIFY2(act && !act->isEnabled(), "a reason is asked");
         QTest::keyClicks(dialog->findChildren<QLineEdit*>().first(), QStringLiteral("paid in cash"));
         QVERIFY(console.press(QStringLiteral("dialog.act")));
-        QTRY_VERIFY2(console.rows(QStringLiteral("parkedTable")).join(u'|').contains(QStringLiteral("withdrawn")),
+        QTRY_VERIFY2(console.rows(QStringLiteral("parkedTable")).join(u'|').contains(QStringLiteral("cancelled")),
                      qPrintable(console.rows(QStringLiteral("parkedTable")).join(u'|')));
         QVERIFY(console.rows(QStringLiteral("parkedTable")).join(u'|').contains(QStringLiteral("paid in cash")));
         const auto left = console.client().scheduled("state:waiting", 10);

@@ -89,8 +89,9 @@ class MoneySettingsTest : public QObject {
         QPointer<widgets::DialogFrame> dialog = place.window()->findChild<widgets::DialogFrame*>(QStringLiteral("changeAccountDialog"));
         QVERIFY(dialog && !dialog->actButton()->isEnabled());
         dialog->findChild<widgets::SegmentedControl*>(QStringLiteral("account.state"))->setCurrentIndex(2);
-        QVERIFY(
-            dialog->findChild<QLabel*>(QStringLiteral("account.consequence"))->text().contains(QStringLiteral("Nothing goes in or out.")));
+        QVERIFY(dialog->findChild<QLabel*>(QStringLiteral("account.consequence"))
+                    ->text()
+                    .contains(QStringLiteral("The account can neither send nor receive payments.")));
         QVERIFY2(!dialog->actButton()->isEnabled(), "a reason is wanted");
         dialog->findChild<QLineEdit*>(QStringLiteral("account.reason"))->setText(QStringLiteral("court order 17"));
         dialog->findChild<QLineEdit*>(QStringLiteral("account.credit"))->setText(QStringLiteral("500"));

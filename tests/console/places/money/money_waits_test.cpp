@@ -114,7 +114,7 @@ class MoneyWaitsTest : public QObject {
         show(parts);
         const QAbstractItemModelTester tester(m_table->model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
         QTRY_COMPARE(column(WaitsModel::Reference), names("12345"));
-        QCOMPARE(column(WaitsModel::Place), (QStringList{"has it", "1", "2", "has it", "1"}));
+        QCOMPARE(column(WaitsModel::Place), (QStringList{"holder", "1", "2", "holder", "1"}));
         QVERIFY2(cell(0, WaitsModel::Remark) == QStringLiteral("stuck; 2 wait"), qPrintable(cell(0, WaitsModel::Remark)));
         QCOMPARE(cell(2, WaitsModel::Remark), QStringLiteral("behind INV-1"));
         QCOMPARE(m_place->findChild<widgets::SegmentedControl*>(QStringLiteral("moneyLocks"))->label(money::MoneyPlace::Waits),
@@ -278,12 +278,12 @@ class MoneyWaitsTest : public QObject {
                 if (label->text() == QLatin1String(words)) return empty->isVisible();
             return false;
         };
-        QTRY_VERIFY(says("Nobody waits for a lock."));
+        QTRY_VERIFY(says("No payment is waiting for a lock."));
         parts.feed.scrubToTime(s.log[from / 2].hlc);
         QTRY_VERIFY(parts.feed.isFar() && !parts.feed.loading());
-        QTRY_VERIFY(says("Who waited then is not known."));
+        QTRY_VERIFY(says("Lock waits at that time are unknown."));
         parts.feed.setLive();
-        QTRY_VERIFY(says("Nobody waits for a lock."));
+        QTRY_VERIFY(says("No payment is waiting for a lock."));
         parts.feed.detach();
     }
 
