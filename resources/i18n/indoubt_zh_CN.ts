@@ -459,7 +459,7 @@
     </message>
     <message>
         <source>Message held since %1</source>
-        <translation>消息自 %1 起被拦截</translation>
+        <translation>消息自 %1 起被扣留</translation>
     </message>
     <message>
         <source>Link %1 - %2 cut since %3</source>
@@ -544,8 +544,8 @@
         <translation>下一步：送达已记录的决定。</translation>
     </message>
     <message>
-        <source>This works without the link. Then restore it.</source>
-        <translation>此操作不经过该链路。之后再恢复链路。</translation>
+        <source>Delivery does not use the link. Restore the link afterwards.</source>
+        <translation>送达不经过该链路，之后再恢复链路即可。</translation>
     </message>
     <message>
         <source>Waiting for a lock since %1</source>
@@ -679,7 +679,7 @@
     </message>
     <message>
         <source>created by</source>
-        <translation>创建者</translation>
+        <translation>创建方</translation>
     </message>
     <message>
         <source>name, transaction manager, advice</source>
@@ -700,6 +700,14 @@
     <message>
         <source>mixed outcome</source>
         <translation>分支结果不一致</translation>
+    </message>
+    <message>
+        <source>reminder: review and release</source>
+        <translation>提醒：核对后取消认领</translation>
+    </message>
+    <message>
+        <source>reminders</source>
+        <translation>提醒</translation>
     </message>
     <message>
         <source>Duration</source>
@@ -907,11 +915,11 @@
     </message>
     <message>
         <source>from</source>
-        <translation>出自</translation>
+        <translation>转出账户</translation>
     </message>
     <message>
         <source>to</source>
-        <translation>记入</translation>
+        <translation>转入账户</translation>
     </message>
     <message>
         <source>remark</source>
@@ -975,7 +983,7 @@
     </message>
     <message>
         <source>proof</source>
-        <translation>证明</translation>
+        <translation>依据</translation>
     </message>
     <message>
         <source>record %1 of %2</source>
@@ -1270,7 +1278,7 @@
     </message>
     <message>
         <source>%1 is held</source>
-        <translation>%1 被拦截</translation>
+        <translation>%1 被扣留</translation>
     </message>
     <message>
         <source>%1 is duplicated</source>
@@ -1404,7 +1412,7 @@
     </message>
     <message>
         <source>lazy write</source>
-        <translation>非强制写</translation>
+        <translation>延迟写盘</translation>
     </message>
     <message>
         <source>crash</source>
@@ -1659,11 +1667,11 @@
     </message>
     <message>
         <source>3PC quorums</source>
-        <translation>3PC 法定人数</translation>
+        <translation>3PC 多数派</translation>
     </message>
     <message>
         <source>Quorum 3PC and E3PC: every outcome requires a quorum</source>
-        <translation>Quorum 3PC 与 E3PC：每种结果都须达到法定人数</translation>
+        <translation>Quorum 3PC 与 E3PC：每种结果都须获得多数派</translation>
     </message>
     <message>
         <source>Each instance chooses one value; COMMIT requires all prepared</source>
@@ -1682,8 +1690,8 @@
         <translation>强制结果先写盘，启发式不一致均有记录</translation>
     </message>
     <message>
-        <source>After recovery, all decide in bounded time (simulation only)</source>
-        <translation>故障移除后，所有事务在限定时间内决定（仅在模拟中检查）</translation>
+        <source>After recovery, all nodes decide in bounded time (simulation only)</source>
+        <translation>故障移除后，所有节点在限定时间内作出决定（仅在模拟中检查）</translation>
     </message>
     <message>
         <source>The same seed gives the same trace (simulation only)</source>
@@ -1706,12 +1714,12 @@
         <translation>每笔跨行支付都计入银行间头寸</translation>
     </message>
     <message>
-        <source>Clearing windows</source>
-        <translation>清算场次</translation>
+        <source>Settlement windows</source>
+        <translation>结算场次</translation>
     </message>
     <message>
         <source>Each payment is in one window; settlement clears all that is due</source>
-        <translation>每笔支付只属于一个清算场次；结算后没有应付余额</translation>
+        <translation>每笔支付只属于一个结算场次；结算后没有应付余额</translation>
     </message>
     <message>
         <source>Agent balances</source>
@@ -1802,7 +1810,7 @@
     </message>
     <message>
         <source>message to %1 held</source>
-        <translation>发往 %1 的消息被拦截</translation>
+        <translation>发往 %1 的消息被扣留</translation>
     </message>
     <message>
         <source>lock waits at %1</source>
@@ -2092,11 +2100,11 @@
     </message>
     <message>
         <source>not submitted</source>
-        <translation>未提交</translation>
+        <translation>未发起</translation>
     </message>
     <message>
         <source>Not submitted: the import was stopped</source>
-        <translation>未提交：导入已停止</translation>
+        <translation>未发起：导入已停止</translation>
     </message>
     <message>
         <source>already paid</source>
@@ -2539,12 +2547,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>丢失的消息</translation>
     </message>
     <message>
-        <source>Forced write, from start to on disk</source>
+        <source>Forced write, from its start until it is on disk</source>
         <translation>强制写盘，从开始到落盘</translation>
     </message>
     <message>
         <source>Lazy write (not forced)</source>
-        <translation>非强制写</translation>
+        <translation>延迟写盘（非强制）</translation>
     </message>
     <message>
         <source>Lock held</source>
@@ -2559,8 +2567,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>存疑：已投 YES，等待决定</translation>
     </message>
     <message>
-        <source>Blocked: the decision is unreachable</source>
-        <translation>阻塞：无法获取决定</translation>
+        <source>Blocked: no reachable node knows the decision</source>
+        <translation>阻塞：可达节点均不知道决定</translation>
     </message>
     <message>
         <source>Outcome forced by an operator</source>
@@ -2580,7 +2588,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Operator action</source>
-        <translation>操作员操作</translation>
+        <translation>人工操作</translation>
     </message>
 </context>
 <context>
@@ -2590,8 +2598,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>投票超时后，协调者会自动中止。</translation>
     </message>
     <message>
-        <source>The coordinator aborts a payment automatically %1 after it started.</source>
-        <translation>支付开始 %1 后，协调者会自动将其中止。</translation>
+        <source>If votes are missing %1 after a payment started, the coordinator aborts it.</source>
+        <translation>支付开始 %1 后仍未收齐投票，协调者会自动中止。</translation>
     </message>
 </context>
 <context>
@@ -3567,54 +3575,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>要求 %1 对 %2 笔投 NO 票</translation>
     </message>
     <message>
-        <source>Ask again about %1</source>
-        <translation>再次询问 %1 笔</translation>
-    </message>
-    <message>
-        <source>already finished</source>
-        <translation>此前已结束</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
-        <source>partly done</source>
-        <translation>部分完成</translation>
-    </message>
-    <message>
-        <source>state changed</source>
-        <translation>状态已变化</translation>
-    </message>
-    <message>
-        <source>result unknown</source>
-        <translation>结果未知</translation>
-    </message>
-    <message>
-        <source>not attempted</source>
-        <translation>未执行</translation>
-    </message>
-    <message>
-        <source>No action is needed.</source>
-        <translation>无需操作。</translation>
-    </message>
-    <message>
-        <source>Finished earlier</source>
-        <translation>此前已结束</translation>
-    </message>
-    <message>
-        <source>Finished earlier; no action is needed.</source>
-        <translation>此前已结束，无需操作。</translation>
-    </message>
-    <message>
-        <source>Older payments; details are not loaded.</source>
-        <translation>较早的支付，详情未加载。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done.</source>
-        <translation>%2 笔中已完成 %1 笔。</translation>
-    </message>
-    <message>
         <source>1 had already aborted.</source>
         <translation>1 笔此前已中止。</translation>
     </message>
@@ -3693,6 +3653,34 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 are skipped; see the table for the reasons.</source>
         <translation>跳过 %1 笔，原因见表格。</translation>
+    </message>
+    <message>
+        <source>already finished</source>
+        <translation>此前已结束</translation>
+    </message>
+    <message>
+        <source>Ask again about %1</source>
+        <translation>再次询问 %1 笔</translation>
+    </message>
+    <message>
+        <source>No action is needed.</source>
+        <translation>无需操作。</translation>
+    </message>
+    <message>
+        <source>Finished earlier</source>
+        <translation>此前已结束</translation>
+    </message>
+    <message>
+        <source>Finished earlier; no action is needed.</source>
+        <translation>此前已结束，无需操作。</translation>
+    </message>
+    <message>
+        <source>Older payments; details are not loaded.</source>
+        <translation>较早的支付，详情未加载。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done.</source>
+        <translation>%2 笔中已完成 %1 笔。</translation>
     </message>
     <message>
         <source>There was nothing to do.</source>
@@ -5865,11 +5853,11 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未知：连接已断开。</translation>
     </message>
     <message>
-        <source>Loading events…</source>
+        <source>Loading events...</source>
         <translation>正在加载事件…</translation>
     </message>
     <message>
-        <source>Querying the servers…</source>
+        <source>Querying the servers...</source>
         <translation>正在查询服务器…</translation>
     </message>
     <message>
@@ -6186,7 +6174,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Payments in progress will finish. The others will not be submitted.</source>
-        <translation>进行中的支付会继续完成，其余的不再提交。</translation>
+        <translation>进行中的支付会继续完成，其余的不再发起。</translation>
     </message>
     <message>
         <source>Check remaining rows</source>
@@ -6214,7 +6202,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>the file has no payments left to submit</source>
-        <translation>文件中没有待提交的支付</translation>
+        <translation>文件中没有待发起的支付</translation>
     </message>
     <message>
         <source>1 more file queued</source>
@@ -6511,7 +6499,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Total crashes across all nodes</source>
-        <translation>所有节点的宕机总次数</translation>
+        <translation>所有节点的崩溃总次数</translation>
     </message>
     <message>
         <source>Total restarts across all nodes</source>
@@ -6551,7 +6539,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Cooper&amp;ative termination</source>
-        <translation>协作式终止(&amp;A)</translation>
+        <translation>协作终止(&amp;A)</translation>
     </message>
     <message>
         <source>Last branch is read-&amp;only</source>
@@ -6563,7 +6551,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Skips the guided search for violations. This can take minutes.</source>
-        <translation>跳过对违例的引导式搜索，可能需要几分钟。</translation>
+        <translation>跳过对违反项的引导式搜索，可能需要几分钟。</translation>
     </message>
     <message>
         <source>Sho&amp;w blocked nodes</source>
@@ -6587,15 +6575,15 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Violations and blocked nodes</source>
-        <translation>违例与阻塞的节点</translation>
+        <translation>违反项与阻塞的节点</translation>
     </message>
     <message>
         <source>Trace</source>
         <translation>轨迹</translation>
     </message>
     <message>
-        <source>shortest</source>
-        <translation>最短</translation>
+        <source>the shortest possible</source>
+        <translation>已是最短</translation>
     </message>
     <message>
         <source>Save it as a *.scenario.textproto file to replay it with indoubtctl simulate</source>
@@ -6615,8 +6603,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>暂无结果。</translation>
     </message>
     <message>
-        <source>The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, votes, timeouts, crashes and restarts within the budget. Selecting a counter-example protocol sets a budget in which it fails.</source>
-        <translation>探索器使用处理真实支付的状态机，在预算内穷举消息送达、丢失、重复以及投票、超时、宕机和重启的所有顺序。选择反例协议时，会自动设置能使其出错的预算。</translation>
+        <source>The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, votes, timeouts, crashes and restarts within the budget. Selecting a counterexample protocol sets a budget in which it fails.</source>
+        <translation>探索器使用处理真实支付的状态机，在预算内穷举消息送达、丢失、重复以及投票、超时、崩溃和重启的所有顺序。选择反例协议时，会自动设置能使其出错的预算。</translation>
     </message>
     <message>
         <source>%1 s: enumerating node states: %2 states, %3 steps</source>
@@ -6640,15 +6628,15 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>No violations. The search is complete within this budget: %1</source>
-        <translation>无违例。已完成此预算内的搜索：%1</translation>
+        <translation>无违反项。已完成此预算内的搜索：%1</translation>
     </message>
     <message>
         <source>Search cancelled and INCOMPLETE. No violations so far. %1</source>
-        <translation>搜索已取消，未完成。目前无违例。%1</translation>
+        <translation>搜索已取消，未完成。目前无违反项。%1</translation>
     </message>
     <message>
         <source>No violations so far. The search is INCOMPLETE: %1. %2</source>
-        <translation>目前无违例。搜索未完成：%1。%2</translation>
+        <translation>目前无违反项。搜索未完成：%1。%2</translation>
     </message>
     <message>
         <source>Invariant: %1.</source>
@@ -6700,7 +6688,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>&amp;Crashes</source>
-        <translation>宕机次数(&amp;C)</translation>
+        <translation>崩溃次数(&amp;C)</translation>
     </message>
     <message>
         <source>R&amp;estarts</source>
@@ -6764,7 +6752,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>violation</source>
-        <translation>违例</translation>
+        <translation>违反项</translation>
     </message>
     <message>
         <source>blocked</source>
@@ -6819,11 +6807,11 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>T crashes before it decides</source>
-        <translation>T 在决定前宕机</translation>
+        <translation>T 在决定前崩溃</translation>
     </message>
     <message>
         <source>B&apos;s vote is held back</source>
-        <translation>B 的投票被扣留</translation>
+        <translation>B 的投票被暂扣</translation>
     </message>
     <message>
         <source>One COMMIT is lost</source>
@@ -6863,7 +6851,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>held</source>
-        <translation>已扣留</translation>
+        <translation>已暂扣</translation>
     </message>
     <message>
         <source>Faults injected in this cluster</source>
@@ -6875,7 +6863,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>T crashes after it decides</source>
-        <translation>T 在决定后宕机</translation>
+        <translation>T 在决定后崩溃</translation>
     </message>
     <message>
         <source>Three branches are in doubt, with funds on hold. All commit when T restarts.</source>
@@ -6895,7 +6883,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>A crashes after voting YES</source>
-        <translation>A 投 YES 后宕机</translation>
+        <translation>A 投 YES 后崩溃</translation>
     </message>
     <message>
         <source>A restarts with a prepared branch and asks for the outcome.</source>
@@ -6971,7 +6959,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Remove all faults and deliver held messages (Ctrl+Shift+H)</source>
-        <translation>移除所有故障并送达被扣留的消息（Ctrl+Shift+H）</translation>
+        <translation>移除所有故障并送达被暂扣的消息（Ctrl+Shift+H）</translation>
     </message>
     <message>
         <source>Submit a payment to trigger the armed faults (Ctrl+N)</source>
@@ -7045,7 +7033,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Crash</source>
-        <translation>宕机</translation>
+        <translation>崩溃</translation>
     </message>
     <message>
         <source>Restart</source>
@@ -7265,7 +7253,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Exploring two branches, one crash, one restart ...</source>
-        <translation>正在探索：两个分支、一次宕机、一次重启……</translation>
+        <translation>正在探索：两个分支、一次崩溃、一次重启……</translation>
     </message>
     <message>
         <source>Assumptions: %1. %2</source>
@@ -7309,7 +7297,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Explored: two branches, %1 acceptors or replicas, one crash, %2 states%3.</source>
-        <translation>已探索：两个分支、%1 个接受者或副本、一次宕机，共 %2 个状态%3。</translation>
+        <translation>已探索：两个分支、%1 个接受者或副本、一次崩溃，共 %2 个状态%3。</translation>
     </message>
     <message>
         <source> (complete)</source>
@@ -7387,7 +7375,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Explored: two branches, one crash, one restart, %1 states%2.</source>
-        <translation>已探索：两个分支、一次宕机、一次重启，共 %1 个状态%2。</translation>
+        <translation>已探索：两个分支、一次崩溃、一次重启，共 %1 个状态%2。</translation>
     </message>
     <message>
         <source>Blocked: %1.</source>
@@ -8063,8 +8051,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>停用账户或更改其限额</translation>
     </message>
     <message>
-        <source>A bank&apos;s own account cannot be closed</source>
-        <translation>银行自有账户不能销户</translation>
+        <source>An internal account cannot be closed</source>
+        <translation>内部账户不能销户</translation>
     </message>
     <message>
         <source>Close the account and transfer its balance to another account</source>
@@ -8072,7 +8060,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>%1: debits wait only when funds are short.</source>
-        <translation>%1：仅在资金不足时等待扣款。</translation>
+        <translation>%1：仅在资金不足时，扣款才需等待。</translation>
     </message>
     <message>
         <source>change the account</source>
@@ -8256,7 +8244,7 @@ All views will show that point in time. The history starts at %1.</source>
     <name>indoubt::console::money::CloseAccountDialog</name>
     <message>
         <source>Close the account of %1</source>
-        <translation>关闭 %1 的账户</translation>
+        <translation>注销 %1 的账户</translation>
     </message>
     <message>
         <source>The balance is zero. A closed account cannot be reopened, and its number is not reused.</source>
@@ -9494,16 +9482,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>银行</translation>
     </message>
     <message>
-        <source>Banks keep accounts of their own for fees, cards, clearing and settlement</source>
-        <translation>银行为手续费、银行卡、清算和结算设有自有账户</translation>
-    </message>
-    <message>
         <source>Show them</source>
         <translation>显示这些账户</translation>
     </message>
     <message>
-        <source>Customer accounts or the banks&apos; own accounts</source>
-        <translation>客户账户或银行自有账户</translation>
+        <source>Customer accounts or internal accounts</source>
+        <translation>客户账户或内部账户</translation>
+    </message>
+    <message>
+        <source>Banks keep internal accounts for fees, cards, clearing and settlement</source>
+        <translation>银行为手续费、银行卡、清算和结算设有内部账户</translation>
     </message>
     <message>
         <source>Customers %1</source>
@@ -9514,8 +9502,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>银行 %1</translation>
     </message>
     <message>
-        <source>None of the banks&apos; own accounts matches.</source>
-        <translation>没有匹配的银行自有账户。</translation>
+        <source>No internal account matches.</source>
+        <translation>没有匹配的内部账户。</translation>
     </message>
     <message>
         <source>No customer account matches.</source>
@@ -9526,8 +9514,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>匹配的客户账户：%1 个。</translation>
     </message>
     <message>
-        <source>Matching accounts of the banks: %1.</source>
-        <translation>匹配的银行自有账户：%1 个。</translation>
+        <source>Matching internal accounts: %1.</source>
+        <translation>匹配的内部账户：%1 个。</translation>
     </message>
     <message>
         <source>No account matches.</source>
@@ -9561,7 +9549,7 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::shell::ApprovalNotifier</name>
     <message>
-        <source>%1 requests your approval: %2, for %3. Reason: %4</source>
+        <source>%1 requests your approval to %2 for %3. Reason: %4</source>
         <translation>%1 请求您审批：%2（%3）。理由：%4</translation>
     </message>
     <message>
@@ -9577,8 +9565,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 驳回了您关于 %2 的请求：%3</translation>
     </message>
     <message>
-        <source>Your request to %1, for %2, has expired. What changed: %3</source>
-        <translation>您的请求已过期：%1（%2）。期间的变化：%3</translation>
+        <source>Your request to %1 for %2 has expired because the evidence changed: %3</source>
+        <translation>您的请求已过期：%1（%2）。证据已变化：%3</translation>
     </message>
 </context>
 <context>
@@ -9748,7 +9736,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>The bulk action has %1 left. Actions in progress will finish, and the rest will be skipped.</source>
-        <translation>批量操作还剩 %1。进行中的操作会执行完毕，其余将被跳过。</translation>
+        <translation>批量操作还有 %1未处理。进行中的操作会执行完毕，其余将被跳过。</translation>
     </message>
     <message>
         <source>1 payment</source>
@@ -9807,7 +9795,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>also releases held messages</source>
-        <translation>同时放行被扣留的消息</translation>
+        <translation>同时放行被拦截的消息</translation>
     </message>
     <message>
         <source>remove all faults</source>
@@ -9898,8 +9886,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>正在处理：%1 / %2 笔支付。</translation>
     </message>
     <message>
-        <source>No payments are affected any more.</source>
-        <translation>已没有受影响的支付。</translation>
+        <source>This cause no longer affects any payments.</source>
+        <translation>已没有支付受此原因影响。</translation>
     </message>
     <message>
         <source>retry</source>
@@ -10028,7 +10016,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>加载中</translation>
     </message>
     <message>
-        <source>offline</source>
+        <source>disconnected</source>
         <translation>连接中断</translation>
     </message>
     <message>
@@ -10052,8 +10040,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 无响应</translation>
     </message>
     <message>
-        <source>%1: from the logs</source>
-        <translation>%1：来自日志</translation>
+        <source>%1: reconstructed from the logs</source>
+        <translation>%1：根据日志还原</translation>
     </message>
     <message>
         <source>%1: node up</source>
@@ -10069,8 +10057,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1：%2 无响应</translation>
     </message>
     <message>
-        <source>The cluster denied access.</source>
-        <translation>集群拒绝访问。</translation>
+        <source>offline</source>
+        <translation>连接中断</translation>
+    </message>
+    <message>
+        <source>The cluster denied access:</source>
+        <translation>集群拒绝访问：</translation>
     </message>
     <message>
         <source>Connection to the cluster lost.</source>
@@ -11396,7 +11388,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>3 votes on disk</source>
-        <translation>3 个投票已落盘</translation>
+        <translation>3 张投票已落盘</translation>
     </message>
     <message>
         <source>all votes on disk</source>
@@ -11567,8 +11559,8 @@ It is kept in memory only.</source>
         <translation>生成 2,000 笔支付</translation>
     </message>
     <message>
-        <source>traffic at 40 per second</source>
-        <translation>每秒 40 笔</translation>
+        <source>40 payments per second</source>
+        <translation>每秒 40 笔支付</translation>
     </message>
     <message>
         <source>Stop traffic</source>
@@ -11982,7 +11974,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>record %1, lazy</source>
-        <translation>记录 %1，非强制写</translation>
+        <translation>记录 %1，延迟写盘</translation>
     </message>
     <message>
         <source>record %1, lost</source>
@@ -12010,7 +12002,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>quorum: %1</source>
-        <translation>法定人数：%1</translation>
+        <translation>法定多数：%1</translation>
     </message>
     <message>
         <source>%1 records replayed</source>
@@ -12278,7 +12270,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>Release this authorisation</source>
-        <translation>撤销此预授权</translation>
+        <translation>解除此预授权</translation>
     </message>
     <message>
         <source>Refund this payment</source>
@@ -12739,7 +12731,7 @@ It is kept in memory only.</source>
         <translation>启用通知</translation>
     </message>
     <message>
-        <source>Sending…</source>
+        <source>Sending...</source>
         <translation>正在发送…</translation>
     </message>
     <message>
@@ -13365,8 +13357,8 @@ It is kept in memory only.</source>
         <translation>选择列。拖动列标题可调整顺序。</translation>
     </message>
     <message>
-        <source>Open in a new window</source>
-        <translation>在新窗口中打开</translation>
+        <source>Open in a separate window</source>
+        <translation>在独立窗口中打开</translation>
     </message>
     <message>
         <source>Clear the filter</source>
@@ -13644,7 +13636,7 @@ It is kept in memory only.</source>
         <translation>“历史回测”显示此告警在过去七天中本应何时触发，不会发送通知。</translation>
     </message>
     <message>
-        <source>Testing…</source>
+        <source>Testing...</source>
         <translation>正在回测…</translation>
     </message>
     <message>
@@ -13752,7 +13744,7 @@ It is kept in memory only.</source>
         <translation>滞留支付始终显示在监控视图中。添加规则后，可按中止率、延迟、支付时长、金额或笔数告警。</translation>
     </message>
     <message>
-        <source>Loading…</source>
+        <source>Loading...</source>
         <translation>正在加载…</translation>
     </message>
     <message>

@@ -661,7 +661,7 @@
     </message>
     <message>
         <source>%1, after %2 attempts</source>
-        <translation>%1，已尝试 %2 次</translation>
+        <translation>%1（已尝试 %2 次）</translation>
     </message>
     <message>
         <source>alert rules require a running cluster</source>
@@ -832,8 +832,8 @@
         <translation>节点 %1 未运行，无法预测结果</translation>
     </message>
     <message>
-        <source>the execution time %1 may still be ahead, and payments are scheduled only by day; import the file again after that time, or remove the time to pay now</source>
-        <translation>执行时间 %1 可能尚未到，而支付只能按日预约；请在该时间之后重新导入，或删除时间以立即支付</translation>
+        <source>the execution time %1 may be in the future, and payments can be scheduled only by date; import the file again after that time, or remove the time to pay now</source>
+        <translation>执行时间 %1 可能尚未到，而支付只能按日期预约；请在该时间之后重新导入，或删除时间以立即支付</translation>
     </message>
     <message>
         <source>an identical payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2</source>
@@ -937,7 +937,7 @@
     </message>
     <message>
         <source>since</source>
-        <translation>自</translation>
+        <translation>起始时间</translation>
     </message>
     <message>
         <source>age</source>
@@ -956,8 +956,8 @@
         <translation>依据</translation>
     </message>
     <message>
-        <source>can be resolved by</source>
-        <translation>处置条件</translation>
+        <source>needed to resolve</source>
+        <translation>处置所需</translation>
     </message>
     <message>
         <source>claimed by</source>
@@ -1304,8 +1304,8 @@
         <translation>已中止：%1</translation>
     </message>
     <message>
-        <source>open</source>
-        <translation>未了结</translation>
+        <source>in progress</source>
+        <translation>进行中</translation>
     </message>
     <message>
         <source>These counts and sums are lower bounds.</source>
@@ -1353,7 +1353,7 @@
     </message>
     <message>
         <source>customer message</source>
-        <translation>客户消息</translation>
+        <translation>客户答复</translation>
     </message>
     <message>
         <source>customer informed</source>
@@ -1545,7 +1545,7 @@
     </message>
     <message>
         <source>generated for</source>
-        <translation>报告对象</translation>
+        <translation>生成人</translation>
     </message>
     <message>
         <source>Account numbers are masked.</source>
@@ -2196,7 +2196,7 @@
         <translation>备用协调者不接受操作请求</translation>
     </message>
     <message>
-        <source>counter-example: commit by majority vote</source>
+        <source>counterexample: commit by majority vote</source>
         <translation>反例：按多数票提交</translation>
     </message>
     <message>
@@ -2208,7 +2208,7 @@
         <translation>投了 NO 或尚未投票的分支收到 COMMIT，但它从未冻结相应资金。</translation>
     </message>
     <message>
-        <source>counter-example: END before the ACKs</source>
+        <source>counterexample: END before the ACKs</source>
         <translation>反例：在 ACK 之前写 END</translation>
     </message>
     <message>
@@ -2220,7 +2220,7 @@
         <translation>未收到 COMMIT 的分支随后询问，协调者已无记录，于是推定为 ABORT。</translation>
     </message>
     <message>
-        <source>counter-example: presumed commit without its forced collecting record</source>
+        <source>counterexample: presumed commit without its forced collecting record</source>
         <translation>反例：不强制写入收集记录的推定提交</translation>
     </message>
     <message>
@@ -2229,10 +2229,10 @@
     </message>
     <message>
         <source>The coordinator crashes before it decides. After the restart it has no record and presumes COMMIT.</source>
-        <translation>协调者在决定前宕机，重启后没有记录，于是推定为 COMMIT。</translation>
+        <translation>协调者在决定前崩溃，重启后没有记录，于是推定为 COMMIT。</translation>
     </message>
     <message>
-        <source>counter-example: a backup coordinator without fencing</source>
+        <source>counterexample: a backup coordinator without fencing</source>
         <translation>反例：没有隔离机制的备用协调者</translation>
     </message>
     <message>
@@ -2321,7 +2321,7 @@
     </message>
     <message>
         <source>An acceptor that loses a promise or an accepted value. Crashes, message loss, delays and partitions are tolerated.</source>
-        <translation>接受者丢失已作出的承诺或已接受的值。宕机、消息丢失、延迟和分区均可容忍。</translation>
+        <translation>接受者丢失已作出的承诺或已接受的值。崩溃、消息丢失、延迟和分区均可容忍。</translation>
     </message>
     <message>
         <source>Paxos Commit</source>
@@ -2457,7 +2457,7 @@
     </message>
     <message>
         <source>A disk that loses acknowledged writes. Crashes, message loss, partitions and false failure reports are tolerated.</source>
-        <translation>磁盘丢失已确认的写入。宕机、消息丢失、分区和故障误报均可容忍。</translation>
+        <translation>磁盘丢失已确认的写入。崩溃、消息丢失、分区和故障误报均可容忍。</translation>
     </message>
     <message>
         <source>three-phase commit, site failures only</source>
@@ -2500,7 +2500,7 @@
         <translation>每个站点维护两个计数器，分别记录最近一次选举和最近一次尝试。站点因此可在后续尝试中改变方向，无论先前的尝试如何，相互连通的法定多数总能作出决定。</translation>
     </message>
     <message>
-        <source>counter-example: quorum-commit 3PC</source>
+        <source>counterexample: quorum-commit 3PC</source>
         <translation>反例：法定多数提交的 3PC</translation>
     </message>
     <message>
@@ -2644,7 +2644,7 @@
         <translation>协调者要求每个分支准备。分支先将 PREPARED 记录强制写盘，再投 YES，此后不能单方面决定。</translation>
     </message>
     <message>
-        <source>If all branches vote YES, the coordinator commits. A NO vote or a vote timeout aborts. The commit decision is on the coordinator's disk before it is sent.</source>
+        <source>If all branches vote YES, the coordinator commits. A NO vote or a vote timeout aborts the payment. The commit decision is on the coordinator's disk before it is sent.</source>
         <translation>所有分支都投 YES 则提交；出现 NO 或投票超时则中止。提交决定先在协调者上落盘，然后才发送。</translation>
     </message>
     <message>
@@ -2653,7 +2653,7 @@
     </message>
     <message>
         <source>A disk that loses acknowledged writes, or a forced outcome that contradicts the decision. Crashes, message loss, delays and partitions are tolerated.</source>
-        <translation>磁盘丢失已确认的写入，或强制结果与决定相反。宕机、消息丢失、延迟和分区均可容忍。</translation>
+        <translation>磁盘丢失已确认的写入，或强制结果与决定相反。崩溃、消息丢失、延迟和分区均可容忍。</translation>
     </message>
     <message>
         <source>Presumed abort: an abort needs no forced write and no acknowledgement. If the coordinator has no record of a payment, it answers ABORT. It therefore keeps a commit until every updating branch has acknowledged it.</source>
@@ -2868,7 +2868,7 @@
         <translation>账户 %1 不存在：%2</translation>
     </message>
     <message>
-        <source>payments have named %1 as the bank of account %2; set its bank: %3</source>
+        <source>earlier payments named %1 as the bank of account %2; set its bank: %3</source>
         <translation>此前的支付将账户 %2 的开户行写为 %1；请设置其开户行：%3</translation>
     </message>
     <message>
@@ -2920,8 +2920,8 @@
         <translation>%1 内未获得锁</translation>
     </message>
     <message>
-        <source>an earlier payment is waiting for funds on hold in account %1 and did not get them within %2</source>
-        <translation>更早的一笔支付正在等待账户 %1 中被冻结的资金，%2 内未能获得</translation>
+        <source>an earlier payment is waiting for funds on hold in account %1, which were not released within %2</source>
+        <translation>更早的一笔支付正在等待账户 %1 中被冻结的资金，这些资金未在 %2 内释放</translation>
     </message>
     <message>
         <source>account %1 has %2 available, %3 requested; %4 is on hold for payments that were not decided within %5</source>
@@ -2960,7 +2960,7 @@
         <translation>legs：本集群中没有名为“%1”的参与者</translation>
     </message>
     <message>
-        <source>protocol: "%1" is a counter-example for teaching and cannot be used for payments</source>
+        <source>protocol: "%1" is a counterexample for teaching and cannot be used for payments</source>
         <translation>protocol：“%1”是教学用的反例，不能用于支付</translation>
     </message>
     <message>
@@ -3352,8 +3352,8 @@
         <translation>取消预约支付：%1</translation>
     </message>
     <message>
-        <source>block outgoing payments</source>
-        <translation>账户止付</translation>
+        <source>set account to credits only</source>
+        <translation>将账户设为只收不付</translation>
     </message>
     <message>
         <source>start closing account</source>
@@ -3532,6 +3532,10 @@
         <translation>记录丢失（%1）</translation>
     </message>
     <message>
+        <source>credits only</source>
+        <translation>只收不付</translation>
+    </message>
+    <message>
         <source>%1, with heuristic damage</source>
         <translation>%1，存在启发式不一致</translation>
     </message>
@@ -3606,6 +3610,10 @@
     <message>
         <source>leadership lost</source>
         <translation>已失去领导权</translation>
+    </message>
+    <message>
+        <source>lock queue full</source>
+        <translation>锁等待队列已满</translation>
     </message>
     <message>
         <source>already paid</source>
@@ -4744,6 +4752,10 @@
         <translation>镜像账户</translation>
     </message>
     <message>
+        <source>open</source>
+        <translation>正常</translation>
+    </message>
+    <message>
         <source>no payments out</source>
         <translation>止付</translation>
     </message>
@@ -5488,7 +5500,7 @@
         <translation>已存入</translation>
     </message>
     <message>
-        <source>Cash</source>
+        <source>Cash withdrawal</source>
         <translation>取现</translation>
     </message>
     <message>
@@ -5552,7 +5564,7 @@
         <translation>已收费</translation>
     </message>
     <message>
-        <source>Correct</source>
+        <source>Correction</source>
         <translation>更正</translation>
     </message>
     <message>
@@ -5752,7 +5764,7 @@
         <translation>用户 %1 不存在；`indoubtctl user list` 可列出所有用户</translation>
     </message>
     <message>
-        <source>aliases: %1 is the bank's own account and cannot have an alias</source>
+        <source>aliases: %1 is an internal account and cannot have an alias</source>
         <translation>aliases：%1 是银行内部账户，不能设置别名</translation>
     </message>
     <message>
@@ -5760,19 +5772,19 @@
         <translation>floor_minor：%1 是钱包；只有活期账户才能设置透支额度</translation>
     </message>
     <message>
-        <source>state: %1 is the bank's own account and cannot be frozen</source>
+        <source>state: %1 is an internal account and cannot be frozen</source>
         <translation>state：%1 是银行内部账户，不能冻结</translation>
     </message>
     <message>
-        <source>floor_minor: %1 is the bank's own account and cannot have an overdraft or a minimum balance</source>
+        <source>floor_minor: %1 is an internal account and cannot have an overdraft or a minimum balance</source>
         <translation>floor_minor：%1 是银行内部账户，不能设置透支额度或最低余额</translation>
     </message>
     <message>
-        <source>ceiling_minor: %1 is the bank's own account and cannot have a maximum balance</source>
+        <source>ceiling_minor: %1 is an internal account and cannot have a maximum balance</source>
         <translation>ceiling_minor：%1 是银行内部账户，不能设置余额上限</translation>
     </message>
     <message>
-        <source>day_limit_minor: %1 is the bank's own account and cannot have a daily limit</source>
+        <source>day_limit_minor: %1 is an internal account and cannot have a daily limit</source>
         <translation>day_limit_minor：%1 是银行内部账户，不能设置日限额</translation>
     </message>
     <message>
@@ -5840,15 +5852,15 @@
         <translation>aliases：%1 形似 IBAN，会被误认为该 IBAN 对应的账户</translation>
     </message>
     <message>
-        <source>kind: the name of a bank's own account must begin with %1/</source>
+        <source>kind: the name of an internal account must begin with %1/</source>
         <translation>kind：银行内部账户的名称必须以 %1/ 开头</translation>
     </message>
     <message>
-        <source>limit_minor: %1 is the bank's own account and cannot have a payment limit</source>
+        <source>limit_minor: %1 is an internal account and cannot have a payment limit</source>
         <translation>limit_minor：%1 是银行内部账户，不能设置单笔限额</translation>
     </message>
     <message>
-        <source>%1 is the bank's own account and cannot be closed: payments and settlement need it</source>
+        <source>%1 is an internal account and cannot be closed: payments and settlement need it</source>
         <translation>%1 是银行内部账户，不能销户：支付和结算需要使用它</translation>
     </message>
     <message>
@@ -5872,7 +5884,7 @@
         <translation>aliases：%1 已经是 %3 上账户 %2 的别名</translation>
     </message>
     <message>
-        <source>aliases: %1 is reserved for a bank's own account</source>
+        <source>aliases: %1 is reserved for an internal account</source>
         <translation>aliases：%1 是为银行内部账户保留的名称</translation>
     </message>
     <message>
@@ -5904,15 +5916,15 @@
         <translation>该预授权已过期，只能解除</translation>
     </message>
     <message>
-        <source>%1 is the bank's own account and is reserved for settlement; specify a customer account</source>
+        <source>%1 is an internal account and is reserved for settlement; specify a customer account</source>
         <translation>%1 是银行内部账户，仅供结算使用；请指定客户账户</translation>
     </message>
     <message>
-        <source>%1 is the bank's own account: only payment types and settlement can debit it</source>
+        <source>%1 is an internal account: only payment types and settlement can debit it</source>
         <translation>%1 是银行内部账户：只有支付类型和结算可以从中扣款</translation>
     </message>
     <message>
-        <source>%1 is the bank's own account: only authorisations can credit it; specify a customer account</source>
+        <source>%1 is an internal account: only authorisations can credit it; specify a customer account</source>
         <translation>%1 是银行内部账户：只有预授权可以向其入账；请指定客户账户</translation>
     </message>
     <message>
@@ -5928,7 +5940,7 @@
         <translation>银行内部账户，首次使用时自动开立</translation>
     </message>
     <message>
-        <source>the name %1 is reserved for the bank's own account, but a customer account uses it</source>
+        <source>the name %1 is reserved for an internal account, but a customer account uses it</source>
         <translation>名称 %1 是为银行内部账户保留的，但已被客户账户占用</translation>
     </message>
     <message>
@@ -6169,35 +6181,35 @@
     </message>
     <message>
         <source>%1; %2 aborted it %3 before you</source>
-        <translation>%1；%2 已先于您 %3将其中止</translation>
+        <translation>%1；%2 已比您早 %3将其中止</translation>
     </message>
     <message>
         <source>%1; %2 forced COMMIT %3 before you</source>
-        <translation>%1；%2 已先于您 %3强制 COMMIT</translation>
+        <translation>%1；%2 已比您早 %3强制 COMMIT</translation>
     </message>
     <message>
         <source>%1; %2 forced ROLLBACK %3 before you</source>
-        <translation>%1；%2 已先于您 %3强制 ROLLBACK</translation>
+        <translation>%1；%2 已比您早 %3强制 ROLLBACK</translation>
     </message>
     <message>
         <source>%1; %2 issued forget %3 before you</source>
-        <translation>%1；%2 已先于您 %3将其清除</translation>
+        <translation>%1；%2 已比您早 %3将其清除</translation>
     </message>
     <message>
         <source>%1; %2 retried it %3 before you</source>
-        <translation>%1；%2 已先于您 %3重试</translation>
+        <translation>%1；%2 已比您早 %3重试</translation>
     </message>
     <message>
         <source>%1; %2 requested a NO vote %3 before you</source>
-        <translation>%1；%2 已先于您 %3要求投 NO</translation>
+        <translation>%1；%2 已比您早 %3要求投 NO</translation>
     </message>
     <message>
         <source>%1; %2 compensated it %3 before you</source>
-        <translation>%1；%2 已先于您 %3完成补偿</translation>
+        <translation>%1；%2 已比您早 %3完成补偿</translation>
     </message>
     <message>
         <source>%1; %2 delivered the decision %3 before you</source>
-        <translation>%1；%2 已先于您 %3送达决定</translation>
+        <translation>%1；%2 已比您早 %3送达决定</translation>
     </message>
     <message>
         <source>already done</source>
@@ -7752,8 +7764,8 @@
         <translation>%1 的客户端在决定落盘前就收到了 COMMIT</translation>
     </message>
     <message>
-        <source>%1 sends %2 for %3 without %4</source>
-        <translation>%1 为 %3 发送了 %2，但此前没有%4</translation>
+        <source>%1 sends %2 for %3 before %4</source>
+        <translation>%1 为 %3 发送了 %2，此前却没有%4</translation>
     </message>
     <message>
         <source>%1 forgets %2 without the ACK of %3</source>
@@ -7813,7 +7825,7 @@
     </message>
     <message>
         <source>%1 is aborted at %2 without a preceding NO, timeout, crash or operator action</source>
-        <translation>%1 在 %2 上已中止，但此前没有 NO、超时、宕机或人工操作</translation>
+        <translation>%1 在 %2 上已中止，但此前没有 NO、超时、崩溃或人工操作</translation>
     </message>
     <message>
         <source>the branch of %1 aborts at %2 without a decision</source>
@@ -8009,11 +8021,11 @@
     </message>
     <message>
         <source>%1 crashes and loses its last %2 synced records</source>
-        <translation>%1 宕机，并丢失最后 %2 条已同步的记录</translation>
+        <translation>%1 崩溃，并丢失最后 %2 条已同步的记录</translation>
     </message>
     <message>
         <source>%1 crashes; %2 unsynced records had reached the disk</source>
-        <translation>%1 宕机；%2 条未同步的记录已落盘</translation>
+        <translation>%1 崩溃；%2 条未同步的记录已落盘</translation>
     </message>
     <message>
         <source>%1 restarts</source>
@@ -8069,7 +8081,7 @@
     </message>
     <message>
         <source>a crash may keep any prefix of the unsynced records; a restart replays the log</source>
-        <translation>宕机后可能保留未同步记录的任意前缀；重启时重放日志</translation>
+        <translation>崩溃后可能保留未同步记录的任意前缀；重启时重放日志</translation>
     </message>
     <message>
         <source>failure reports are accurate, links are reliable and FIFO, and a site's messages arrive before its failure is reported; no partitions or duplicates</source>
@@ -8081,7 +8093,7 @@
     </message>
     <message>
         <source>OUTSIDE THE FAULT MODEL: a crash may lose a record that was reported as synced</source>
-        <translation>超出故障模型：宕机可能丢失已报告同步的记录</translation>
+        <translation>超出故障模型：崩溃可能丢失已报告同步的记录</translation>
     </message>
     <message>
         <source>%1 node states merged into %2 equivalence classes, and %3 messages into %4</source>
@@ -8113,7 +8125,7 @@
     </message>
     <message>
         <source>off (the reduced search found a violation, which was then traced without reduction)</source>
-        <translation>关闭（约简搜索发现违例后，改用无约简搜索生成轨迹）</translation>
+        <translation>关闭（约简搜索发现违反项后，改用无约简搜索生成轨迹）</translation>
     </message>
     <message>
         <source>a search state is the set of sent messages together with the possible states of each node</source>
@@ -8121,11 +8133,11 @@
     </message>
     <message>
         <source>off (two reduced searches disagreed about a violation, so the search was repeated without reduction)</source>
-        <translation>关闭（两次约简搜索对违例的结论不一致，已改用无约简搜索）</translation>
+        <translation>关闭（两次约简搜索对违反项的结论不一致，已改用无约简搜索）</translation>
     </message>
     <message>
         <source>off (a guided search found a violation, which was then traced without reduction)</source>
-        <translation>关闭（引导式搜索发现违例后，改用无约简搜索生成轨迹）</translation>
+        <translation>关闭（引导式搜索发现违反项后，改用无约简搜索生成轨迹）</translation>
     </message>
     <message>
         <source>no ballot above %1 is started; if a node would start one and a quorum is up, no node counts as blocked</source>
@@ -8137,7 +8149,7 @@
     </message>
     <message>
         <source>a violation was found</source>
-        <translation>发现违例</translation>
+        <translation>发现违反项</translation>
     </message>
     <message>
         <source>the limit of %1 states was reached</source>
@@ -8149,7 +8161,7 @@
     </message>
     <message>
         <source>a guided search found a violation</source>
-        <translation>引导式搜索发现违例</translation>
+        <translation>引导式搜索发现违反项</translation>
     </message>
     <message>
         <source>a message of one has no counterpart in the other</source>
@@ -8501,7 +8513,7 @@
     </message>
     <message>
         <source>Mixed outcome</source>
-        <translation>结果不一致</translation>
+        <translation>分支结果不一致</translation>
     </message>
     <message>
         <source>The decision is COMMIT.</source>
@@ -8694,10 +8706,6 @@
     <message>
         <source>no effect</source>
         <translation>未生效</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
     </message>
     <message>
         <source>claimed by you</source>
@@ -8956,8 +8964,8 @@
         <translation>决定尚未送达某个存疑分支</translation>
     </message>
     <message>
-        <source>a forced outcome is not yet verified and forgotten</source>
-        <translation>强制结果尚未核对并清除</translation>
+        <source>a forced outcome is not yet reviewed and forgotten</source>
+        <translation>强制结果尚待核对并清除</translation>
     </message>
     <message>
         <source>heuristic damage, neither compensated nor forgotten</source>
@@ -9200,8 +9208,8 @@
         <translation>账户的 kind 只能是 current、wallet、loan、own、outside、settlement 或 mirror</translation>
     </message>
     <message>
-        <source>filter: the state of a scheduled payment is waiting, started, refused, withdrawn or expired</source>
-        <translation>筛选条件：预约支付的 state 只能是 waiting、started、refused、withdrawn 或 expired</translation>
+        <source>filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired</source>
+        <translation>筛选条件：预约支付的 state 只能是 waiting、started、rejected、cancelled 或 expired</translation>
     </message>
     <message>
         <source>invalid reminder time "%1": write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none</source>
@@ -9684,8 +9692,8 @@
         <translation>强制结果曾与决定不一致，现已补偿</translation>
     </message>
     <message>
-        <source>%1: %2 at stake</source>
-        <translation>%1：涉及 %2</translation>
+        <source>%1: %2 at risk</source>
+        <translation>%1：风险金额 %2</translation>
     </message>
     <message>
         <source>an operator forced %1</source>
@@ -9745,7 +9753,7 @@
     </message>
     <message>
         <source>This result is complete only up to %1: %2.</source>
-        <translation>此结果仅完整到 %1：%2。</translation>
+        <translation>此结果仅在 %1 之前是完整的：%2。</translation>
     </message>
     <message>
         <source>older events are folded into the state here</source>
@@ -9797,7 +9805,7 @@
     </message>
     <message>
         <source>mixed outcome</source>
-        <translation>结果不一致</translation>
+        <translation>分支结果不一致</translation>
     </message>
     <message>
         <source>in doubt</source>
@@ -10209,7 +10217,7 @@
     </message>
     <message>
         <source>only in the application that created it</source>
-        <translation>在创建该事务的应用程序中</translation>
+        <translation>仅在创建该事务的应用程序中</translation>
     </message>
     <message>
         <source>ask the application's administrator</source>
@@ -10341,7 +10349,7 @@
     </message>
     <message>
         <source>the server returned OK but does not flush its log; after a crash the branch would reappear as prepared</source>
-        <translation>服务器返回 OK 但未刷写日志；宕机后该分支将重新处于已准备状态</translation>
+        <translation>服务器返回 OK 但未刷写日志；崩溃后该分支将重新处于已准备状态</translation>
     </message>
     <message>
         <source>the response was lost (%1), and the server could not be queried again</source>
@@ -10373,11 +10381,11 @@
     </message>
     <message>
         <source>prepared transactions are disabled on this server (max_prepared_transactions = 0), so none can be stuck</source>
-        <translation>此服务器已禁用预备事务（max_prepared_transactions = 0），因此不会有事务滞留</translation>
+        <translation>此服务器已禁用两阶段事务（max_prepared_transactions = 0），因此不会有事务滞留</translation>
     </message>
     <message>
         <source>after a crash, PostgreSQL %1 can leave a partly rolled back branch prepared, so that it could still be committed; upgrade to 15.20</source>
-        <translation>PostgreSQL %1 宕机后，正在回滚的分支可能仍处于已准备状态，从而可能被提交；请升级到 15.20</translation>
+        <translation>PostgreSQL %1 崩溃后，正在回滚的分支可能仍处于已准备状态，从而可能被提交；请升级到 15.20</translation>
     </message>
     <message>
         <source>GRANT SELECT ON %1 would show how many of its rows are locked</source>
