@@ -48,7 +48,7 @@ void offerAsking(AdviceWords& words, const view::View& view, const view::Transac
 
 Markup atStake(const events::Sums& stake) { return stake.empty() ? Markup() : Markup::of(tr(" <b>%1 at risk.</b>"), feed::amountsText(stake)); }
 
-AdviceAction askAgain(const view::Transaction& t) { return {Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator}; }
+AdviceAction askAgain(const view::Transaction& t) { return {Act::AskCoordinator, tr("Retry now"), t.xid.coordinator}; }
 AdviceAction tellWhenSettled(const view::Transaction& t) { return {Act::TellMe, tr("Notify me when resolved"), t.xid.coordinator}; }
 
 // Others keep the decision too, and too few of them can be reached: one more of them would do, whichever it is.

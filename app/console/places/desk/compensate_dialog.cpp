@@ -60,7 +60,7 @@ void CompensateDialog::addBookings(const std::vector<events::Leg>& owed) {
     auto* model = new widgets::CellsModel({{"account", tr("account"), -1},
                                            {"balance", tr("balance"), 128, Qt::AlignRight},
                                            {"to_book", tr("correction"), 128, Qt::AlignRight},
-                                           {"then", tr("then", "once it is booked"), 128, Qt::AlignRight}},
+                                           {"then", tr("new balance"), 128, Qt::AlignRight}},
                                           this);
     model->setRows(rows);
     auto* table = new widgets::DataTable("compensateBookings", tr("Correcting entries"), model, this);

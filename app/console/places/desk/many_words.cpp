@@ -56,7 +56,7 @@ QString actionWords(const batch::Group& group) {
     if (group.order->order == client::Action::abort) return tr("Abort %1 at the coordinator");
     if (group.order->order == client::Action::refuse)
         return tr("Ask %1 to vote NO on %2").arg(feed::qs(group.order->branch.name()), QStringLiteral("%1"));
-    return tr("Ask again about %1");
+    return tr("Retry %1");
 }
 
 widgets::Cell amountCell(const widgets::Amount& amount) {

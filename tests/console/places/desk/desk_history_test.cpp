@@ -132,10 +132,10 @@ class DeskHistoryTest : public QObject {
         const console::shell::Parts parts;
         const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("集群"));
-        QCOMPARE(rows.front().cells[4].text, QStringLiteral("T 恢复了运行"));
+        QCOMPARE(rows.front().cells[4].text, QStringLiteral("T 已恢复"));
         QCOMPARE(console::feed::localized(msg("%1 went down", "C")), QStringLiteral("C 宕机了"));
         QCOMPARE(console::feed::localized(msg("%1 was suspended", "C")), QStringLiteral("C 曾被挂起"));
-        QCOMPARE(console::feed::localized(msg("%1 came back", "T")), QStringLiteral("T 恢复了运行"));
+        QCOMPARE(console::feed::localized(msg("%1 came back", "T")), QStringLiteral("T 已恢复"));
     }
 
     void the_reason_for_a_rejection_is_in_the_wide_column() {
