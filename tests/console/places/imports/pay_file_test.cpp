@@ -38,7 +38,7 @@ class PayFileTest : public QObject {
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
         QCOMPARE(console.window().places()->current(), QStringLiteral("watch"));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Refused 1", "Paid now 2"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "To be paid now 2"}));
         QVERIFY2(tests::cellOf(console, QStringLiteral("Bill W-3"), FileRows::Why).contains(QStringLiteral("AC01")),
                  qPrintable(tests::cellOf(console, QStringLiteral("Bill W-3"), FileRows::Why)));
         QCOMPARE(payButton(console)->text(), QStringLiteral("Pay 2 now"));
@@ -46,13 +46,13 @@ class PayFileTest : public QObject {
 
         QVERIFY(console.press(QStringLiteral("file.pay")));
         QVERIFY(untilDone(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Refused 1", "Paid 2"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "Paid 2"}));
         const auto account = [&] { return console.feed().newest().account(base::NodeId::of("A"), tests::maras_account)->posted_minor; };
         QTRY_COMPARE(account(), std::int64_t{248'000 - 3'050});
 
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Refused 1", "Already paid 2"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "Already paid 2"}));
         QVERIFY(!payButton(console)->isEnabled());
         // The earlier payment stands beside the row, and a click leads to it.
         QVERIFY(tests::cellOf(console, QStringLiteral("Bill W-2"), FileRows::Earlier).startsWith(QStringLiteral("Bill W-2, ")));
@@ -136,7 +136,7 @@ class PayFileTest : public QObject {
             files.csv(QStringLiteral("rent.csv"), {{"R-1", tests::velo, "10.00"}, {"R-2", tests::velo, "7.00", day.toString(Qt::ISODate)}});
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"To be scheduled for their execution date 1", "Paid now 1"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"To be scheduled for their execution date 1", "To be paid now 1"}));
         QCOMPARE(payButton(console)->text(),
                  QStringLiteral("Pay 1 now, schedule 1 for ") + QLocale::c().toString(day, QStringLiteral("d MMMM")));
         QVERIFY(console.press(QStringLiteral("file.pay")) && untilDone(console));
@@ -165,13 +165,13 @@ class PayFileTest : public QObject {
         const QString path = files.csv(QStringLiteral("new.csv"), {{"N-1", tests::velo, "10.00"}, {"N-2", "LU280019400644750000", "5.00"}});
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Refused 1", "Paid now 1"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "To be paid now 1"}));
         auto* open = console.find<QAbstractButton>(QStringLiteral("file.accounts"));
         QVERIFY(open && open->text() == QStringLiteral("Open 1 account"));
         QVERIFY2(console.find<QLabel>(QStringLiteral("file.payees"))->text().contains(QStringLiteral("1 at ")), "it says where");
         const auto account = [&] { return console.client().accounts_of({"LU280019400644750000"})->accounts; };
         QVERIFY(console.press(QStringLiteral("file.accounts")));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Paid now 2"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 2"}));
         QCOMPARE(payButton(console)->text(), QStringLiteral("Pay 2 now, open 1 account"));
         QVERIFY(account().empty());  // nothing is opened before
         QVERIFY(console.press(QStringLiteral("file.pay")) && untilDone(console));
@@ -216,9 +216,9 @@ class PayFileTest : public QObject {
                       two = files.csv(QStringLiteral("two.csv"), {{"T-1", tests::velo, "2.00"}, {"T-2", tests::velo, "3.00"}});
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(one), QUrl::fromLocalFile(two)}));
         QVERIFY(untilReady(console));
-        QCOMPARE(tests::kindsOf(console), (QStringList{"Paid now 1"}));
+        QCOMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
         QVERIFY(console.press(QStringLiteral("file.next")));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Paid now 2"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 2"}));
         QVERIFY(console.press(QStringLiteral("file.close")));
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("filePage")));
     }

@@ -60,7 +60,7 @@ inline bool dropOn(QWidget& window, const QList<QUrl>& urls, QPoint at = {200, 3
     return drop.isAccepted() && drop.dropAction() == Qt::CopyAction;
 }
 
-// The heads over the rows, each with its count: "Paid now 2".
+// The heads over the rows, each with its count: "To be paid now 2".
 inline QStringList kindsOf(ConsoleUnderTest& console) {
     QStringList kinds;
     auto* table = console.find<console::widgets::DataTable>(QStringLiteral("fileTable"));

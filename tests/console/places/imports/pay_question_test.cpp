@@ -31,7 +31,7 @@ class PayQuestionTest : public QObject {
         QTRY_COMPARE(textOf(console, "fileQuestion.first"), QStringLiteral("3 April 2026"));
         QCOMPARE(textOf(console, "fileQuestion.second"), QStringLiteral("4 March 2026"));
         QVERIFY(console.press(QStringLiteral("fileQuestion.second")));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Paid now 1"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
         const auto& run = *console.window().findChild<QTableView*>(QStringLiteral("fileTable"))->model();
         QVERIFY(run.index(1, FileRows::Day).data().toString().contains(QStringLiteral("March")));
     }
@@ -46,7 +46,7 @@ class PayQuestionTest : public QObject {
         QTRY_COMPARE(textOf(console, "fileQuestion.first"), QStringLiteral("21 September 2022"));
         QCOMPARE(textOf(console, "fileQuestion.second"), QStringLiteral("22 September 2021"));
         QVERIFY(console.press(QStringLiteral("fileQuestion.second")));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Paid now 1"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
         const auto& table = *console.window().findChild<QTableView*>(QStringLiteral("fileTable"));
         const QString day = table.model()->index(1, FileRows::Day).data().toString();
         QCOMPARE(day, QStringLiteral("22 September 2021"));
@@ -79,7 +79,7 @@ class PayQuestionTest : public QObject {
         QTest::keyClick(console.find<QComboBox>(QStringLiteral("fileQuestion.payer")), Qt::Key_Return);
         QCOMPARE(console.window().focusWidget()->objectName(), QStringLiteral("fileQuestion.take"));
         QVERIFY(console.press(QStringLiteral("fileQuestion.take")));
-        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Paid now 1"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
         QVERIFY(console.press(QStringLiteral("file.pay")));
         QTRY_COMPARE_WITH_TIMEOUT(console.feed().newest().account(base::NodeId::of("A"), tests::maras_account)->posted_minor,
                                   std::int64_t{247'000}, 10000);
