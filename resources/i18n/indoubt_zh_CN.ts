@@ -2683,6 +2683,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>&lt;b&gt;风险金额 %1。&lt;/b&gt;</translation>
     </message>
     <message>
+        <source>Retry now</source>
+        <translation>立即重试</translation>
+    </message>
+    <message>
         <source>Notify me when resolved</source>
         <translation>结束时通知我</translation>
     </message>
@@ -3511,10 +3515,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>记录已丢失</translation>
     </message>
     <message>
-        <source>Ask again now</source>
-        <translation>立即再次询问</translation>
-    </message>
-    <message>
         <source>%1 has %2.</source>
         <translation>%1 %2。</translation>
     </message>
@@ -3573,6 +3573,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ask %1 to vote NO on %2</source>
         <translation>要求 %1 对 %2 笔投 NO 票</translation>
+    </message>
+    <message>
+        <source>Retry %1</source>
+        <translation>重试 %1 笔</translation>
+    </message>
+    <message>
+        <source>No action is needed.</source>
+        <translation>无需操作。</translation>
+    </message>
+    <message>
+        <source>Finished earlier</source>
+        <translation>此前已结束</translation>
+    </message>
+    <message>
+        <source>Finished earlier; no action is needed.</source>
+        <translation>此前已结束，无需操作。</translation>
+    </message>
+    <message>
+        <source>Older payments; details are not loaded.</source>
+        <translation>较早的支付，详情未加载。</translation>
     </message>
     <message>
         <source>1 had already aborted.</source>
@@ -3657,26 +3677,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>already finished</source>
         <translation>此前已结束</translation>
-    </message>
-    <message>
-        <source>Ask again about %1</source>
-        <translation>再次询问 %1 笔</translation>
-    </message>
-    <message>
-        <source>No action is needed.</source>
-        <translation>无需操作。</translation>
-    </message>
-    <message>
-        <source>Finished earlier</source>
-        <translation>此前已结束</translation>
-    </message>
-    <message>
-        <source>Finished earlier; no action is needed.</source>
-        <translation>此前已结束，无需操作。</translation>
-    </message>
-    <message>
-        <source>Older payments; details are not loaded.</source>
-        <translation>较早的支付，详情未加载。</translation>
     </message>
     <message>
         <source>%1 of %2 done.</source>
@@ -4616,6 +4616,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>更正金额</translation>
     </message>
     <message>
+        <source>new balance</source>
+        <translation>更正后余额</translation>
+    </message>
+    <message>
         <source>Correcting entries</source>
         <translation>更正分录</translation>
     </message>
@@ -4630,11 +4634,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>balance</source>
         <translation>余额</translation>
-    </message>
-    <message>
-        <source>then</source>
-        <comment>once it is booked</comment>
-        <translation>入账后</translation>
     </message>
 </context>
 <context>
@@ -5411,7 +5410,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>nothing is stuck</source>
-        <translation>没有支付滞留</translation>
+        <translation>没有滞留的支付</translation>
     </message>
     <message>
         <source>past due</source>
