@@ -459,7 +459,7 @@
     </message>
     <message>
         <source>Message held since %1</source>
-        <translation>消息自 %1 起被扣留</translation>
+        <translation>消息自 %1 起被暂扣</translation>
     </message>
     <message>
         <source>Link %1 - %2 cut since %3</source>
@@ -1278,7 +1278,7 @@
     </message>
     <message>
         <source>%1 is held</source>
-        <translation>%1 被扣留</translation>
+        <translation>%1 被暂扣</translation>
     </message>
     <message>
         <source>%1 is duplicated</source>
@@ -1810,7 +1810,7 @@
     </message>
     <message>
         <source>message to %1 held</source>
-        <translation>发往 %1 的消息被扣留</translation>
+        <translation>发往 %1 的消息被暂扣</translation>
     </message>
     <message>
         <source>lock waits at %1</source>

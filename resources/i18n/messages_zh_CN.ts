@@ -8689,7 +8689,7 @@
     </message>
     <message>
         <source>not settled yet</source>
-        <translation>尚未了结</translation>
+        <translation>尚未处置</translation>
     </message>
     <message>
         <source>not paid</source>
@@ -9341,11 +9341,11 @@
     </message>
     <message>
         <source>the link between %1 and %2 is cut</source>
-        <translation>%1 与 %2 之间的链路已切断</translation>
+        <translation>%1 与 %2 之间的链路已中断</translation>
     </message>
     <message>
         <source>the link from %1 to %2 is cut</source>
-        <translation>从 %1 到 %2 的链路已切断</translation>
+        <translation>从 %1 到 %2 的链路已中断</translation>
     </message>
     <message>
         <source>payments are waiting for locks at %1</source>
@@ -9385,11 +9385,11 @@
     </message>
     <message>
         <source>the link between %1 and %2 is cut: both are up but cannot communicate</source>
-        <translation>%1 与 %2 之间的链路已切断：两者都在运行，但无法通信</translation>
+        <translation>%1 与 %2 之间的链路已中断：两者都在运行，但无法通信</translation>
     </message>
     <message>
         <source>the link from %1 to %2 is cut: %2 receives no messages from %1</source>
-        <translation>从 %1 到 %2 的链路已切断：%2 收不到 %1 的消息</translation>
+        <translation>从 %1 到 %2 的链路已中断：%2 收不到 %1 的消息</translation>
     </message>
     <message>
         <source>%1 too much</source>

@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QXmlStreamReader>
 
+#include "base/text.h"
+#include "events/display_text.h"
 #include "support/paths.h"
 #include "support/test_main.h"
 
@@ -126,13 +128,20 @@ class I18nTextsTest : public QObject {
         struct Term {
             const char *english, *instead;  // where the first stands in a text, none of the others may in its translation
         };
-        static constexpr Term terms[] = {{"notes?", "注记"},          {"filters?", "过滤"},
-                                         {"orders?", "命令"},         {"alerts?", "警报|警告"},
-                                         {"sandbox", "沙盒"},         {"damage", "损害|损坏"},
-                                         {"down", "停机"},            {"stuck", "卡住"},
-                                         {"reserved", "预留"},        {"tell the customer", "答复客户"},
-                                         {"search(ed)?", "检索"},     {"(payer|payee)('s)?", "付款人|收款人"},
-                                         {"messages", "消息"},        {"no answer", "无应答"}};
+        static constexpr Term terms[] = {{"notes?", "注记"},
+                                         {"filters?", "过滤"},
+                                         {"actions?", "指令"},
+                                         {"alerts?", "警报|警告"},
+                                         {"sandbox", "沙盒"},
+                                         {"damage", "损害|损坏|差错"},
+                                         {"down", "停机"},
+                                         {"stuck", "卡住"},
+                                         {"reserved", "预留"},
+                                         {"held", "扣住|扣留"},
+                                         {"scheduled", "待付"},
+                                         {"search(ed)?", "检索"},
+                                         {"(payer|payee|debtor|creditor)('s)?", "付款人|收款人"},
+                                         {"not responding", "无应答"}};
         QStringList lines;
         for (const QString& file : languages() + languages(ofTheBackend))
             for (const TsEntry& text : textsOf(file))
@@ -141,6 +150,21 @@ class I18nTextsTest : public QObject {
                     if (english.match(text.source).hasMatch() && text.translation.contains(QRegularExpression(QString::fromUtf8(term.instead))))
                         lines << QStringLiteral("  \"%1\": \"%2\" has another word for %3").arg(text.source, text.translation, QLatin1String(term.english));
                 }
+        QVERIFY2(lines.isEmpty(), qPrintable(u'\n' + lines.join(u'\n')));
+    }
+
+    // The catalogs list every text of the console and the backend. A pattern that cannot be reworded is judged by its display wording.
+    void texts_use_the_terms_of_the_glossary() {
+        const QRegularExpression retired(QStringLiteral("\\b(whoever|somebody|nobody|everybody|rings?|rung|mend(s|ed)?|parked|turned away|"
+                                                        "second person|look again|bad days?|lapsed?|life|story|ceiling|untold|anew)\\b"),
+                                         QRegularExpression::CaseInsensitiveOption);
+        QStringList lines;
+        for (const QString& file : languages() + languages(ofTheBackend))
+            for (const TsEntry& text : textsOf(file)) {
+                const std::string pattern = text.source.toStdString();
+                const std::string shown(indoubt::events::display_pattern(indoubt::base::message_id(pattern)).value_or(pattern));
+                if (retired.match(QString::fromStdString(shown)).hasMatch()) lines << text.source;
+            }
         QVERIFY2(lines.isEmpty(), qPrintable(u'\n' + lines.join(u'\n')));
     }
 };
