@@ -61,7 +61,7 @@ constexpr OtherName other_names[] = {
     {"status", "state", true},  {"server", "node", true},  {"reference", "ref", true}, {"iban", "account", true},   {"swift", "bic", true},      {"ccy", "currency", true}, {"endtoend", "e2e", true},
     {"end-to-end", "e2e", true}, {"operator", "by", true},   {"name", "party"},           {"customer", "party"},       {"debtor", "party"},       {"creditor", "party"},
     {"payer", "party"},         {"payee", "party"},         {"bank", "bic"},             {"date", "at"},              {"time", "at"},            {"day", "at"},
-    {"started", "at"},            {"started", "at"},          {"from", "since"},           {"after", "since"},          {"duration", "took"},      {"older", "age"},
+    {"begun", "at"},            {"started", "at"},          {"from", "since"},           {"after", "since"},          {"duration", "took"},      {"older", "age"},
     {"sum", "amount"},          {"value", "amount"},        {"money", "amount"},         {"id", "ref"},               {"invoice", "ref"},        {"error", "reason"},
     {"claim", "claimed", true},  {"claimed-by", "claimed", true}, {"claimed_by", "claimed", true}, {"owner", "claimed"},        {"assignee", "claimed"},
     {"why", "reason"},          {"event", "kind"},           {"user", "by"},              {"transaction", "xid"},    {"locked", "held"},

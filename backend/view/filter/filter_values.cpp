@@ -88,7 +88,7 @@ struct ValueReader {
     bool meant_person() {
         const std::string word = lower(text);
         if (word == "mine" || word == "myself") return wrong(msg("use claimed:me for payments that you have claimed"));
-        if (word == "none" || word == "unclaimed") return wrong(msg("use claimed:none for unclaimed payments"));
+        if (word == "nobody" || word == "unclaimed") return wrong(msg("use claimed:none for unclaimed payments"));
         return true;
     }
 

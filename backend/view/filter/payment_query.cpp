@@ -14,7 +14,7 @@
 namespace indoubt::view {
 namespace {
 
-constexpr std::array<std::string_view, 24> sort_names{"started",
+constexpr std::array<std::string_view, 24> sort_names{"begun",
                                                       "state",
                                                       "age",
                                                       "reference",
