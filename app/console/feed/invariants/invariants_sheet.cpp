@@ -96,7 +96,7 @@ InvariantsSheet::InvariantsSheet(Invariants* invariants, QWidget* parent) : QDia
     m_head = new widgets::TextLabel({}, theme::TextRole::Title, widgets::Ink::Text, this);
     m_foot = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_foot->setWordWrap(true);
-    m_model = new widgets::CellsModel({{"number", tr("#"), 36}, {"invariant", tr("invariant"), 160}, {"requirement", tr("requirement"), -1}, {"result", tr("result"), 264}}, this);
+    m_model = new widgets::CellsModel({{"number", tr("#"), 36}, {"invariant", tr("invariant"), 160}, {"demands", tr("requirement"), -1}, {"found", tr("result"), 264}}, this);
     m_table = new widgets::DataTable("invariantsTable", tr("Invariants and their results"), m_model, this);
     auto* close = widgets::primaryButton(tr("Close"), this);
     connect(close, &QPushButton::clicked, this, &QDialog::accept);

@@ -347,7 +347,7 @@ void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWor
     }
     m_rests->setFacts(facts);
     Markup why = tr("Wait times, retries and traces are not evidence.");
-    why.add(Markup::link(QStringLiteral("reason"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
+    why.add(Markup::link(QStringLiteral("why"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
     if (m_explained) why += u'\n' + words.rule;
     m_why->setMarkup(why);
     const auto next = past ? QList<QPair<QString, QString>>{} : nextSteps(view, transaction, now, *m_context.session);  // what came next is on record

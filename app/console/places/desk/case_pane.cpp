@@ -432,8 +432,8 @@ void CasePane::setTableColumns() {
     // What it means is read before the time at which it was read, which has a date on another day.
     m_tables[Evidence]->setStretchMinimum(m_narrow ? 120 : 172);
     m_tables[Evidence]->setGivingWay(m_narrow ? QList<int>{} : QList<int>{5});
-    m_tables[Evidence]->setWidths(m_narrow ? widgets::Widths{{"record", -1}, {"meaning", 0}} : widgets::Widths());
-    m_tables[Money]->setWidths(m_narrow ? widgets::Widths{{"leg", 60}, {"amount", 104}, {"booked", 124}, {"on hold", 108}} : widgets::Widths());
+    m_tables[Evidence]->setWidths(m_narrow ? widgets::Widths{{"record", -1}, {"means", 0}} : widgets::Widths());
+    m_tables[Money]->setWidths(m_narrow ? widgets::Widths{{"leg", 60}, {"amount", 104}, {"booked", 124}, {"held", 108}} : widgets::Widths());
     setWhatIfColumns();
 }
 
@@ -476,17 +476,17 @@ QWidget* CasePane::makeEvidence() {
     m_stack->addWidget(addTable("evidenceTable", tr("Evidence per node"),
                                 {{"node", {}, 36},
                                  {"title", tr("node"), 112},
-                                 {"state", tr("state"), 152},
+                                 {"says", tr("state"), 152},
                                  {"record", tr("record on disk"), 172, Qt::AlignLeft, widgets::Tone::Text, false, true},
-                                 {"meaning", tr("meaning"), -1},
-                                 {"as of", tr("as of"), 72, right}},
+                                 {"means", tr("meaning"), -1},
+                                 {"read", tr("as of"), 72, right}},
                                 {}, 0));
     m_stack->addWidget(addTable("caseMoneyTable", tr("Legs of this payment"),
                                 {{"account", tr("account"), -1},
                                  {"leg", tr("leg"), 72},
                                  {"amount", tr("this payment"), 128, right},
                                  {"booked", tr("booked"), 144, right},
-                                 {"on hold", tr("on hold"), 128, right}},
+                                 {"held", tr("on hold"), 128, right}},
                                 {2, 3, 4}));
     if (m_context.session->databases()) {  // nobody pays there
         m_stack->removeWidget(m_tables[Money]);
@@ -505,9 +505,9 @@ QWidget* CasePane::makeEvidence() {
                                 {{"reference", tr("reference"), 168}, {"value", tr("value"), -1}}));
     m_stack->addWidget(addTable("historyTable", tr("Operator actions on this payment"),
                                 {{"time", tr("time"), 80},
-                                 {"user", tr("user"), 96},
+                                 {"who", tr("user"), 96},
                                  {"node", {}, 36},
-                                 {"action", tr("action", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true},
+                                 {"order", tr("action", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true},
                                  {"reason", tr("reason"), -1}},
                                 {}, 2));
     for (const Tab sorted : {Money, References, History}) m_tables[sorted]->sortByHead();  // nodes and events have an order of their own

@@ -32,7 +32,7 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
                           "enter a time.")));
     else if (mine && m_payment && m_payment->open())
         addWords(Markup::of(tr("If you leave a note and the payment finishes while unclaimed, a reminder becomes due.")));
-    auto* remark = addInput("Hand-over note", tr("Hand-over note"), false);
+    auto* remark = addInput("Remark", tr("Hand-over note"), false);
     remark->setMaxLength(120);  // 500 bytes in any script
     auto* due = new DueField(context, this);
     setButtons(mine ? tr("Keep claim") : tr("Cancel"), mine ? tr("Release") : tr("Take over"), false);

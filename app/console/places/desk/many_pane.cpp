@@ -102,7 +102,7 @@ QWidget* ManyPane::makeCase() {
     m_verdicts = new widgets::CellsModel({{"verdict", tr("verdict"), 152},
                                           {"payments", tr("payments"), 80, right},
                                           {"amount", tr("amount"), 152, right},
-                                          {"reason", tr("reason"), -1}},
+                                          {"why", tr("reason"), -1}},
                                          this);
     m_verdictTable = new widgets::DataTable("manyVerdicts", tr("Payments by verdict"), m_verdicts, surface);
     m_verdictTable->setFixedHeight(heightFor(1));  // until it is known: nothing is to jump

@@ -164,8 +164,8 @@ FileRows::Columns FileRows::describe() const {
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor account"), 176, left, Tone::MonoMuted}, account},
             {{"amount", tr("amount"), 124, Qt::AlignRight}, amount},
-            {{"execution date", tr("execution date"), 112, left, Tone::Muted}, day},
-            {{"cause", tr("details"), 340}, [this](std::size_t order) { return whyText(order); }},
+            {{"day", tr("execution date"), 112, left, Tone::Muted}, day},
+            {{"why", tr("details"), 340}, [this](std::size_t order) { return whyText(order); }},
             {{"earlier", tr("earlier payment"), 200}, [this](std::size_t order) { return earlierText(order); }}};
 }
 

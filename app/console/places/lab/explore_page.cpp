@@ -154,7 +154,7 @@ QWidget* ExplorePage::makeResults() {
     m_remarks = text("explore.remarks", TextRole::Small, Ink::Muted);
     sayNothingYet();
     lines->addSpacing(8);
-    m_findings = new widgets::CellsModel({{"type", tr("type"), 120}, {"description", tr("description"), -1}, {"count", tr("steps, states"), 110, Qt::AlignRight}}, this);
+    m_findings = new widgets::CellsModel({{"finding", tr("type"), 120}, {"what", tr("description"), -1}, {"count", tr("steps, states"), 110, Qt::AlignRight}}, this);
     m_findingsTable = new widgets::DataTable("explore.findings", tr("Violations and blocked nodes"), m_findings, box);
     m_findingsTable->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     lines->addWidget(m_findingsTable);

@@ -219,7 +219,7 @@ QWidget* ProtocolPage::makeMachines() {
     row->addWidget(new TextLabel(tr("F"), TextRole::Small, Ink::Muted, sizes));
     row->addWidget(m_faults);
     m_costsHead->addRight(sizes);
-    m_costs = new widgets::CellsModel({{"case", tr("case"), -1}, {"measured", tr("measured"), 120, Qt::AlignRight}, {"formula", tr("formula"), 120, Qt::AlignRight}, {"match", tr("match"), 220}}, this);
+    m_costs = new widgets::CellsModel({{"case", tr("case"), -1}, {"measured", tr("measured"), 120, Qt::AlignRight}, {"formula", tr("formula"), 120, Qt::AlignRight}, {"equal", tr("match"), 220}}, this);
     m_costsTable = table("protocol.costs", tr("Costs, measured and by formula"), m_costs);
     head(tr("Comparison"))->setRemark(tr("a commit without faults: messages / delays / forced writes"));
     m_others = new widgets::CellsModel({{"protocol", tr("protocol"), -1},
@@ -230,10 +230,10 @@ QWidget* ProtocolPage::makeMachines() {
     m_othersTable = table("protocol.others", tr("Costs of all protocols"), m_others);
     head(tr("Transitions"))->setRemark(tr("every observed state change and the inputs that cause it"));
     m_arrows = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
-                                        {"role", tr("role"), 96},
+                                        {"machine", tr("role"), 96},
                                         {"from", tr("from", "a state"), 140},
                                         {"to", tr("to", "a state"), 140},
-                                        {"input", tr("input"), -1}},
+                                        {"by", tr("input"), -1}},
                                        this);
     m_arrowsTable = table("protocol.arrows", tr("Transitions of the state diagrams"), m_arrows);
     lines->addStretch();

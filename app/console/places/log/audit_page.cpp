@@ -218,7 +218,7 @@ void AuditPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool small = width() < 1060;
     m_table->setColumnHidden(static_cast<int>(AuditColumn::Node), small);
-    m_table->setWidths(small ? widgets::Widths{{"time", 120}, {"user", 110}, {"action", 150}, {"payment", 130}} : widgets::Widths());
+    m_table->setWidths(small ? widgets::Widths{{"time", 120}, {"person", 110}, {"action", 150}, {"payment", 130}} : widgets::Widths());
 }
 
 }  // namespace indoubt::console::log

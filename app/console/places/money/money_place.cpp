@@ -248,7 +248,7 @@ QWidget* MoneyPlace::makeHolds() {
 QWidget* MoneyPlace::makeHistory() {
     m_historyModel = new ListModel({{"booked", tr("booked"), 102},
                                      {"reference", tr("reference"), -1},
-                                     {"counterparty", tr("counterparty"), 92},
+                                     {"with", tr("counterparty"), 92},
                                      {"amount", tr("amount"), 108, Qt::AlignRight},
                                      {"balance", tr("balance"), 143, Qt::AlignRight}},
                                     this);
@@ -257,7 +257,7 @@ QWidget* MoneyPlace::makeHistory() {
     m_historyTable = new widgets::DataTable("accountHistoryTable", tr("Account history"), m_historyModel, this);
     m_historyTable->setStretchMinimum(66);
     m_historyTable->sortByHead();
-    m_historyTable->setGivingWay({m_historyTable->columnOf("counterparty")});
+    m_historyTable->setGivingWay({m_historyTable->columnOf("with")});
     m_historyTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_historyTable, false, false, true));
     m_historyTable->setItemDelegateForColumn(4, new widgets::AmountDelegate(m_historyTable));
     m_noHistory = new widgets::EmptyState(m_historyTable->viewport());
@@ -289,7 +289,7 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
     m_sumsTable->setColumnHidden(m_sumsTable->columnOf("remark"), small);  // the head says it
     m_holdsTable->setColumnHidden(m_holdsTable->columnOf("account"), small);
     m_holdsTable->setWidths({{"held_by", narrow ? 88 : 128}});
-    m_historyTable->setWidths(narrow ? Widths{{"booked", 74}, {"counterparty", 78}, {"amount", 100}, {"balance", 134}} : wide ? Widths{{"counterparty", 160}} : Widths());
+    m_historyTable->setWidths(narrow ? Widths{{"booked", 74}, {"with", 78}, {"amount", 100}, {"balance", 134}} : wide ? Widths{{"with", 160}} : Widths());
     nameZone();
 }
 

@@ -208,7 +208,7 @@ void PositionsPage::makeTables() {
                              {"is_owed", tr("is owed"), 108, Qt::AlignRight},
                              {"due", tr("due now"), 132, Qt::AlignRight},
                              {"money", tr("available"), 108, Qt::AlignRight},
-                             {"shortfall", tr("shortfall"), 108, Qt::AlignRight}},
+                             {"lacks", tr("shortfall"), 108, Qt::AlignRight}},
                             this);
     m_banksTable = new widgets::DataTable("positionsTable", tr("Interbank positions"), m_banks, this);
     m_banksTable->setStretchMinimum(120);
@@ -307,11 +307,10 @@ void PositionsPage::showBanks() {
     m_field->setCountText(lines.size() == standing.banks.size() ? QString() : tr("%1 of %2").arg(lines.size()).arg(standing.banks.size()));
     m_banks->setLines(std::move(lines));
     const auto lacking = standing.short_of_money();
-    m_banksTable->setColumnHidden(m_banksTable->columnOf("shortfall"), lacking.empty());
+    m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
     m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
     // The words above tell the first, and the bar shows the others. Said anew, for the room has changed with those two columns.
-    m_banksTable->setGivingWay(
-        {m_banksTable->columnOf("shortfall"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
+    m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
     if (!chosenBank())  // whoever needs something
         m_banksTable->selectRow(lacking.empty() ? 0 : std::max(0, m_banks->rowWith(qs(lacking.front().name()))));
     m_state->setText(m_acts->stateText(standing));

@@ -233,9 +233,9 @@ ScheduledRows::Columns ScheduledRows::describe() const {
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor account"), 190, left, Tone::MonoMuted}, account},
             {{"amount", tr("amount"), 128, Qt::AlignRight}, amount},
-            {{"accepted", tr("accepted"), 116, left, Tone::MonoMuted}, taken},
+            {{"taken", tr("accepted"), 116, left, Tone::MonoMuted}, taken},
             {{"remark", tr("remark"), 260, left, Tone::Muted}, remark},
-            {{"execution date", tr("execution date"), 124, left, Tone::Muted}, [](const Row& row) { return feed::dayText(row.due()); }}};
+            {{"day", tr("execution date"), 124, left, Tone::Muted}, [](const Row& row) { return feed::dayText(row.due()); }}};
 }
 
 QVariant ScheduledRows::headerData(int section, Qt::Orientation orientation, int role) const {

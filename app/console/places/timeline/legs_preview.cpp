@@ -35,7 +35,7 @@ std::int64_t feesOf(const events::Payment& payment) {
 
 LegsPreview::LegsPreview(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     m_model = new widgets::CellsModel(
-        {{"account", tr("account", "of a leg"), -1}, {"does", tr("leg", "of a leg"), 130}, {"amount", tr("amount"), 150, Qt::AlignRight}},
+        {{"who", tr("account", "of a leg"), -1}, {"does", tr("leg", "of a leg"), 130}, {"amount", tr("amount"), 150, Qt::AlignRight}},
         this);
     m_table = new widgets::DataTable("legsPreview", tr("Payment legs"), m_model, this);
     m_table->setStretchMinimum(120);
