@@ -57,7 +57,7 @@ void InvariantsBadge::tell() {
     setGlyph(checked ? theme::Glyph::Check : theme::Glyph::None);
     setText(dated(checked ? tr("No violations") : whole));
     const int applied = summary.holds + summary.in_part;
-    setTail(checked && !m_short ? counted(static_cast<std::uint64_t>(applied), tr("1 check applies"), tr("%1 checks apply")) : QString());
+    setTail(checked && !m_short ? counted(static_cast<std::uint64_t>(applied), tr("(1 check applies)"), tr("(%1 checks apply)")) : QString());
     const QString except = summary.except.empty() ? QString() : u'\n' + tr("Exception: %1.").arg(localized(summary.except));
     setToolTip(whole + except + u'\n' + tr("Click to list all invariants."));
     setAccessibleName(dated(whole + except));

@@ -412,8 +412,11 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     const auto others = view::waits_besides(view, cause);
     if (others.payments > 0) {
         QStringList names;
-        for (const auto& name : others.names) names << qs(name);
-        const QString all = names.join(QStringLiteral(", "));
+        for (const auto& name : others.names) {
+            const bool isNode = std::ranges::any_of(view.nodes(), [&](const view::NodeRow& row) { return row.node.name() == name; });
+            names << (isNode ? qs(name) : Causes::tr("link %1").arg(qs(name)));
+        }
+        const QString all = listed(names);
         const QString too = others.payments == 1 ? Causes::tr("1 also depends on %1.").arg(all)
                                                  : Causes::tr("%1 also depend on %2.").arg(countText(others.payments), all);
         const bool usual = words.remark.isEmpty() || words.nothingToForce();

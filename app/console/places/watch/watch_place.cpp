@@ -238,7 +238,7 @@ void WatchPlace::resizeEvent(QResizeEvent* event) {
     m_cluster->setFixedWidth(width >= 1360 ? map_width : map_width_small);
     const bool charts = width >= charts_from;
     m_flow->setVisible(charts);
-    m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1240 ? causes_width : causes_width_small);
+    m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1200 ? causes_width : causes_width_small);
     fitCauses();
     m_flow->parentWidget()->layout()->activate();  // now: the next turn of the event loop comes after the picture
 }
