@@ -130,7 +130,7 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             break;
         case commit::Fact::refused:
             says = {tr("voted NO"), Tone::Text, Glyph::VoteNo};
-            record = branch.reason.empty() ? tr("REFUSED") : tr("REFUSED: %1").arg(feed::localized(branch.reason));
+            record = branch.refusal == events::Refusal::none ? tr("REFUSED") : tr("REFUSED: %1").arg(feed::localized(base::term(events::word(branch.refusal))));
             means = tr("cannot commit");
             break;
         case commit::Fact::refusing:

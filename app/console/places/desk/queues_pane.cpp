@@ -311,8 +311,10 @@ void QueuesPane::openUrgent() {
         markQueue();
     }
     if (m_byHand || m_model->count(Whose::All) > 0 || !m_filter->text().isEmpty()) return;
-    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::Reminders})
+    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting})
         if (m_model->count(queue) > 0) return open(queue);
+    // Reminders come from a query, which may be answered before the feed has delivered the stuck payments.
+    if (m_context.feed->connected() && !m_context.feed->reading() && m_model->count(Queue::Reminders) > 0) open(Queue::Reminders);
 }
 
 void QueuesPane::refresh() {

@@ -126,6 +126,20 @@ class DeskStartFirstTest : public QObject {
         QCOMPARE(advice::advise(view, *view.find(xid)).verdict, commit::Verdict::settled);
     }
 
+    // The bank's full sentence does not fit the column; the advice shows it.
+    void the_evidence_gives_the_short_reason_for_a_no_vote() {
+        Script s;
+        const auto payment = s.payment("INV-2048");
+        const auto xid = s.xid(1);
+        s.begin(xid, payment);
+        s.prepare_all(xid, payment);
+        s.vote_no(xid, s.A, events::Refusal::insufficient_funds, "account 4711 08 has 20.00 EUR available, 120.00 EUR requested");
+        s.sync(s.A);
+        const view::View view = fold(s.log);
+        const auto rows = desk::evidenceRows(view, *view.find(xid), s.now, feed::Session());
+        QCOMPARE(rows[1].cells[3].text, QStringLiteral("REFUSED: insufficient funds"));
+    }
+
     // Its YES was under way to the disk: it may come back with it.
     void what_a_node_was_writing_when_it_went_down_may_be_on_its_disk() {
         Script s;
