@@ -75,8 +75,7 @@ class LegendSample : public QWidget {
                 theme::drawCrash(p, t, {left + 6, y});
                 return theme::drawRestart(p, t, {right - 6, y});
             case Kind::Suspended:
-                theme::drawSuspended(p, t, left + 18, right, y);
-                return theme::paintGlyph(p, theme::Glyph::Suspended, QRectF(left, y - 8, 16, 16), t);
+                return theme::drawSuspended(p, t, left, right, y);
             case Kind::Action:
                 return theme::paintGlyph(p, theme::Glyph::Person, QRectF(middle - 8, y - 8, 16, 16), t);
             case Kind::Fold:

@@ -148,6 +148,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     });
     m_legend = button(tr("Legend"), tr("Timeline legend"));
     m_legend->setObjectName(QStringLiteral("timelineLegend"));
+    m_legend->setFocusPolicy(Qt::TabFocus);  // a click leaves the focus where it is, so Enter still advances the tour
     connect(m_legend, &QPushButton::clicked, this, [this] { showLegend(m_legend); });
     if (style == PanelStyle::Embedded) {
         m_head->layout()->setContentsMargins(0, 0, 12, 1);  // quiet buttons show no edge: their words end at the pad
