@@ -74,7 +74,7 @@ void LegsPreview::showLegs(const events::Payment& payment) {
         }
         rows << widgets::CellRow{{who, {does}, amount}};
     }
-    if (rows.empty()) rows << widgets::CellRow{{{tr("Complete the fields above to see a preview"), Tone::Muted}, {}, {}}};
+    if (rows.empty()) rows << widgets::CellRow{{{tr("No preview yet"), Tone::Muted}, {}, {}}};
     m_model->setRows(rows);
 }
 

@@ -42,7 +42,7 @@ events::Payment storyPayment(const StoryAccounts& accounts, const view::View& vi
     payment.legs = {{accounts.mara.node, events::LegKind::debit, accounts.mara.account, {12'000, euro}},
                     {accounts.velo.node, events::LegKind::credit, accounts.velo.account, {11'940, euro}},
                     {accounts.fees.node, events::LegKind::fee, accounts.fees.account, {60, euro}}};
-    payment.remark = base::verbatim("bicycle repair");
+    payment.remark = base::verbatim(Story::tr("bicycle repair").toStdString());
     return payment;
 }
 
@@ -93,6 +93,9 @@ QString storyVerdict(int answer, bool decided) {
     if (answer == 0) return decided ? Story::tr("Not yet. T has decided, but no bank has received the decision or posted the payment.") : Story::tr("That is not known yet. All banks voted YES, but only T knows whether it decided to commit.");
     if (answer == 1) return decided ? Story::tr("No. T has logged COMMIT, so the payment will commit when T restarts. Mara would pay "
                                                 "twice.") : Story::tr("No. If T decided to commit, Mara would pay twice. A long wait does not mean that the payment was aborted.");
+    if (decided)
+        return Story::tr("Correct. No bank has posted the payment yet, but T has logged COMMIT, so the outcome cannot change. Mara "
+                         "only has to wait. The Desk suggests this reply for you.");
     return Story::tr("Correct. No bank has posted the payment yet, but Mara's money is on hold and the payment can still commit. If she "
                      "paid again, she could be charged twice. The Desk suggests this reply for you.");
 }

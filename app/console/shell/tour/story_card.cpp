@@ -270,7 +270,7 @@ QWidget* StoryCard::legend() {
     auto* box = new QWidget(m_content);
     auto* column = theme::padded<QVBoxLayout>(box, {0, 2, 0, 4}, 6);
     for (const auto& [kind, words] : {std::pair{Mark::Kind::Hollow, tr("Hollow bar: log write in progress")}, {Mark::Kind::Solid, tr("Solid bar: on disk, survives a crash")}, {Mark::Kind::Band, tr("In doubt: voted YES, waiting for the decision")}})
-        column->addWidget(line(new Mark(kind, box), label(words, theme::TextRole::Small, Ink::Text, box), box, 0));
+        column->addWidget(line(new Mark(kind, box), label(words, theme::TextRole::Small, Ink::Text, box), box, 6));
     return box;
 }
 

@@ -190,7 +190,7 @@ void StoryPage::refresh() {
         m_head->setCost(cost);
         m_panel->head()->setRight(cost.known && width() >= 960 ? tr("messages %1  forced %2  delays %3").arg(cost.messages.text(), cost.forced.text(), cost.delays.text()) : QString());
     } else {
-        m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : QString());
+        m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : m_xid.empty() ? tr("Your first payment") : QString());
     }
     const auto events = m_panel->payment()->model()->events.size();
     m_eventsHead->setRight(events ? feed::counted(events, tr("1 event"), tr("%1 events")) : QString());
