@@ -16,14 +16,13 @@ namespace {
 
 using events::OrderKind;
 
-// The results of an operator action, as the API, JSON and CSV carry them.
+// The results of an operator action, as the API, JSON and CSV carry them. Those with a label are never shown.
 using Became = std::string_view;
 namespace became {
-constexpr Became done = translatable("done"), refused = translatable("refused"), awaited = translatable("waits for a second person"),
+constexpr Became done = translatable("done"), refused = "refused", awaited = "waits for a second person",
                  approved = translatable("approved"), declined = translatable("declined"), withdrawn = translatable("withdrawn"),
-                 invalidated = translatable("lapsed"), no_effect = translatable("without effect"),
-                 pending = translatable("not settled yet"), paid = translatable("paid"), not_paid = translatable("not paid"),
-                 not_known = translatable("not known");
+                 invalidated = "lapsed", no_effect = "without effect", pending = "not settled yet", paid = "paid", not_paid = "not paid",
+                 not_known = "not known";
 }  // namespace became
 
 Text result_label(const Text& result) {
