@@ -92,15 +92,19 @@ Text whole_message(MessageId id, std::string_view english) {
     return Text::decoded(std::string(english), std::move(ids));
 }
 
-// The audit chain covers only the English, and clients supply some ids. So an id counts only if it is the hash of what the English says.
-bool matches_id(const MessageSpan& span, std::string_view english) {
+std::string english_pattern(const MessageSpan& span, std::string_view english) {
     std::string pattern;
     std::size_t from = 0;
     for (const auto& [number, offset, size] : span.arguments) {
         pattern.append(english.substr(from, offset - from)).append("%").append(std::to_string(number));
         from = offset + size;
     }
-    return span.id == fault_rule_id || span.id == message_id(pattern.append(english.substr(from)));
+    return pattern.append(english.substr(from));
+}
+
+// The audit chain covers only the English, and clients supply some ids. So an id counts only if it is the hash of what the English says.
+bool matches_id(const MessageSpan& span, std::string_view english) {
+    return span.id == fault_rule_id || span.id == message_id(english_pattern(span, english));
 }
 
 class MessageRenderer {
@@ -125,7 +129,9 @@ class MessageRenderer {
         for (const auto& [number, offset, size] : span.arguments)
             arguments.at(number) = range(span.begin + offset, span.begin + offset + size, depth + 1);
         const std::string_view english = m_english.substr(span.begin, span.size);
-        const auto pattern = m_catalog.pattern(span.id, english);
+        auto pattern = m_catalog.pattern(span.id, english);
+        // An empty pattern keeps the English of this message, but not that of the messages in its arguments.
+        if (pattern && pattern->empty()) pattern = span.arguments.empty() ? std::nullopt : std::optional(english_pattern(span, english));
         if (!pattern || !matches_id(span, english)) return std::string(english);
         std::string out;
         for (std::size_t at = 0; at < pattern->size(); ++at) {

@@ -125,8 +125,7 @@ constexpr DisplayWording reworded_details[] = {
 class DisplayCatalog : public base::Catalog {
   public:
     std::optional<std::string> pattern(base::MessageId id, std::string_view) const override {
-        const auto shown = display_pattern(id);
-        return shown ? std::optional<std::string>(*shown) : std::nullopt;
+        return std::string(display_pattern(id).value_or(""));  // empty: only its arguments may be reworded
     }
 };
 

@@ -17,6 +17,13 @@ class DisplayTextTest : public QObject {
         QCOMPARE(display_text(note.action), std::string("request approval to force COMMIT at A"));
     }
 
+    void a_message_is_reworded_inside_an_unchanged_one() {
+        using indoubt::msg;
+        const indoubt::Text text =
+            msg("%1; %2", msg("%1; %2", "50%2", msg("credit line %1", "20.00 EUR")), msg("ABORT, %1", msg("deposed")));
+        QCOMPARE(display_text(text), std::string("50%2; overdraft limit 20.00 EUR; ABORT, leadership lost"));
+    }
+
     void typed_words_are_not_reworded() {
         const OperatorNote note = with_facts({}, {.kind = NoteKind::remark, .comment = indoubt::base::verbatim("told the customer")});
         QCOMPARE(display_text(note.reason), std::string("told the customer"));

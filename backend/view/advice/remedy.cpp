@@ -95,7 +95,7 @@ Text settled_by(const commit::Advice& advice) {
 Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {
     if (!against.branches.empty() && advice.verdict == Verdict::safe_to_commit) return msg("commits with heuristic damage");
     if (!against.branches.empty() && advice.verdict == Verdict::safe_to_roll_back) return msg("rolls back with heuristic damage");
-    return base::term(commit::word(advice.verdict));
+    return advice.verdict == Verdict::settled ? msg("finished") : base::term(commit::word(advice.verdict));
 }
 
 std::vector<base::NodeId> forced_at_risk(const view::Transaction& transaction, const commit::Advice& advice) {

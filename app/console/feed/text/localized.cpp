@@ -43,7 +43,7 @@ class MessageCatalog : public base::Catalog {
                 return m_patterns ? m_patterns->value(base::message_id(replacement), replacement) : std::string(replacement);
         if (const auto shown = events::display_pattern(id))
             return m_patterns ? m_patterns->value(base::message_id(*shown), std::string(*shown)) : std::string(*shown);
-        if (!m_patterns) return std::nullopt;
+        if (!m_patterns) return std::string();  // only its arguments may be reworded
         std::string found = id == base::fault_rule_id ? faultText(exact(english)).toStdString() : m_patterns->value(id);
         return found.empty() ? std::nullopt : std::optional(std::move(found));
     }
