@@ -414,6 +414,10 @@
         <translation>%1 个强制结果的请求待审批。</translation>
     </message>
     <message>
+        <source>link %1</source>
+        <translation>链路 %1</translation>
+    </message>
+    <message>
         <source>1 also depends on %1.</source>
         <translation>1 笔还依赖 %1。</translation>
     </message>
@@ -2291,6 +2295,10 @@
 <context>
     <name>Story</name>
     <message>
+        <source>bicycle repair</source>
+        <translation>自行车修理</translation>
+    </message>
+    <message>
         <source>This payment uses two-phase commit to show how it can block. The cluster&apos;s default protocol is %1.</source>
         <translation>这笔支付使用两阶段提交，以演示其阻塞问题。集群的默认协议是 %1。</translation>
     </message>
@@ -2377,6 +2385,10 @@
     <message>
         <source>No. If T decided to commit, Mara would pay twice. A long wait does not mean that the payment was aborted.</source>
         <translation>不对。如果 T 已决定提交，Mara 会重复付款。等待时间长并不代表支付已中止。</translation>
+    </message>
+    <message>
+        <source>Correct. No bank has posted the payment yet, but T has logged COMMIT, so the outcome cannot change. Mara only has to wait. The Desk suggests this reply for you.</source>
+        <translation>正确。银行尚未入账，但 T 的 COMMIT 已落盘，结果不会再改变，Mara 只需等待。处置台会自动给出这条答复建议。</translation>
     </message>
     <message>
         <source>Correct. No bank has posted the payment yet, but Mara&apos;s money is on hold and the payment can still commit. If she paid again, she could be charged twice. The Desk suggests this reply for you.</source>
@@ -2532,7 +2544,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>up</source>
-        <translation>运行中</translation>
+        <translation>正常</translation>
     </message>
     <message>
         <source>Message</source>
@@ -5913,6 +5925,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No violations</source>
         <translation>无违反项</translation>
+    </message>
+    <message>
+        <source>(1 check applies)</source>
+        <translation>（1 项检查适用）</translation>
+    </message>
+    <message>
+        <source>(%1 checks apply)</source>
+        <translation>（%1 项检查适用）</translation>
     </message>
     <message>
         <source>Exception: %1.</source>
@@ -11406,6 +11426,10 @@ It is kept in memory only.</source>
         <translation>%1 前后对比</translation>
     </message>
     <message>
+        <source>Your first payment</source>
+        <translation>您的第一笔支付</translation>
+    </message>
+    <message>
         <source>Tour</source>
         <translation>导览</translation>
     </message>
@@ -12167,8 +12191,8 @@ It is kept in memory only.</source>
         <translation>仅校验</translation>
     </message>
     <message>
-        <source>Complete the fields above to see a preview</source>
-        <translation>填写上方字段后显示预览</translation>
+        <source>No preview yet</source>
+        <translation>暂无预览</translation>
     </message>
 </context>
 <context>

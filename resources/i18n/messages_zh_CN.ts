@@ -8668,8 +8668,8 @@
         <translation>将回滚，存在启发式不一致</translation>
     </message>
     <message>
-        <source>waits for a second person</source>
-        <translation>等待第二人</translation>
+        <source>finished</source>
+        <translation>已结束</translation>
     </message>
     <message>
         <source>approved</source>
@@ -8678,26 +8678,6 @@
     <message>
         <source>declined</source>
         <translation>已驳回</translation>
-    </message>
-    <message>
-        <source>lapsed</source>
-        <translation>已失效</translation>
-    </message>
-    <message>
-        <source>without effect</source>
-        <translation>未起作用</translation>
-    </message>
-    <message>
-        <source>not settled yet</source>
-        <translation>尚未处置</translation>
-    </message>
-    <message>
-        <source>not paid</source>
-        <translation>未支付</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <translation>未知</translation>
     </message>
     <message>
         <source>awaiting approval</source>
