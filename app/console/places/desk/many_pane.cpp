@@ -99,9 +99,9 @@ QWidget* ManyPane::makeCase() {
     connect(m_note, &QPushButton::clicked, this, [this] { remark(client::Action::note); });
 
     constexpr auto right = Qt::AlignRight;
-    m_verdicts = new widgets::CellsModel({{"verdict", tr("verdict"), 152},
-                                          {"payments", tr("payments"), 80, right},
-                                          {"amount", tr("amount"), 152, right},
+    m_verdicts = new widgets::CellsModel({{"verdict", tr("verdict"), 112, Qt::AlignLeft, widgets::Tone::Text, false, true},
+                                          {"payments", tr("payments"), 72, right},
+                                          {"amount", tr("amount"), 140, right},
                                           {"why", tr("reason"), -1}},
                                          this);
     m_verdictTable = new widgets::DataTable("manyVerdicts", tr("Payments by verdict"), m_verdicts, surface);
@@ -113,7 +113,7 @@ QWidget* ManyPane::makeCase() {
     lines->addWidget(evidence);
     m_results = new widgets::CellsModel({{"reference", tr("reference"), 136},
                                          {"amount", tr("amount"), 128, right},
-                                         {"result", tr("verdict"), 136},
+                                         {"result", tr("verdict"), 112, Qt::AlignLeft, widgets::Tone::Text, false, true},
                                          {"text", tr("reason"), -1}},
                                         this);
     m_verdictTable->setItemDelegateForColumn(2, new widgets::AmountDelegate(m_verdictTable));

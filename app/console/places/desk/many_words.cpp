@@ -46,8 +46,10 @@ QString titleOf(const batch::Group& group) {
 QString reasonsOf(const batch::Group& group) {
     if (group.reasons.size() == 1) return feed::localized(group.reasons.front().first);
     QStringList reasons;
-    for (const auto& [reason, count] : group.reasons) reasons << feed::ended(tr("%1: %2").arg(countText(count), feed::localized(reason)));
-    return reasons.join(u' ');
+    const bool phrases = group.left == batch::Left::over || group.left == batch::Left::claimed;  // the other reasons are sentences
+    const QString pattern = phrases ? tr("%1 %2") : tr("%2 (%1)");
+    for (const auto& [reason, count] : group.reasons) reasons << pattern.arg(countText(count), feed::localized(reason));
+    return reasons.join(phrases ? tr(", ") : tr("; "));
 }
 
 QString actionWords(const batch::Group& group) {

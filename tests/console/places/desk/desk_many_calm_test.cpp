@@ -193,7 +193,7 @@ class DeskManyCalmTest : public QObject {
         QCOMPARE(rows.front().cells[2].text, QStringLiteral("500.00 EUR"));
     }
 
-    void several_reasons_are_sentences() {
+    void several_reasons_are_counted() {
         batch::Summary summary({});
         for (const auto state : {view::PaymentState::committed, view::PaymentState::aborted, view::PaymentState::committed}) {
             view::Transaction over;
@@ -203,7 +203,7 @@ class DeskManyCalmTest : public QObject {
         }
         const auto rows = desk::verdictRows(summary, 0);
         QCOMPARE(rows.size(), qsizetype{1});
-        QCOMPARE(rows.front().cells[3].text, QStringLiteral("2: already committed. 1: already aborted."));
+        QCOMPARE(rows.front().cells[3].text, QStringLiteral("2 already committed, 1 already aborted"));
     }
 
   private:
