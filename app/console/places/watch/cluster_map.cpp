@@ -22,7 +22,7 @@ constexpr int full_max = 3;  // cards with two lines of figures; more participan
 constexpr int design_width = 328;
 }  // namespace
 
-// "B. du Lac" for "Banque du Lac": an initial says more than an ellipsis.
+// "K. Pay" for "Kestrel Pay": an initial says more than an ellipsis.
 static QString fitted(const QString& name, const QFontMetrics& metrics, int width) {
     if (metrics.horizontalAdvance(name) <= width) return name;
     const auto space = name.indexOf(u' ');
@@ -166,11 +166,12 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     painter.setPen(tokens.text);
     const QRectF nameBox(plate.right() + 5, box.top() + 5, box.right() - plate.right() - 8, 18);
-    // When a status icon replaces the plate, the node's letter precedes the name. An initial after it would read as a second letter.
+    // When a status icon replaces the plate, the node's letter precedes the name. An initial that follows or repeats it would confuse.
     const int nameWidth = static_cast<int>(nameBox.width());
+    const QString name = down || suspended ? node.id + u' ' + node.name : node.name;
     painter.drawText(nameBox, Qt::AlignLeft | Qt::AlignVCenter,
-                     down || suspended ? painter.fontMetrics().elidedText(node.id + u' ' + node.name, Qt::ElideRight, nameWidth)
-                                       : fitted(node.name, painter.fontMetrics(), nameWidth));
+                     name.startsWith(node.id) ? painter.fontMetrics().elidedText(name, Qt::ElideRight, nameWidth)
+                                              : fitted(name, painter.fontMetrics(), nameWidth));
     if (box.height() < 50) return;
     painter.setFont(theme::font(theme::TextRole::Axis));
     painter.setPen(tokens.muted);
