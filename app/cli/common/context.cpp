@@ -80,7 +80,7 @@ void Context::fail(const base::Error& error) {
     // A node that is down is the state of the cluster; a cluster that is not there is not.
     const bool node_down = error.code == ErrorCode::unavailable && m_client && m_client->info();
     exit_code = state || node_down ? exit_failed : exit_bad_input;
-    message("indoubtctl: " + error.message);
+    message("indoubtctl: " + events::display_text(error.message));
     if (const char* what_to_do = node_down ? nullptr : hint(error.code)) message(what_to_do);
     if (json) print({{"error", error_json(error)}});
 }

@@ -48,7 +48,8 @@ Json advisor_json(const simulation::explore::AdvisorReport& advisor) {
 void print(const simulation::explore::AdvisorReport& advisor) {
     if (!advisor.computed) return say("advisor not checked: {}\n", advisor.why_not);
     say("advisor: {} over {} in {:.1f} s:", counted(advisor.evidence_classes, "evidence set"), counted(advisor.states, "state"), advisor.seconds);
-    for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) say("{} {} {}", i == 0 ? "" : ",", count_text(advisor.verdicts[i]), commit::word(static_cast<commit::Verdict>(i)));
+    for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) say("{} {} {}", i == 0 ? "" : ",", count_text(advisor.verdicts[i]),
+                                                                   static_cast<commit::Verdict>(i) == commit::Verdict::settled ? "finished" : commit::word(static_cast<commit::Verdict>(i)));
     say("\n  {} unsound, {} incomplete\n", count_text(advisor.unsound), count_text(advisor.incomplete));
     if (advisor.unsound == 0) say("  all advice marked safe is safe in these states{}\n", advisor.incomplete == 0 ? ", and no determined outcome is reported as undetermined" : "");
     if (!advisor.assumptions.empty()) say("  this is a separate search, which allows more message reordering than the one above\n");

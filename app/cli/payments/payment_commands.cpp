@@ -226,7 +226,7 @@ void submit(Context& context, SubmitOptions options) {
                               {"follows", options.payment.follows},
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (scheduled) {
-        say("{}  {}  for {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour("scheduled"), reply->parked_until, reply->text);
+        say("{}  {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour("scheduled"), reply->text);
         say("To cancel it: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
         return;
     }

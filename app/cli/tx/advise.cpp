@@ -129,10 +129,8 @@ void advise(Context& context, const base::Xid& xid) {
         return context.message(missing_coverage(coverage));
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(against));
-    if (advice.verdict != Verdict::settled)
+    if (against.branches.empty() || advice.verdict != Verdict::settled)
         say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
-    else if (against.branches.empty())
-        say("Finished: {}.\n", advice::reason_of(advice));
     if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at risk: any step that could produce the "
                                                                                    "opposite outcome is unsafe.\n", amounts(stake));
     if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would resolve it. The waiting time is not evidence "

@@ -118,7 +118,7 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
         facts.push_back({msg("remark"), payment.remark});
     }
     facts.push_back({msg("status in pain.002"), view::iso_text(t)});
-    facts.push_back({verbatim("xid"), t.xid.text()});
+    facts.push_back({verbatim("XID"), t.xid.text()});
     return facts;
 }
 
