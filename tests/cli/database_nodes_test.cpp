@@ -102,7 +102,8 @@ class DatabaseNodesTest : public QObject {
                  qPrintable(alerts()));
         const auto advice = daemon.ctl({"tx", "advise", "pg_gid_24597_1114"});
         QVERIFY2(advice.out.startsWith("No action needed."), advice.text());
-        for (const char* wrong : {"tx retry", "customer", "resolve", "Undetermined"}) QVERIFY2(!advice.out.contains(wrong), advice.text());
+        for (const char* wrong : {"indoubtctl", "Customer", "customer", "Undetermined"})
+            QVERIFY2(!advice.out.contains(wrong), advice.text());
         QVERIFY(connection->command("ROLLBACK PREPARED 'pg_gid_24597_1114'"));
     }
 
