@@ -79,7 +79,7 @@ class PaidLongAgoTest : public QObject {
                 QCOMPARE(again->outcome, events::Outcome::commit);
             }
             const auto other = pay(3, 2000);
-            QVERIFY(!other.ok() && other.error().message.find("was used for another payment") != std::string::npos);
+            QVERIFY(!other.ok() && other.error().message.find("was already used for a different payment") != std::string::npos);
             QCOMPARE(live.posted(the_payer), before - (5 + start) * 1000);
             const auto fresh = pay(6 + start);
             QVERIFY(fresh.ok() && !fresh->duplicate);

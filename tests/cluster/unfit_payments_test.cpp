@@ -193,7 +193,7 @@ class UnfitPaymentsTest : public QObject {
         others[0].creditor.account = kestrel;
         others[1].debtor.account = kestrel;
         others[2].execution_date = "2099-01-01";
-        for (const auto& other : others) QVERIFY(reported(send(other)).contains("another payment"));
+        for (const auto& other : others) QVERIFY(reported(send(other)).contains("a different payment"));
         events::Payment again = first;
         again.creditor.account = "LU28 9990 0000 0047 1200";
         const auto reply = send(again);

@@ -88,8 +88,8 @@ types::Remainder left_before(const view::TransactionPtr& continued, std::vector<
 
 base::Error key_was_used(const std::string& key, const Xid& other) {
     return base::invalid_argument(
-        msg("idempotency_key: \"%1\" was used for another payment, %2; no new payment was made. Check that payment before you retry with a "
-            "new key",
+        msg("idempotency_key: \"%1\" was already used for a different payment, %2; no new payment was made. Check that payment before you "
+            "retry with a new key",
             key, other.short_text()));
 }
 
