@@ -233,7 +233,7 @@ class WatchRulesTest : public QObject {
         console.feed().pause();
         for (const char* name : {"rules.new", "ways.test.window", "ways.test.webhook"}) {
             QTRY_VERIFY2(!button(console, name)->isEnabled(), name);
-            QVERIFY2(button(console, name)->toolTip().contains(QStringLiteral("past")), name);
+            QVERIFY2(button(console, name)->toolTip().contains(QStringLiteral("History is read-only")), name);
         }
     }
 };
