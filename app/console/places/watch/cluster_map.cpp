@@ -22,12 +22,10 @@ constexpr int full_max = 3;  // cards with two lines of figures; more participan
 constexpr int design_width = 328;
 }  // namespace
 
-// "K. Pay" for "Kestrel Pay": an initial says more than an ellipsis.
-static QString fitted(const QString& name, const QFontMetrics& metrics, int width) {
-    if (metrics.horizontalAdvance(name) <= width) return name;
-    const auto space = name.indexOf(u' ');
-    const QString shorter = space > 1 ? name.left(1) + u'.' + name.mid(space) : name;
-    return metrics.elidedText(shorter, Qt::ElideRight, width);
+// A name that is too wide is reduced to its first word: "Kestrel" for "Kestrel Pay".
+static QString fitted(const QString& prefix, const QString& name, const QFontMetrics& metrics, int width) {
+    if (metrics.horizontalAdvance(prefix + name) <= width) return prefix + name;
+    return metrics.elidedText(prefix + name.section(u' ', 0, 0), Qt::ElideRight, width);
 }
 
 QString cutName(const QString& from, const QString& to, bool bidirectional) {
@@ -166,12 +164,9 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     painter.setPen(tokens.text);
     const QRectF nameBox(plate.right() + 5, box.top() + 5, box.right() - plate.right() - 8, 18);
-    // When a status icon replaces the plate, the node's letter precedes the name. An initial that follows or repeats it would confuse.
-    const int nameWidth = static_cast<int>(nameBox.width());
-    const QString name = down || suspended ? node.id + u' ' + node.name : node.name;
-    painter.drawText(nameBox, Qt::AlignLeft | Qt::AlignVCenter,
-                     name.startsWith(node.id) ? painter.fontMetrics().elidedText(name, Qt::ElideRight, nameWidth)
-                                              : fitted(name, painter.fontMetrics(), nameWidth));
+    // When a status icon replaces the plate, the node's letter precedes the name.
+    const QString prefix = down || suspended ? node.id + u' ' : QString();
+    painter.drawText(nameBox, Qt::AlignLeft | Qt::AlignVCenter, fitted(prefix, node.name, painter.fontMetrics(), static_cast<int>(nameBox.width())));
     if (box.height() < 50) return;
     painter.setFont(theme::font(theme::TextRole::Axis));
     painter.setPen(tokens.muted);
