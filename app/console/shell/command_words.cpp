@@ -32,6 +32,7 @@ constexpr CalledSo calledSo[] = {
      "权限"},
     {"open.watch", "overview dashboard alerts 概览 告警"},
     {"open.desk", "stuck cases to do 待办 滞留"},
+    {"desk.whose.1", "mine 我的"},
     {"open.money", "accounts balances 账户 余额"},
     {"open.lab", "faults experiments protocols 故障 协议"},
     {"payment.new", "pay transfer send money 转账 汇款 付款"},

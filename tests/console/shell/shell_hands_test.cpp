@@ -132,6 +132,7 @@ class ShellHandsTest : public QObject {
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("closeDialog")));
         QVERIFY(console.client().info().ok());
 
+        QTRY_VERIFY(!console.window().findChild<QWidget*>(QStringLiteral("closeDialog")));  // it is deleted later
         console.keys(Qt::Key_Q, Qt::ControlModifier);
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("closeDialog")));
         QVERIFY(console.window().isVisible() && console.window().live());
