@@ -329,7 +329,7 @@ QueueModel::Columns QueueModel::describe() const {
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("state"), 80}, [](const view::Transaction& t) { return feed::stateWord(t); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
-            {{"held", tr("on hold"), 84, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : widgets::amountText(amountOf(t)); }}};
+            {{"held", tr("on hold"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : widgets::amountText(amountOf(t)); }}};
 }
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {

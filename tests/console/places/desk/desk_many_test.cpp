@@ -395,7 +395,7 @@ class DeskManyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(3), 20'000);
         said.clear();
         fed.context().navigator->runFor(QStringLiteral("cause.deliver"), QStringLiteral("over"));
-        QCOMPARE(said, QStringLiteral("No payments are affected any more."));
+        QCOMPARE(said, QStringLiteral("This cause no longer affects any payments."));
     }
 };
 
