@@ -74,9 +74,9 @@ class LabProtocolsTest : public QObject {
             "preparing > committed: READ-ONLY",
             "preparing > committing: READ-ONLY, YES"}));
         QCOMPARE(words_of(found->participant), (QStringList{
-            "active > aborted: ABORT, own vote NO",
-            "active > prepared: own vote YES",
-            "active > read-only: own vote READ-ONLY",
+            "active > aborted: ABORT, local vote NO",
+            "active > prepared: local vote YES",
+            "active > read-only: local vote READ-ONLY",
             "none > active: PREPARE",
             "none > prepared: restart",
             "prepared > aborted: ABORT",
