@@ -234,7 +234,7 @@ class CodecTest : public QObject {
         QCOMPARE(error_of([](v1::Event& e) { e.clear_kind(); }), QStringLiteral("event.kind is missing"));
         QCOMPARE(error_of([](v1::Event& e) { e.mutable_record()->set_text(std::string(5000, 'x')); }),
                  QStringLiteral("event.record.text has 5000 bytes; the limit is 4000"));
-        QVERIFY(error_of([](v1::Event& e) { e.set_node("no spaces"); }).startsWith("event.node a node name has"));
+        QVERIFY(error_of([](v1::Event& e) { e.set_node("no spaces"); }).startsWith("event.node a node name must have 1 to 8 characters"));
         QVERIFY(error_of([](v1::Event& e) {
                     for (int i = 0; i < 70; ++i) *e.mutable_record()->mutable_payment()->add_legs() = e.record().payment().legs(0);
                 }).startsWith("event.record.payment.legs has more than 64 entries"));
