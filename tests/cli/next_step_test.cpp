@@ -12,7 +12,7 @@ class NextStepTest : public QObject {
     static QString reported(const Daemon& daemon) {
         const Answer report = daemon.json({"report", "payment", "INV-2042"});
         for (const auto& fact : report.json().value("facts").toArray())
-            if (fact.toObject().value("name").toString().startsWith("next step")) return fact.toObject().value("text").toString();
+            if (fact.toObject().value("name").toString().startsWith("safe next step")) return fact.toObject().value("text").toString();
         return report.text();
     }
     static QString advised(const Daemon& daemon) { return daemon.json({"tx", "advise", "INV-2042"}).json().value("next").toString(); }

@@ -102,11 +102,11 @@ class RefusedOrdersTest : public QObject {
         xid.replace(xid.size() - 4, 4, "7777");
         const auto before = refused().size();
         Answer answer;
-        const auto searched = [&] { return answer.err.contains("no payment"); };  // until the logs can be, nobody knows that there is none
+        const auto searched = [&] { return answer.err.contains("not found"); };  // until the logs can be, nobody knows that there is none
         QTRY_VERIFY2_WITH_TIMEOUT(searched() || (answer = m_daemon->ctl({"tx", "abort", xid}), searched()), answer.text(), 15'000);
         QVERIFY(answer.code != 0);
         QTRY_COMPARE_WITH_TIMEOUT(refused().size(), before + 1, 10'000);
-        QVERIFY(refused().first().toObject().value("reason").toString().contains("no payment"));
+        QVERIFY(refused().first().toObject().value("reason").toString().contains("not found"));
         QVERIFY(m_daemon->ctl({"tx", "show", xid}).code != 0);
     }
 };

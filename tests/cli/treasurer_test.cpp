@@ -93,7 +93,7 @@ class TreasurerTest : public QObject {
             const QString xid = one->json().value("payments").toArray().at(0).toObject().value("xid").toString();
             QVERIFY2(one->code == 0 && !xid.isEmpty(), one->text());
             const Answer back = m_daemon->ctl({"submit", "--type", "return", "--of", xid, "--amount", "1.00"});
-            QVERIFY2(back.code != 0 && back.text().contains("continue"), back.text());
+            QVERIFY2(back.code != 0 && back.text().contains("no return is possible"), back.text());
         }
         QCOMPARE(ofA("money_minor"), 0);
     }
