@@ -195,7 +195,7 @@ class BanksTest : public QObject {
         for (const auto& again : {iban, spelt}) {
             const auto second = live.client().open_accounts(NodeId::of("C"), {{again, "Velo", eur, 0, -1}}, "test");
             QVERIFY(!second.ok() && second.error().code == base::ErrorCode::failed_precondition);
-            QVERIFY2(second.error().message.find("is at B already") != std::string::npos, second.error().message.c_str());
+            QVERIFY2(second.error().message.find("already exists at B") != std::string::npos, second.error().message.c_str());
             auto payment = tests::story_payment(again);
             payment.creditor.account = payment.legs[1].account = again;
             const auto paid = live.client().submit(payment, std::nullopt, Wait::applied);
