@@ -48,7 +48,9 @@ QString claim(const QWidget& place) {
         if (bar->text().contains(QStringLiteral("No alert"))) return bar->text();
     for (const auto* label : place.findChildren<QLabel*>())
         for (const char* words : {"Nothing is", "Nothing was", "No payment", "No stuck", "No fault", "No active fault"})
-            if (label->isVisibleTo(&place) && label->text().startsWith(QLatin1String(words))) return label->text();
+            if (label->isVisibleTo(&place) && label->text().startsWith(QLatin1String(words)) &&
+                label->text() != QLatin1String("No payment is selected."))
+                return label->text();
     for (const auto* row : place.findChildren<console::widgets::CountRow*>())
         if (row->isVisibleTo(&place) && row->accessibleName().endsWith(QStringLiteral(": 0"))) return row->accessibleName();
     static const QRegularExpression none(QStringLiteral("(^|: |, )(0|none)( |$)"));
