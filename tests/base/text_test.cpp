@@ -70,6 +70,7 @@ class TreeModel {
             if (m_random.chance(850)) {
                 form.translated = pieces(form.arguments, {"", "的", "，", "% "});
                 m_catalog.add(pattern_of(form.english), pattern_of(*form.translated));
+                if (pattern_of(*form.translated).empty()) form.translated = form.english;  // an empty pattern keeps the English
             }
             m_forms.push_back(std::move(form));
         }
