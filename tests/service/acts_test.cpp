@@ -253,7 +253,7 @@ class ActsTest : public QObject {
         };
         const Status second = open("B", {"4711", iban});
         QCOMPARE(static_cast<int>(second.error_code()), static_cast<int>(StatusCode::FAILED_PRECONDITION));  // importers leave it out then
-        QVERIFY2(second.error_message().find("lines[1]") == 0 && second.error_message().find("is at A already") != std::string::npos, second.error_message().c_str());
+        QVERIFY2(second.error_message().find("lines[1]") == 0 && second.error_message().find("already exists at A") != std::string::npos, second.error_message().c_str());
         QCOMPARE(host.acts, 0);
         for (const char* spelling : {"DE37 9000 0001 0000 4711 08", "DE37-9000-0001-0000-4711-08", "DE37\u00a09000\u00a00001\u00a00000\u00a04711\u00a008"})
             QCOMPARE(static_cast<int>(open("B", {spelling}).error_code()), static_cast<int>(StatusCode::FAILED_PRECONDITION));
