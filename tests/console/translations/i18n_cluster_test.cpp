@@ -74,7 +74,7 @@ class I18nClusterTest : public QObject {
             QCOMPARE(chinese(cluster.show(aborted->xid)->reason), storedReason);
             const auto rejection = audited(cluster, events::NoteKind::rejection, "Ana");
             QVERIFY(rejection);
-            QCOMPARE(console::feed::localized(rejection->action), QStringLiteral("已拒绝：强制 COMMIT"));
+            QCOMPARE(console::feed::localized(rejection->action), QStringLiteral("被拒绝：强制 COMMIT"));
             QCOMPARE(console::feed::reasonText(rejection->facts, rejection->reason), error);
             const auto remark = audited(cluster, events::NoteKind::remark, "Ana");
             QVERIFY(remark);

@@ -61,14 +61,14 @@ class I18nMessagesTest : public QObject {
         const auto fired = events::note_of(events::Alert{"Spät", 1'700'000'000'000'000'000, true, reading, "is:refused"});
         expectChinese(fired.action);
         expectChinese(fired.reason, {QStringLiteral("is:refused")});
-        QCOMPARE(actorText(fired.facts, fired.actor), QStringLiteral("规则 Spät"));
+        QCOMPARE(actorText(fired.facts, fired.actor), QStringLiteral("告警规则 Spät"));
 
         const auto expired = events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {1, msg("%1 came back", "T")}});
         QCOMPARE(actorText(expired.facts, expired.actor), QStringLiteral("集群"));
-        QCOMPARE(reasonText(expired.facts, expired.reason), QStringLiteral("T 恢复了运行"));
+        QCOMPARE(reasonText(expired.facts, expired.reason), QStringLiteral("T 已恢复"));
 
         const auto request = events::with_facts({}, {.kind = events::NoteKind::request, .request = {.branch = base::NodeId::of("A")}});
-        QCOMPARE(localized(request.action), QStringLiteral("请求在 A 强制 ROLLBACK"));
+        QCOMPARE(localized(request.action), QStringLiteral("申请在 A 强制 ROLLBACK"));
     }
 
     void the_console_rewords_a_suspension_and_a_node_that_is_down() {
@@ -78,7 +78,7 @@ class I18nMessagesTest : public QObject {
         QCOMPARE(localized(pause), QStringLiteral("挂起节点 B"));
         QCOMPARE(localized(down), QStringLiteral("T 宕机"));
         console::shell::speak(Language::English);
-        QCOMPARE(localized(rejected.action), QStringLiteral("refused: suspend node B"));
+        QCOMPARE(localized(rejected.action), QStringLiteral("rejected: suspend node B"));
         QCOMPARE(localized(base::join({msg("%1 prepared", "A"), down})), QStringLiteral("A prepared, T down"));
     }
 
@@ -86,8 +86,8 @@ class I18nMessagesTest : public QObject {
         QVERIFY(localized(base::term("claim")) != QLatin1String("claim"));
         const auto claim =
             events::with_facts({"claim", {}, {}, {}, {}}, {.kind = events::NoteKind::claim, .comment = base::verbatim("timeout")});
-        QCOMPARE(console::log::titleText(eventOf(claim)), QStringLiteral("指令 认领，由 claim 下达：timeout"));
-        QCOMPARE(console::log::kindText(eventOf(claim)), QStringLiteral("指令 认领"));
+        QCOMPARE(console::log::titleText(eventOf(claim)), QStringLiteral("认领，操作者 claim：timeout"));
+        QCOMPARE(console::log::kindText(eventOf(claim)), QStringLiteral("认领"));
         QCOMPARE(console::feed::reasonText("timeout"), QStringLiteral("timeout"));
     }
 
@@ -95,14 +95,14 @@ class I18nMessagesTest : public QObject {
         const Text reason = base::verbatim(console::feed::reason::asked_at_desk);
         const auto retry =
             events::with_facts({"Ana", {}, {}, base::term("retry"), {}}, {.kind = events::NoteKind::action, .comment = reason});
-        QCOMPARE(console::log::titleText(eventOf(retry)), QStringLiteral("指令 再次询问，由 Ana 下达：从处置台再次询问"));
+        QCOMPARE(console::log::titleText(eventOf(retry)), QStringLiteral("重试，操作者 Ana：从处置台重试"));
         const auto remark = events::as_given(events::with_facts({}, {.kind = events::NoteKind::remark, .comment = reason}));
         QCOMPARE(console::feed::reasonText(remark.facts, remark.reason), QStringLiteral("asked again from the Desk"));
     }
 
     void only_the_default_names_of_nodes_are_translated() {
         QCOMPARE(localized(events::stored_name("Coordinator")), QStringLiteral("协调者"));
-        QCOMPARE(localized(events::stored_name("Manager 2")), QStringLiteral("管理者 2"));
+        QCOMPARE(localized(events::stored_name("Manager 2")), QStringLiteral("协调者 2"));
         QCOMPARE(localized(events::stored_name("check")), QStringLiteral("check"));
         QCOMPARE(localized(events::stored_name("test")), QStringLiteral("test"));
         QCOMPARE(localized(events::stored_name("Local sandbox")), QStringLiteral("本地沙箱"));
@@ -124,7 +124,7 @@ class I18nMessagesTest : public QObject {
     void the_event_column_does_not_repeat_the_details_of_an_order() {
         events::OperatorNote order;
         order.action = msg("add fault: %1", base::fault_rule("cut T and A"));
-        QCOMPARE(console::log::kindText(eventOf(order, order.action)), QStringLiteral("指令"));
+        QCOMPARE(console::log::kindText(eventOf(order, order.action)), QStringLiteral("操作"));
     }
 
     void the_timeline_names_the_node_that_crashed_first() {
@@ -140,13 +140,13 @@ class I18nMessagesTest : public QObject {
         row("crash after force COMMIT at T", "T 在 COMMIT 写盘后崩溃");
         row("crash before force HEURISTIC COMMIT at T", "T 在 HEURISTIC COMMIT 写盘前崩溃");
         row("crash after send COMMIT 1 of 3 at T", "T 在发送第 1 条 COMMIT 后崩溃");
-        row("crash before receive any at B", "B 在任一报文到达时崩溃");
-        row("drop COMMIT from T to B", "T 发往 B 的下一条 COMMIT 丢失");
-        row("drop COMMIT to B", "发往 B 的下一条 COMMIT 丢失");
-        row("drop COMMIT to B always", "发往 B 的所有 COMMIT 丢失");
-        row("hold any from C times 3", "C 发出的接下来 3 条报文被扣住");
-        row("delay 2s COMMIT from T to B", "T 发往 B 的所有 COMMIT 迟到 2 秒");
-        row("drop YES from A to T for T.1.7 always", "A 发往 T 的所有 YES 丢失（仅限支付 T.1.7）");
+        row("crash before receive any at B", "B 在任一消息到达时崩溃");
+        row("drop COMMIT from T to B", "T 发往 B 的下一条 COMMIT 被丢弃");
+        row("drop COMMIT to B", "发往 B 的下一条 COMMIT 被丢弃");
+        row("drop COMMIT to B always", "发往 B 的所有 COMMIT 被丢弃");
+        row("hold any from C times 3", "C 发出的接下来 3 条消息被暂扣");
+        row("delay 2s COMMIT from T to B", "T 发往 B 的所有 COMMIT 延迟 2 秒");
+        row("drop YES from A to T for T.1.7 always", "A 发往 T 的所有 YES 被丢弃（仅限支付 T.1.7）");
         row("cut T and A", "T 与 A 之间的链路中断");
         row("cut T to A", "从 T 到 A 的链路中断");
     }
@@ -154,7 +154,7 @@ class I18nMessagesTest : public QObject {
         QFETCH(QString, rule);
         QFETCH(QString, chinese);
         const Text action = msg("add fault: %1", base::fault_rule(rule.toStdString()));
-        QCOMPARE(localized(action), QStringLiteral("添加故障：") + chinese);
+        QCOMPARE(localized(action), QStringLiteral("注入故障：") + chinese);
         console::shell::speak(Language::English);
         QCOMPARE(localized(action), QStringLiteral("add fault: ") + rule);
     }

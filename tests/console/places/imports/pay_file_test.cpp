@@ -232,7 +232,7 @@ class PayFileTest : public QObject {
         QVERIFY(untilReady(console) && payButton(console)->isEnabled());
         console.feed().pause();
         QTRY_VERIFY(!payButton(console)->isEnabled());
-        QVERIFY2(console.text(QStringLiteral("file.note")).contains(QStringLiteral("past")),
+        QVERIFY2(console.text(QStringLiteral("file.note")).contains(QStringLiteral("History is read-only")),
                  qPrintable(console.text(QStringLiteral("file.note"))));
         console.feed().setLive();
         QTRY_VERIFY(payButton(console)->isEnabled());

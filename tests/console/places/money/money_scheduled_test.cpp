@@ -49,7 +49,7 @@ class MoneyScheduledTest : public QObject {
         console.find<QDateEdit>(QStringLiteral("newPayment.day"))->setDate(QDate::currentDate().addDays(3));
         QVERIFY(console.find<QAbstractButton>(QStringLiteral("newPayment.pay"))->text().startsWith(QStringLiteral("Schedule for")));
         QVERIFY(console.press(QStringLiteral("newPayment.pay")));
-        QTRY_VERIFY2(console.said().contains(QStringLiteral("RENT-1 is kept")), qPrintable(console.said()));
+        QTRY_VERIFY2(console.said().contains(QStringLiteral("RENT-1 is scheduled")), qPrintable(console.said()));
         QTRY_COMPARE(console.rows(QStringLiteral("parkedTable")).size(), 2);
         QVERIFY(!empty->isVisible());
         QCOMPARE(console.feed().newest().size(), std::size_t{0});

@@ -27,7 +27,7 @@ using money::WaitsModel;
 class MoneyWaitsTest : public QObject {
     Q_OBJECT
 
-    // INV-1 is stuck and has Mara's money, which INV-2 and INV-3 wait for; INV-4 came just now and has Tom's, which INV-5 waits for.
+    // INV-1 is stuck and has Mara's money, which INV-2 and INV-3 wait for; INV-4 came just now and has Tom's, which INV-5 waiting for for.
     static tests::Script waits() {
         tests::Script s;
         const auto ask = [&](std::uint64_t i, const std::string& from, std::uint64_t behind) {
@@ -115,7 +115,7 @@ class MoneyWaitsTest : public QObject {
         const QAbstractItemModelTester tester(m_table->model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
         QTRY_COMPARE(column(WaitsModel::Reference), names("12345"));
         QCOMPARE(column(WaitsModel::Place), (QStringList{"holder", "1", "2", "holder", "1"}));
-        QVERIFY2(cell(0, WaitsModel::Remark) == QStringLiteral("stuck; 2 wait"), qPrintable(cell(0, WaitsModel::Remark)));
+        QVERIFY2(cell(0, WaitsModel::Remark) == QStringLiteral("stuck; 2 waiting"), qPrintable(cell(0, WaitsModel::Remark)));
         QCOMPARE(cell(2, WaitsModel::Remark), QStringLiteral("behind INV-1"));
         QCOMPARE(m_place->findChild<widgets::SegmentedControl*>(QStringLiteral("moneyLocks"))->label(money::MoneyPlace::Waits),
                  QStringLiteral("Waits 3"));
@@ -145,9 +145,9 @@ class MoneyWaitsTest : public QObject {
         QTRY_COMPARE(picture->count(), 2);
         QVERIFY(picture->isVisible());
         QVERIFY2(picture->asText(0).contains(QStringLiteral("Hafenbank: INV-1 stuck")) &&
-                     picture->asText(0).contains(QRegularExpression(QStringLiteral("← INV-2 waits .* ← INV-3 waits "))),
+                     picture->asText(0).contains(QRegularExpression(QStringLiteral("← INV-2 waiting for .* ← INV-3 waiting for "))),
                  qPrintable(picture->asText(0)));
-        QVERIFY2(picture->asText(1).contains(QRegularExpression(QStringLiteral(": INV-4 .* ← INV-5 waits "))),
+        QVERIFY2(picture->asText(1).contains(QRegularExpression(QStringLiteral(": INV-4 .* ← INV-5 waiting for "))),
                  qPrintable(picture->asText(1)));
     }
 
@@ -222,7 +222,7 @@ class MoneyWaitsTest : public QObject {
         show(parts);
         QTRY_COMPARE(picture()->count(), 2);
         const QString chains = picture()->asText(0) + u'\n' + picture()->asText(1);
-        QVERIFY2(chains.contains(QStringLiteral(": INV-2 behind INV-1 ")) && chains.contains(QStringLiteral(" ← INV-3 waits ")),
+        QVERIFY2(chains.contains(QStringLiteral(": INV-2 behind INV-1 ")) && chains.contains(QStringLiteral(" ← INV-3 waiting for ")),
                  qPrintable(chains));
     }
 
