@@ -91,14 +91,14 @@ class AttachedTest : public QObject {
         row("mariadb://ana:secret@db1", "password");
         row("mariadb://db1?password=secret", "password");
         row("mariadb://db1?colour=blue", "colour");
-        row("db1", "neither");
+        row("db1", "must begin with");
         // A "/" in a password ends the server's name.
         row("postgresql://ana:Zk/8+secret@db1/orders", "password");
         row("postgresql://ana:12/8+secret@db1/orders", "password");
         row("postgresql://ana:secret/orders", "port");
-        row("postgresql://ana:secret%zz@db1/orders", "escape");
-        row("postgresql://ana:12/8?secret=1@db1/orders", "escape");
-        row("postgresql://[::secret/orders", "escape");
+        row("postgresql://ana:secret%zz@db1/orders", "percent-encoded");
+        row("postgresql://ana:12/8?secret=1@db1/orders", "percent-encoded");
+        row("postgresql://[::secret/orders", "percent-encoded");
         row("postgresql://db1:5432,db2:5433/orders?user=ana@eu", "");
         row("postgresql://db1/my%40orders", "");
         row("mariadb://ana:12/8+secret@db1/orders", "password");

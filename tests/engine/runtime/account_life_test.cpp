@@ -113,7 +113,7 @@ class AccountLifeTest : public QObject {
         QVERIFY(set(cluster, {.state = AccountState::closing}));
         QCOMPARE(outcome(cluster, "PART", 100), Refusal::account_closed);
         const auto early = set(cluster, {.state = AccountState::closed});
-        QVERIFY(!early && early.error().message.find("still has 100.00 EUR") != std::string::npos);
+        QVERIFY(!early && early.error().message.find("still has a balance of 100.00 EUR") != std::string::npos);
         QCOMPARE(outcome(cluster, "REST", 10'000), Refusal::none);
         QVERIFY(set(cluster, {.state = AccountState::closed}));
         const std::size_t written = cluster.node("A").log.durable.size();

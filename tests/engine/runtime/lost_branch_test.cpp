@@ -137,7 +137,7 @@ class LostBranchTest : public QObject {
         Loser b;
         (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur)}});
         const std::string why = b.refusal_of(OpenAccounts{2, {{"NL1", "Ana", jpy, 900}}});
-        QVERIFY2(why.find("names the account NL1 in EUR") != std::string::npos, why.c_str());
+        QVERIFY2(why.find("uses account NL1 in EUR") != std::string::npos, why.c_str());
         QVERIFY(b.core->books().ledger().accounts().empty());
 
         QCOMPARE(b.refusal_of(OpenAccounts{3, {{"NL1", "Ana", eur, 900}}}), std::string());

@@ -109,7 +109,7 @@ class RecoveryTest : public QObject {
         cluster.order("B", xid, OrderKind::compensate);
         const auto poor = cluster.answers.back();
         QCOMPARE(poor.code, base::ErrorCode::failed_precondition);
-        QVERIFY2(poor.text.find("lacks 89.25 EUR; grant an overdraft") != std::string::npos, poor.text.c_str());
+        QVERIFY2(poor.text.find("is short by 89.25 EUR; grant an overdraft") != std::string::npos, poor.text.c_str());
         QCOMPARE(cluster.posted("B", "LU1"), std::int64_t{3015});
 
         cluster.submit(transfer("BACK", "A", "DE1", "B", "LU1", 40000));

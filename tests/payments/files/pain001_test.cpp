@@ -195,7 +195,7 @@ class Pain001Test : public QObject {
                                 << "only credit transfers";
         QTest::newRow("other message") << "pain.001.001.03"
                                        << "pain.008.001.02"
-                                       << "the supported messages are";
+                                       << "only credit transfers can be imported";
         QTest::newRow("version of one day") << "pain.001.001.03"
                                             << "pain.001.001.13"
                                             << "is pain.001.001.13; the supported messages are pain.001.001.03 to .12";
