@@ -16,9 +16,8 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
     : CaseDialog(context, xid, "handOver", from == context.session->actor() ? tr("Release") : tr("Take over"), parent) {
     const bool mine = from == context.session->actor();
     if (mine)
-        addWords(Markup::of(
-            tr("Release your claim on <b>%1</b>. The hand-over note is shown with the payment, and any colleague named in it is notified."),
-            m_reference));
+        addWords(
+            Markup::of(tr("Release your claim on <b>%1</b>. Your note is shown with it; colleagues you name are notified."), m_reference));
     else
         addWords(
             Markup::of(tr("%1 has claimed <b>%2</b>. If you take it over, %1 is notified and can read your note."), qs(from), m_reference));
