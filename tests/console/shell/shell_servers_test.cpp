@@ -102,7 +102,7 @@ class ShellServersTest : public QObject {
         QVERIFY(!titles.join(QString()).contains(u'\n'));
         // The session has given up, and nobody has touched the window.
         QTRY_VERIFY_WITH_TIMEOUT(!reported().contains(QStringLiteral("LOCK TABLE orders")), 10'000);
-        QVERIFY(reported().contains(QStringLiteral("waiting sessions\nnone")));
+        QVERIFY(reported().contains(QStringLiteral("none\nwaiting sessions")));
     }
 
     // The advice rests on its manager's log, whatever people write down later.

@@ -157,7 +157,14 @@ class ShellSettledWordsTest : public QObject {
                  qPrintable(reason));
         QVERIFY(tests::passSeconds(m_console->context(), 1));
         // The outcome at the other server may still be in transit.
-        QTRY_VERIFY2(!painted().split(u'\n').contains(QStringLiteral("prepared")), qPrintable(painted()));
+        const auto lanes = [this] {
+            QStringList words;
+            if (auto* canvas = m_console->find<QWidget>(QStringLiteral("timelineCanvas")))
+                for (const auto& one : tests::paintedTexts(*canvas)) words << one.text;
+            return words;
+        };
+        QTRY_VERIFY2(lanes().contains(QStringLiteral("committed")) && !lanes().contains(QStringLiteral("prepared")),
+                     qPrintable(lanes().join(u'\n')));
         m_console->shoot(QStringLiteral("databases-put-right"));
     }
 };
