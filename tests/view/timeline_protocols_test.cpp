@@ -100,9 +100,9 @@ class TimelineProtocolsTest : public QObject {
         QVERIFY(raft_votes > 0 && votes > 0);
         const auto elected = std::find_if(model.marks.begin(), model.marks.end(), [](const auto& mark) { return mark.kind == view::MarkKind::elect; });
         QVERIFY(elected != model.marks.end());
-        QVERIFY2(elected->label.starts_with("leads in term"), elected->label.c_str());
+        QVERIFY2(elected->label.starts_with("is the leader in term"), elected->label.c_str());
         const std::string text = view::render_text(model);
-        QVERIFY2(text.find("leads in term") != std::string::npos, text.c_str());
+        QVERIFY2(text.find("is the leader in term") != std::string::npos, text.c_str());
     }
 };
 INDOUBT_TEST(TimelineProtocolsTest);

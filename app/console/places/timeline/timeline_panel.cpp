@@ -318,7 +318,7 @@ void TimelinePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool room = width() >= 1080;
     for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
-    m_legend->setVisible(m_style == PanelStyle::Large || width() >= 700);
+    m_legend->setVisible(width() >= (m_style == PanelStyle::Large ? 660 : 700));
     m_counts->setVisible(width() >= (m_hints.isEmpty() ? 640 : 740));  // the Desk in a small window: the title goes before the count
 }
 

@@ -106,6 +106,7 @@ class TimelineAfterFaultTest : public QObject {
     void the_legend_explains_the_symbols() {
         tests::Surroundings around;
         TimelinePanel panel(around.context(), PanelStyle::Large);
+        panel.resize(900, 400);
         panel.show();
         panel.findChild<QPushButton*>(QStringLiteral("timelineLegend"))->click();
         auto* legend = panel.findChild<QMenu*>(QStringLiteral("timelineLegendPopup"));
