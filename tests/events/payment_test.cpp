@@ -153,7 +153,7 @@ class PaymentTest : public QObject {
             payment.refs.*kind.text = "another";
             QVERIFY(hash_value(payment) != hash_value(wheel()));
             payment.refs.*kind.text = std::string(kind.bytes_most + 1, 'x');
-            QVERIFY2(why(payment).startsWith("refs." + QString::fromStdString(std::string(kind.id)) + " has "), kind.id.data());
+            QVERIFY2(why(payment).startsWith("refs." + QString::fromStdString(std::string(kind.id)) + " is "), kind.id.data());
         }
     }
     void a_payment_is_named_by_its_own_references_not_by_those_of_its_file() {

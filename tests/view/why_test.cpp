@@ -71,7 +71,7 @@ class WhyTest : public QObject {
         tx.decision = Outcome::abort;
         tx.refusal = events::Refusal::timeout;
         tx.reason = "no vote from B, C within 10000 ms";
-        QCOMPARE(view::why_aborted(tx), std::string("T heard no vote from B, C within 10000 ms"));
+        QCOMPARE(view::why_aborted(tx), std::string("T received no vote from B, C within 10000 ms"));
         tx.branches[1].vote = tx.branches[2].vote = Vote::none;
         QCOMPARE(view::why_aborted(tx), tx.reason);
         tx.refusal = events::Refusal::insufficient_funds;

@@ -336,7 +336,7 @@ class RunTest : public QObject {
             QVERIFY2((one.end == End::done) != (two.end == End::done), (one.text + " / " + two.text).c_str());
             const auto& lost = one.end == End::done ? two : one;
             QCOMPARE(lost.end, End::changed);
-            QVERIFY2(lost.text.find(one.end == End::done ? "ana was first" : "ben was first") != std::string::npos, lost.text.c_str());
+            QVERIFY2(lost.text.find(one.end == End::done ? "ana acted first" : "ben acted first") != std::string::npos, lost.text.c_str());
         }
     }
 

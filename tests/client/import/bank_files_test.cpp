@@ -51,7 +51,7 @@ class BankFilesTest : public QObject {
         QVERIFY(workload::read_payment_file(path, nullptr, readings).ok());
         readings.from = "DE37900000010000471108";
         const auto other = workload::read_payment_file(path, nullptr, readings);
-        QVERIFY(!other.ok() && other.error().message.find("and not DE37900000010000471108") != std::string::npos);
+        QVERIFY(!other.ok() && other.error().message.find(", not DE37900000010000471108") != std::string::npos);
     }
 
     // The same file with one number changed: it says two where there are five, so nobody knows which three were never meant.

@@ -199,7 +199,7 @@ class PreviewTest : public QObject {
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());
         QVERIFY(preview.ok());
         QCOMPARE(preview->rows[1].remark, std::string());
-        QVERIFY2(preview->rows[2].remark.ends_with("those of line 3"), preview->rows[2].remark.c_str());
+        QVERIFY2(preview->rows[2].remark.ends_with("match line 3"), preview->rows[2].remark.c_str());
     }
 
     void a_cancelled_row_that_still_waits_from_an_earlier_import_says_so() {
