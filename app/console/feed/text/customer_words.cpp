@@ -15,7 +15,7 @@ QString customerWords(const view::View& view, const view::Transaction& transacti
 QString saidToCustomer(const std::vector<Text>& sentences) {
     QStringList all;
     for (const Text& sentence : sentences) all << localized(sentence);
-    return all.join(u' ');
+    return all.join(u' ').replace(QStringLiteral("。 "), QStringLiteral("。"));
 }
 
 }  // namespace indoubt::console::feed

@@ -73,7 +73,8 @@ StoryStep storyStep(int number) {
                     Story::tr("Pay and crash T")};
         case 4:
             return {Story::tr("The payment is in doubt"),
-                    Story::tr("The banks voted YES and cannot decide without T. Mara calls to ask about her payment. What do you tell her?"),
+                    Story::tr("The banks voted YES and cannot decide without T, so they are blocked until it restarts. Mara calls to "
+                              "ask about her payment. What do you tell her?"),
                     Story::tr("Next")};
         case 5:
             return {Story::tr("Restart the coordinator"), Story::tr("T will read its log and deliver the decision to the banks."),
@@ -86,7 +87,7 @@ StoryStep storyStep(int number) {
 }
 
 QStringList storyAnswers(const QString& customerWords) {
-    return {Story::tr("\"Your payment is complete.\""), Story::tr("\"Your payment failed. Please pay again.\""), QStringLiteral("\"%1\"").arg(customerWords)};
+    return {Story::tr("\"Your payment is complete.\""), Story::tr("\"Your payment failed. Please pay again.\""), Story::tr("\"%1\"").arg(customerWords)};
 }
 
 QString storyVerdict(int answer, bool decided) {

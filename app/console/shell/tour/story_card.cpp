@@ -252,8 +252,8 @@ QWidget* StoryCard::currentStep() {
         m_default->setEnabled(!m_busy);
         connect(m_default, &QPushButton::clicked, this, &StoryCard::acted);
         buttons->addWidget(m_default);
-        buttons->addWidget(new widgets::KeyHint(tr("Enter"), texts), 0, Qt::AlignVCenter);
     }
+    buttons->addWidget(new widgets::KeyHint(tr("Enter"), texts), 0, Qt::AlignVCenter);
     buttons->addStretch();
     if (m_step == 2) {
         auto* again = widgets::secondaryButton(tr("Replay slowly"), texts);

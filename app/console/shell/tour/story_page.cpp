@@ -186,9 +186,7 @@ void StoryPage::refresh() {
     const auto t = feed().view().find(m_xid);
     if (t) {
         m_head->setText(timeline::headTextOf(*t, *m_panel->payment()->model(), feed().nowHlc()));
-        const auto cost = timeline::costOf(*m_panel->payment()->model());
-        m_head->setCost(cost);
-        m_panel->head()->setRight(cost.known && width() >= 960 ? tr("messages %1  forced %2  delays %3").arg(cost.messages.text(), cost.forced.text(), cost.delays.text()) : QString());
+        m_head->setCost(timeline::costOf(*m_panel->payment()->model()));
     } else {
         m_head->clear(m_panel->payment()->notYet() ? tr("Not started at this point in time") : m_xid.empty() ? tr("Your first payment") : QString());
     }
@@ -254,7 +252,7 @@ void StoryPage::showDisk() {
         if (event.kind != events::EventKind::durable || !event.record()) continue;
         if (!nodes.contains(event.node)) order.push_back(event.node);
         auto& node = nodes[event.node];
-        node.records << QStringLiteral("%1 %2").arg(qs(events::word(*event.record()))).arg(event.lsn);
+        node.records << qs(events::word(*event.record()));
         const QString time = feed::timeText(event.hlc, context().session->zone());
         // What the first one says already is not said again: the minute, the second. Minutes and seconds alone would read like a time of day,
         // and two whole times have no room in a smaller window: of another minute it is told how much later it was.
