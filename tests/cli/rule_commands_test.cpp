@@ -28,11 +28,15 @@ class RuleCommandsTest : public QObject {
         QVERIFY2(
             added.code == 0 && added.json().value("when") == QJsonValue("refused>20%") && added.json().value("within_s") == QJsonValue(300),
             added.text());
+        QVERIFY(daemon.ctl({"alert-rule", "add", "old", "--when", "age>1h"}).out.startsWith("Rule \"old\" fires when age>1h. "));
+        QCOMPARE(daemon.ctl({"alert-rule", "remove", "old"}).code, 0);
         QVERIFY(alert_of(daemon).isEmpty());
         refuse_payments(daemon, 21);
         QTRY_VERIFY_WITH_TIMEOUT(!alert_of(daemon).isEmpty(), 30'000);
         const QJsonObject live = alert_of(daemon);
         QVERIFY2(live.value("text").toString().contains(" payments were aborted within 5 min"), qPrintable(live.value("text").toString()));
+        const Answer alerts = daemon.ctl({"alerts"});  // a rule is not listed as a cause of stuck payments
+        QVERIFY2(alerts.out.contains(QRegularExpression("ALERT RULE +NEXT STEP\\n.*many refusals")), alerts.text());
 
         const Answer tried = daemon.json({"rule", "try", "many refusals"});
         QVERIFY2(tried.code == 0 && tried.json().value("count") == QJsonValue(1), tried.text());

@@ -22,12 +22,13 @@ namespace indoubt::cli {
 
 namespace {
 
-// " (106 also need C)"
+// " (106 of the payments also depend on node C and link T -> B)"
 std::string besides(const view::View& view, const view::Cause& cause) {
-    const auto others = view::waits_besides(view, cause);
+    auto others = view::waits_besides(view, cause);
     if (others.payments == 0) return {};
-    return fmt::format(" ({} also {} {})", count_text(others.payments), others.payments == 1 ? "needs" : "need",
-                       fmt::join(others.names, ", "));
+    for (std::string& name : others.names) name.insert(0, base::NodeId::parse(name) ? "node " : "link ");
+    return fmt::format(" ({} of the payments also {} on {})", count_text(others.payments), others.payments == 1 ? "depends" : "depend",
+                       join(others.names, " and "));
 }
 
 std::string begin_text(const view::View& view, const view::Cause& cause) {
@@ -131,12 +132,19 @@ void show_alerts(Context& context, client::OperatorClient& client) {
                  {"PAYMENTS", Align::right},
                  {"ON HOLD OR AT RISK", Align::right},
                  {"NEXT STEP", Align::left, 0}});
-    for (const auto& cause : causes)
-        table.row({begin_text(view, cause),
-                   view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.repaired_hlc) : ""),
-                   count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor),
-                   remedy(view, cause, context.actor)});
+    Table alert_rules({{"SINCE"}, {"ALERT RULE", Align::left, 0}, {"NEXT STEP", Align::left, 0}});
+    for (const auto& cause : causes) {
+        const std::string since = begin_text(view, cause), next = remedy(view, cause, context.actor);
+        const Text description = view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.repaired_hlc) : "");
+        if (cause.kind == view::Cause::Kind::rule)
+            alert_rules.row({since, description, next});
+        else
+            table.row(
+                {since, description, count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor), next});
+    }
+    if (table.empty()) return alert_rules.print();
     table.print();
+    alert_rules.print_section();
 }
 
 struct AlertsOptions {

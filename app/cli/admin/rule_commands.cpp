@@ -31,6 +31,12 @@ constexpr const char* channels_off =
 
 std::string within_literal(const rules::Rule& rule) { return base::duration_literal(rule.within_s * 1'000'000'000); }
 
+// An age condition looks at the open payments, so its window is ignored.
+bool has_window(const rules::Rule& rule) {
+    const auto limit = rules::read_limit(rule.when);
+    return !limit || limit->measure != rules::Measure::age;
+}
+
 std::string times_text(std::uint64_t count) { return count == 1 ? "once" : count == 2 ? "twice" : counted(count, "time"); }
 
 std::vector<std::string> words_of(const std::vector<rules::ChannelKind>& channels) {
@@ -94,8 +100,9 @@ void list_rules(Context& context, client::OperatorClient& client) {
                  {"CHANNELS"},
                  {"STATUS", Align::left, 0}});
     for (const auto& [rule, since, says] : list->rules)
-        table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when, within_literal(rule),
-                   rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.notify_via), ", "), says});
+        table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when,
+                   has_window(rule) ? within_literal(rule) : "-", rule.filter.empty() ? "all payments" : rule.filter,
+                   join(words_of(rule.notify_via), ", "), says});
     table.print();
 }
 
@@ -120,8 +127,8 @@ void add_rule(Context& context, const RuleOptions& options) {
     if (!context.take(kept)) return;
     warn_of_channels(context, *client, *kept);
     if (context.json) return context.print(rule_json(*kept));
-    say("Rule \"{}\" fires when {} within {}. Use `indoubtctl alert-rule try` to test it against past payments.\n", kept->name, kept->when,
-        within_literal(*kept));
+    say("Rule \"{}\" fires when {}{}. Use `indoubtctl alert-rule try` to test it against past payments.\n", kept->name, kept->when,
+        has_window(*kept) ? " within " + within_literal(*kept) : "");
 }
 
 void remove_rule(Context& context, client::OperatorClient& client, const RuleOptions& options) {
@@ -205,7 +212,7 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
         auto trial = on_the_past(context, client, rule, 0);
         if (!context.take(trial)) return;
         if (!trial->missing.empty()) missing = trial->missing;
-        table.row({rule.name, rule.when, within_literal(rule),
+        table.row({rule.name, rule.when, has_window(rule) ? within_literal(rule) : "-",
                    (trial->count == 0 ? "would not have fired" : "would have fired " + times_text(trial->count)) + " since " +
                        local_time(trial->from_hlc)});
         commands.push_back(
