@@ -78,9 +78,9 @@ void export_json(Context& context, client::OperatorClient& client, const client:
 }
 
 std::string reason_text(const view::GivenOrder& order) {
-    const std::string reason = events::display_text(order.reason);
-    if (order.look_again_ns <= 0) return reason;
-    return reason + (reason.empty() ? "" : "; ") + "reminder " + local_time(order.look_again_ns);
+    std::string reason = events::display_text(order.reason);
+    if (order.look_again_ns > 0) reason += (reason.empty() ? "reminder " : "; reminder ") + local_time(order.look_again_ns);
+    return reason;
 }
 
 // What it was about: the payment as people and as the program call it, or an account.

@@ -66,7 +66,7 @@ void print_scenario(const simulation::ScenarioResult& result) {
         std::vector<std::string> nodes;
         for (const auto& node : tx.nodes)
             nodes.push_back(node.node.name() + ":" + node.state + (node.blocked ? " BLOCKED" : "") +
-                            (node.heuristic == "none" ? "" : " H:" + node.heuristic));
+                            (node.heuristic == "none" ? "" : " (heuristic " + node.heuristic + ")"));
         table.row({tx.xid.short_text(), tx.reference, tx.outcome + (tx.blocked ? " (blocked)" : ""), join(nodes, "  "),
                    count_text(static_cast<std::uint64_t>(tx.cost.messages)), count_text(static_cast<std::uint64_t>(tx.cost.delays)),
                    count_text(static_cast<std::uint64_t>(tx.cost.forced_writes)), tx.reason});

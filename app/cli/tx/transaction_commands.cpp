@@ -84,7 +84,7 @@ void list(Context& context, const PaymentOptions& options) {
         static const events::Payment none;
         const auto& payment = tx->payment ? *tx->payment : none;
         std::string forced;  // not the sum of what all branches did: nobody can force "mixed"
-        for (const auto& way : view::forced_outcomes(*tx)) forced += way.outcome == events::Outcome::commit ? " H:commit" : " H:rollback";
+        for (const auto& way : view::forced_outcomes(*tx)) forced += way.outcome == events::Outcome::commit ? ", forced COMMIT" : ", forced ROLLBACK";
         table.row({tx->xid.short_text(), events::best_reference(payment), parties(payment),
                    money(payment.amount.minor, payment.amount.currency),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
@@ -119,8 +119,8 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     if (const Proof proof = proof_of(tx); waits && proof.outcome != events::Outcome::none)
         say("{}. To deliver the decision to the branches in doubt (forces nothing): indoubtctl tx deliver {}\n", capitalized(proof.text), tx.xid.text());
     if (!payment.remark.empty()) say("{}\n", payment.remark);
-    if (tx.look_again_ns != 0) say("reminder: {}\n", local_time(tx.look_again_ns));
     if (tx.to_tell()) say("reminder: inform the customer of the result, then run indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.informed_hlc == 0 ? ", or tx release" : "");
+    else if (tx.look_again_ns != 0) say("reminder: {}\n", local_time(tx.look_again_ns));
     const auto line = [](std::string_view name, const std::string& value) {
         if (!value.empty()) say("  {:<22} {}\n", name, value);
     };
