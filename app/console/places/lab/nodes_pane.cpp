@@ -154,7 +154,7 @@ void NodesPane::buildLinks(const std::vector<base::NodeId>& nodes) {
             link->setCheckable(true);
             link->setObjectName(QStringLiteral("link.") + key);
             link->setAccessibleName(tr("Link %1").arg(key));
-            link->setMinimumWidth(64);
+            link->setMinimumWidth(52);
             m_switches[key] = link;
             connect(link, &QPushButton::clicked, this, [this, key](bool cut) {
                 if (cut) emit ruleWanted(QStringLiteral("cut ") + key);

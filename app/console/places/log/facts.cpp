@@ -230,7 +230,7 @@ class Lines {
         if (m.proof_lsn)
             row(Words::tr("proves"), Words::tr("record %1 of %2").arg(countText(m.proof_lsn), id(m.from)),
                 at + QStringLiteral(".proof_lsn"));
-        if (m.presumed)
+        if (m.presumed && m.kind != events::MessageKind::ack)
             row(Words::tr("presumed"), Words::tr("no record of the transaction: presumed abort"), at + QStringLiteral(".presumed"));
         if (m.knowledge != events::Knowledge::unknown)
             row(Words::tr("known state"), termText(m.knowledge), at + QStringLiteral(".knowledge"));
@@ -345,7 +345,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
     };
     const auto ofMessage = [&](const events::Message& m) {
         if (m.proof_lsn) parts << Words::tr("proves record %1 of %2").arg(countText(m.proof_lsn)).arg(id(m.from));
-        if (m.presumed) parts << Words::tr("presumed");
+        if (m.presumed && m.kind != events::MessageKind::ack) parts << Words::tr("presumed");
         if (!m.text.empty())
             parts << Words::tr("reason \"%1\"").arg(localized(m.text));
         else if (m.refusal != events::Refusal::none)

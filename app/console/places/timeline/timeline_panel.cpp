@@ -318,8 +318,9 @@ void TimelinePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool room = width() >= 1080;
     for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
-    m_legend->setVisible(width() >= (m_style == PanelStyle::Large ? 660 : 700));
-    m_counts->setVisible(width() >= (m_hints.isEmpty() ? 640 : 740));  // the Desk in a small window: the title goes before the count
+    m_legend->setVisible(width() >= (m_style == PanelStyle::Large ? 660 : 560));
+    // In a narrow panel, the title and the legend take precedence over the event count.
+    m_counts->setVisible(width() >= (m_style == PanelStyle::Large ? 740 : 700));
 }
 
 }  // namespace indoubt::console::timeline

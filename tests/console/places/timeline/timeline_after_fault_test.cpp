@@ -103,6 +103,15 @@ class TimelineAfterFaultTest : public QObject {
         QCOMPARE(states(tests::heuristic_trace()), QStringLiteral("committed|damage|committed|committed"));
     }
 
+    void the_desk_offers_the_legend_in_a_small_window() {
+        tests::Surroundings around;
+        TimelinePanel panel(around.context(), PanelStyle::Embedded);
+        panel.resize(588, 280);  // its size in a window of 1280 x 720
+        panel.show();
+        QCOMPARE(panel.width(), 588);
+        QVERIFY(panel.findChild<QPushButton*>(QStringLiteral("timelineLegend"))->isVisible());
+    }
+
     void the_legend_explains_the_symbols() {
         tests::Surroundings around;
         TimelinePanel panel(around.context(), PanelStyle::Large);
