@@ -175,12 +175,14 @@ class FeedCauseWordsTest : public QObject {
         for (const std::uint64_t number : {1, 2, 3}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
         s.crash(s.T);
         s.wait_ns(3 * a_second);
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 are undetermined."));
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 payments are undetermined."));
         for (const std::uint64_t number : {1, 2}) claim(s, number, "Ben Roth");
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 are undetermined. Other users have claimed 2 of them."));
+        QCOMPARE(cardOf(s.log, s.now).remark,
+                 QStringLiteral("Until then, 3 payments are undetermined. Other users have claimed 2 of them."));
         QCOMPARE(cardOf(s.log, s.now).detail, QStringLiteral("1 undetermined, 2 claimed"));
         claim(s, 3, "Cara Lind");
-        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then, 3 are undetermined. Other users have claimed 3 of them."));
+        QCOMPARE(cardOf(s.log, s.now).remark,
+                 QStringLiteral("Until then, 3 payments are undetermined. Other users have claimed 3 of them."));
     }
 
     // "95 payments in all" beside "in doubt > 2 s: 110": the others had been answered just now.
@@ -277,7 +279,7 @@ class FeedCauseWordsTest : public QObject {
             return QString();
         };
         QVERIFY2(!remark(false).contains(QStringLiteral("heuristic damage")), qPrintable(remark(false)));
-        QCOMPARE(remark(true), QStringLiteral("1 has a forced outcome and risks heuristic damage."));
+        QCOMPARE(remark(true), QStringLiteral("1 payment has a forced outcome and risks heuristic damage."));
     }
 
     // "2 also wait for T - B" stood on one card, and "nothing waits" on that of the link.
@@ -329,7 +331,7 @@ class FeedCauseWordsTest : public QObject {
         s.wait_ns(1'000'000'000);
         const auto down = words();
         QCOMPARE(down.best, QStringLiteral("Next step: restart A."));
-        QVERIFY2(down.remark.contains(QStringLiteral("Active fault")), qPrintable(down.remark));
+        QVERIFY2(down.remark.contains(QStringLiteral("An injected fault is also active.")), qPrintable(down.remark));
         QVERIFY(offers(down, "node.restart.A") && offers(down, "fault.clear"));
         s.restart(s.A);
         s.wait_ns(1'000'000'000);

@@ -46,7 +46,7 @@ class ShellPastTest : public QObject {
         QTRY_VERIFY2(alert->text().contains(QStringLiteral("Now: No alerts.")) && alert->text().contains(QStringLiteral(": A down since")),
                      qPrintable(alert->text()));
         const auto map = console.find<console::watch::ClusterMap>(QStringLiteral("clusterMap"))->asText();
-        QVERIFY2(map.contains(QStringLiteral("A Hafenbank: no response")) && map.contains(QStringLiteral("T → B cut")), qPrintable(map));
+        QVERIFY2(map.contains(QStringLiteral("A Hafenbank: down")) && map.contains(QStringLiteral("T → B cut")), qPrintable(map));
         const auto* badge = console.find<console::widgets::Chip>(QStringLiteral("invariantsBadge"));
         QVERIFY2(!badge || badge->text().startsWith(QStringLiteral("Now: ")), qPrintable(badge ? badge->text() : QString()));
         // A place that was not open before comes up as of then as well.

@@ -69,7 +69,7 @@ class ShellSettledWordsTest : public QObject {
         QStringList said;
         for (const auto* label : card->findChildren<QLabel*>()) said << label->text();
         const QString all = said.join(u'\n');
-        QVERIFY2(all.contains(QStringLiteral("No action needed")) && !all.contains(QStringLiteral("pg-subs")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("Do not resolve them")) && !all.contains(QStringLiteral("pg-subs")), qPrintable(all));
         for (const auto* button : card->actions())
             QVERIFY2(!button->objectName().contains(QStringLiteral("settle")), qPrintable(button->text()));
         m_console->shoot(QStringLiteral("databases-subscription"));

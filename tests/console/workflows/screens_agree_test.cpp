@@ -267,7 +267,7 @@ class ScreensAgreeTest : public QObject {
         Surroundings all;
         all.show(Trace{s.log, {}, 0});
         const auto said = [&] { return feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session); };
-        QVERIFY2(said().remark.endsWith(QStringLiteral("2 also depend on C.")), qPrintable(said().remark));
+        QVERIFY2(said().remark.endsWith(QStringLiteral("2 payments also need node C.")), qPrintable(said().remark));
         QVERIFY(!said().spare);
     }
 
@@ -282,8 +282,8 @@ class ScreensAgreeTest : public QObject {
         all.feed->setWallClock([now = s.now] { return now; });
         all.show(Trace{s.log, {}, 0});
         const auto words = feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session);
-        QCOMPARE(words.best, QStringLiteral("3 will abort when the vote timeout expires at T."));
-        QCOMPARE(words.remark, QStringLiteral("1 is decided; delivery is retried within seconds."));
+        QCOMPARE(words.best, QStringLiteral("3 payments will abort when the vote timeout expires at T."));
+        QCOMPARE(words.remark, QStringLiteral("1 payment is decided; delivery is retried within seconds."));
     }
 
     // To deliver helps one of four: the link comes first, and then the selection, which has a button for each group.

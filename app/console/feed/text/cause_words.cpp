@@ -48,7 +48,7 @@ QString prospectsText(const batch::Prospects& all) {
     QStringList parts;
     if (all.undetermined) parts << Causes::tr("%1 undetermined").arg(countText(all.undetermined));
     if (all.safe_after_one_step) parts << Causes::tr("%1 safe after one step").arg(countText(all.safe_after_one_step));
-    if (all.safe) parts << Causes::tr("%1 safe").arg(countText(all.safe));
+    if (all.safe) parts << Causes::tr("%1 safe to resolve").arg(countText(all.safe));
     if (all.out_of_reach) parts << Causes::tr("%1 unreachable").arg(countText(all.out_of_reach));
     if (all.claimed) parts << Causes::tr("%1 claimed").arg(countText(all.claimed));
     if (all.one_by_one) parts << Causes::tr("%1 to review individually").arg(countText(all.one_by_one));
@@ -58,15 +58,15 @@ QString prospectsText(const batch::Prospects& all) {
 
 // What the best next step leaves: nothing needs forcing only where an answer will tell how each payment ends. Then it is empty.
 QString remarkOn(const batch::Prospects& all) {
-    if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 has a forced outcome and risks heuristic damage."), Causes::tr("%1 have forced outcomes and risk heuristic damage."));
+    if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 payment has a forced outcome and risks heuristic damage."), Causes::tr("%1 payments have forced outcomes and risk heuristic damage."));
     const auto claimed = [](std::size_t count, std::size_t of) -> QString {
         if (count == 0) return {};
         return u' ' + (of == 1 ? Causes::tr("Another user has claimed it.") : Causes::tr("Other users have claimed %1 of them.").arg(countText(count)));
     };
     if (const std::size_t count = all.for_a_person + all.claimed_for_a_person)
-        return counted(count, Causes::tr("1 is undetermined and may need an operator's decision."), Causes::tr("%1 are undetermined and may need an operator's decision.")) + claimed(all.claimed_for_a_person, count);
+        return counted(count, Causes::tr("1 payment is undetermined and may need an operator's decision."), Causes::tr("%1 payments are undetermined and may need an operator's decision.")) + claimed(all.claimed_for_a_person, count);
     if (const std::size_t count = all.undetermined + all.claimed_undetermined)
-        return counted(count, Causes::tr("Until then, 1 is undetermined."), Causes::tr("Until then, %1 are undetermined.")) + claimed(all.claimed_undetermined, count);
+        return counted(count, Causes::tr("Until then, 1 payment is undetermined."), Causes::tr("Until then, %1 payments are undetermined.")) + claimed(all.claimed_undetermined, count);
     return {};
 }
 
@@ -111,7 +111,8 @@ void fillFault(CauseDraft& words, const view::FaultRow& fault, bool away) {
     const QString on = Causes::tr("Active fault: %1.").arg(sentence.isEmpty() ? rule : sentence);
     const SafeStep heal{Causes::tr("Remove faults"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
     if (away) {
-        words.setRemark(words.nothingToForce() ? on : words.remark + u' ' + on);
+        const QString also = Causes::tr("An injected fault is also active.");
+        words.setRemark(words.nothingToForce() ? also : words.remark + u' ' + also);
         words.steps << heal;
         return;
     }
@@ -126,17 +127,30 @@ void fillWhole(CauseDraft& words, const view::View& view, const view::Cause& cau
     if (votes == 0) return;
     const QString id = qs(cause.payments.front().coordinator.name());
     const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
-    const QString end = aborts ? counted(votes, Causes::tr("1 will abort when the vote timeout expires at %1."), Causes::tr("%1 will abort when the vote timeout expires at %2."))
-                               : counted(votes, Causes::tr("1 will be decided when the vote timeout expires at %1."), Causes::tr("%1 will be decided when the vote timeout expires at %2."));
+    const QString end = aborts ? counted(votes, Causes::tr("1 payment will abort when the vote timeout expires at %1."), Causes::tr("%1 payments will abort when the vote timeout expires at %2."))
+                               : counted(votes, Causes::tr("1 payment will be decided when the vote timeout expires at %1."), Causes::tr("%1 payments will be decided when the vote timeout expires at %2."));
     words.best = end.arg(id);
-    if (delivered > 0) words.setRemark(counted(delivered, Causes::tr("1 is decided; delivery is retried within seconds."), Causes::tr("%1 are decided; delivery is retried within seconds.")));
+    if (delivered > 0) words.setRemark(counted(delivered, Causes::tr("1 payment is decided; delivery is retried within seconds."), Causes::tr("%1 payments are decided; delivery is retried within seconds.")));
     else words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
+}
+
+// Names nodes and cut links: "node E and the link between D and T".
+QString dependenciesText(const view::View& view, const std::vector<std::string>& names) {
+    const auto cuts = view.cuts();
+    QStringList parts;
+    for (const auto& name : names) {
+        const auto cut = std::ranges::find(cuts, name, [](const view::CutLink& link) { return view::text(link); });
+        if (cut == cuts.end()) parts << Causes::tr("node %1").arg(qs(name));
+        else parts << (cut->bidirectional ? Causes::tr("the link between %1 and %2") : Causes::tr("the link from %1 to %2")).arg(qs(cut->from.name()), qs(cut->to.name()));
+    }
+    const QString last = parts.takeLast();
+    return parts.isEmpty() ? last : Causes::tr("%1 and %2").arg(listed(parts), last);
 }
 
 // Whoever settles these stops the subscription for good: nothing here leads there.
 void fillSubscription(CauseDraft& words, const QString& since) {
     words.title = Causes::tr("Prepared by a PostgreSQL subscription since %1").arg(since);
-    words.best = Causes::tr("No action needed: the subscription resolves them.");
+    words.best = Causes::tr("Do not resolve them: the subscription does.");
     words.setRemark(Causes::tr("If they persist, check that the publisher is responding."));
     words.detail.clear();
     words.steps.clear();
@@ -411,18 +425,14 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
                                     Causes::tr("%1 requests to force an outcome are awaiting approval.")));
     const auto others = view::waits_besides(view, cause);
     if (others.payments > 0) {
-        QStringList names;
-        for (const auto& name : others.names) {
-            const bool isNode = std::ranges::any_of(view.nodes(), [&](const view::NodeRow& row) { return row.node.name() == name; });
-            names << (isNode ? qs(name) : Causes::tr("link %1").arg(qs(name)));
-        }
-        const QString all = listed(names);
-        const QString too = others.payments == 1 ? Causes::tr("1 also depends on %1.").arg(all)
-                                                 : Causes::tr("%1 also depend on %2.").arg(countText(others.payments), all);
+        const QString all = dependenciesText(view, others.names);
+        const QString too = others.payments == 1 ? Causes::tr("1 payment also needs %1.").arg(all)
+                                                 : Causes::tr("%1 payments also need %2.").arg(countText(others.payments), all);
         const bool usual = words.remark.isEmpty() || words.nothingToForce();
         words.setRemark(usual ? too : words.remark + u' ' + too);
     }
     if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("List") : Causes::tr("List payments"), {}};  // three have to fit
+    words.remark.replace(QStringLiteral("。 "), QStringLiteral("。"));  // Chinese has no space between sentences.
     words.spare = !fault && others.payments == 0 && (words.nothingToForce() || (cause.kind != Kind::node_down && words.remarkKind == CauseDraft::Remark::Specific));
     return words;
 }

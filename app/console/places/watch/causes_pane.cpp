@@ -67,7 +67,7 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_counters = new widgets::Surface(this);
     m_counters->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    theme::tight<QVBoxLayout>(m_counters);
+    theme::tight<QVBoxLayout>(m_counters)->setContentsMargins(4, 0, 0, 0);
     outer->addWidget(m_counters);
     auto* rest = new widgets::Surface(this);
     rest->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
@@ -92,7 +92,8 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
 widgets::CountRow* CausesPane::addCounter(theme::Glyph glyph, const QString& words, const QString& filter) {
     auto* row = new widgets::CountRow(glyph, words, this);
     row->setObjectName(QStringLiteral("counter.") + filter);
-    row->setDivider(true);
+    row->setCompact(true);  // The smaller type sets counters apart from the rows of causes.
+    row->setDivider(false);
     m_counters->layout()->addWidget(row);
     connect(row, &QAbstractButton::clicked, this, [this, filter] { emit filterWanted(filter); });
     return row;
@@ -174,11 +175,16 @@ void CausesPane::arrangeEntries(int room) {
         entry->row->setVisible(!isExpanded(entry));
     }
     if (std::ranges::count_if(entries, isExpanded) != 1) return;
-    auto* card = (*std::ranges::find_if(entries, isExpanded))->card;
+    const Entry* expanded = *std::ranges::find_if(entries, isExpanded);
     const int cardRoom = room - static_cast<int>(entries.size() - 1) * m_stuck->sizeHint().height();
-    if (card->heightForWidth(width()) <= cardRoom) return;
-    card->resize(width(), card->height());
-    card->fitInto(cardRoom);
+    // Omits text until the card fits, the least important first. The card's tooltip has all of it.
+    widgets::CauseText text = expanded->text;
+    for (QString* part : {&text.due, &text.remark, &text.bestStep, &text.size}) {
+        if (expanded->card->heightForWidth(width()) <= cardRoom) return;
+        part->clear();
+        expanded->card->setText(text);
+        expanded->card->layout()->activate();
+    }
 }
 
 void CausesPane::expandOnly(const Entry& expanded) {
@@ -276,6 +282,9 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
         // Muted figures share what lines they need: each on its own would push the last one out of sight.
         const QString figures = words.due.isEmpty() || words.detail.isEmpty() ? words.due + words.detail : words.due + QStringLiteral(" · ") + words.detail;
         entry.text = {words.glyph, words.title, words.age, words.size, figures, {}, past ? QString() : words.best, past ? QString() : words.remark, words.spare, {}};
+        QStringList lines{entry.text.bestStep, entry.text.remark, words.size, figures};
+        lines.removeAll(QString());
+        card->setToolTip(lines.join(u'\n'));
         entry.row->setEnabled(true);
         entry.row->setGlyph(words.glyph);
         entry.row->setText(words.title);
@@ -329,6 +338,7 @@ void CausesPane::orderTabs() {
 void CausesPane::leaveStanding(Entry& entry, bool last) {
     if (last) entry.text = {theme::Glyph::Check, tr("Resolved"), {}, tr("No payments are waiting."), {}, {}, tr("No action needed."), {}, false, {}};
     else entry.text = {theme::Glyph::None, tr("No longer a cause"), {}, {}, {}, {}, tr("See the remaining causes."), {}, false, {}};
+    entry.card->setToolTip({});
     entry.row->setText(entry.text.title);
     entry.row->setValue({});
     widgets::restFocus(entry.row);

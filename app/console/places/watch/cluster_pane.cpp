@@ -204,9 +204,9 @@ void ClusterPane::refresh() {
             node.first = tr("unknown");  // its log tells what it wrote, and not whether it answered
             node.second = row.coordinator ? QString() : feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
         } else if (row.state == view::NodeState::down) {
-            node.word = tr("no response");
+            node.word = tr("down");
             node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
-            node.first = tr("no response %1").arg(node.age);
+            node.first = tr("down %1").arg(node.age);
             node.second = tr("seen %1").arg(feed::timeText(row.last_hlc, zone).chopped(2));
         } else if (row.state == view::NodeState::suspended) {
             node.word = tr("suspended");

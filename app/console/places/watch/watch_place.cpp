@@ -187,7 +187,7 @@ void WatchPlace::showAlert() {
         return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(summary) : summary);
     }
     const auto count = alerted->payments.size();
-    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waiting"), tr("%1 payments waiting"));
+    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment stuck"), tr("%1 payments stuck"));
     using Kind = view::Cause::Kind;
     QString told = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic ? words.size : alerted->held_minor.empty() ? wait : tr("%1, %2 on hold").arg(wait, feed::amountsText(alerted->held_minor));
     if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
@@ -195,13 +195,14 @@ void WatchPlace::showAlert() {
     told = feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
     if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are rejected.") + u' ' + told;
-    if (open.size() > 1) {
-        // One line for all: the next one is at least named, or a damage case hides that everything stands.
-        const auto& next = open[1];
-        const QString title = feed::headOf(view, next, now, session).title;
-        const QString also = next.payments.empty() ? title : tr("%1 (%2)").arg(title, feed::counted(next.payments.size(), tr("1 payment"), tr("%1 payments")));
-        told += u' ' + (open.size() == 2 ? tr("Also: %1.").arg(also) : tr("Also: %1, and %2 more.").arg(also, QString::number(open.size() - 2)));
-    }
+    // The Stuck pane names the others.
+    const auto rules = static_cast<std::uint64_t>(std::count_if(open.begin() + 1, open.end(), [](const auto& cause) { return cause.kind == Kind::rule; }));
+    const std::uint64_t causes = open.size() - 1 - rules;
+    QStringList others;
+    if (causes > 0) others << feed::counted(causes, tr("1 cause"), tr("%1 causes"));
+    if (rules > 0) others << feed::counted(rules, tr("1 alert"), tr("%1 alerts"));
+    if (!others.isEmpty()) told += u' ' + tr("Also: %1.").arg(feed::listed(others));
+    told.replace(QStringLiteral("。 "), QStringLiteral("。"));  // Chinese has no space between sentences.
     const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
     const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
     m_alert->setText(strong, told, count == 0 ? tr("since %1").arg(raised) : tr("%1 affected, since %2").arg(feed::counted(count, tr("1 payment"), tr("%1 payments")), raised),

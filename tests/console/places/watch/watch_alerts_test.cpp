@@ -100,7 +100,7 @@ class WatchAlertsTest : public QObject {
         show(all, made);
         Open watch(all);
         QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("Outcomes were forced")), qPrintable(watch.alert->text()));
-        QVERIFY2(!watch.alert->text().contains(QStringLiteral("waiting")), qPrintable(watch.alert->text()));  // it is over
+        QVERIFY2(!watch.alert->text().contains(QStringLiteral("stuck")), qPrintable(watch.alert->text()));  // it is over
         made.fault("T", "drop COMMIT from T to B times 30");
         made.pay("INV-2032");
         made.passMs(5000);
@@ -115,7 +115,7 @@ class WatchAlertsTest : public QObject {
         Surroundings all;
         show(all, *made);
         Open watch(all);
-        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" s). New payments are rejected. 1 payment waiting")),
+        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" s). New payments are rejected. 1 payment stuck")),
                      qPrintable(watch.alert->text()));
     }
 

@@ -176,6 +176,11 @@ class WatchCausesTest : public QObject {
                     return part->visibleRegion().boundingRect() == part->rect() ? part : nullptr;
             return nullptr;
         };
+        QTRY_VERIFY(visiblePart(feed::keyOf(watch.all.feed->causes().front())));
+        QString shown;
+        for (const auto* label : visiblePart(feed::keyOf(watch.all.feed->causes().front()))->findChildren<QLabel*>())
+            if (label->isVisible()) shown += label->text();
+        QVERIFY2(shown.contains(QStringLiteral("Next step: ")) && shown.contains(QStringLiteral(" payment")), qPrintable(shown));
         QStringList keys;
         for (const auto& cause : watch.all.feed->causes()) keys << feed::keyOf(cause);
         for (const QString& key : std::as_const(keys)) {

@@ -98,7 +98,7 @@ class WatchClusterTest : public QObject {
         tests::Surroundings s;
         showAt(s, script);
         const auto nodes = map(s);
-        static const QRegularExpression down(QStringLiteral("^T Coordinator: no response 41 s, seen .*\\d\\d:14:10\\.\\d$"));
+        static const QRegularExpression down(QStringLiteral("^T Coordinator: down 41 s, seen .*\\d\\d:14:10\\.\\d$"));
         QVERIFY2(down.match(nodes[0]).hasMatch(), qPrintable(nodes[0]));
         QCOMPARE(nodes[2], QStringLiteral("B Banque du Lac: suspended 41 s, 1 lock held"));
         const auto rows = list(s);
