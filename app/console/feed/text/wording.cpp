@@ -125,7 +125,7 @@ QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
     const QDateTime due = at(dueNs, zone);
     if (dueNs < nowNs) return Wording::tr("past %1").arg(timeText(dueNs, zone, Precision::Minutes));
     const QString clock = due.toString(QStringLiteral("HH:mm"));
-    if (dueNs - nowNs < 3600 * s_ns) return Wording::tr("%1, in %2 min").arg(clock).arg((dueNs - nowNs) / (60 * s_ns));
+    if (dueNs - nowNs < 3600 * s_ns) return Wording::tr("%1, in %2 min").arg(clock).arg(std::max<std::int64_t>(1, (dueNs - nowNs) / (60 * s_ns)));
     if (saidByClock(dueNs, nowNs, zone)) return clock;
     return QLocale::c().toString(due.date(), Wording::tr("d MMM", "a date as Qt writes it: 21 Nov"));
 }

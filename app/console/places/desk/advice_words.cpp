@@ -237,9 +237,9 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
     } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
         const auto* away = view.node(advice.node);
         const QString reason = away && away->state == view::NodeState::suspended
-                                   ? tr("%1 was suspended before this payment began and has not voted, so the payment cannot commit. It "
+                                   ? tr("%1 was suspended before this payment began and has not voted. COMMIT needs its vote. The payment "
                                         "can be resolved as soon as %2 is up again.")
-                                   : tr("%1 went down before this payment began and has not voted, so the payment cannot commit. It can "
+                                   : tr("%1 went down before this payment began and has not voted. COMMIT needs its vote. The payment can "
                                         "be resolved as soon as %2 is up again.");
         words.reason = reason.arg(nodeTitle(view, advice.node), qs(start.name()));
         offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
@@ -276,7 +276,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
                             "the log.");
         } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
         else words.reason = commits ? tr("Every branch has committed. No action is needed.") : tr("Nothing was posted, and no funds are on hold for this payment.");
-        if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::localized(view::why_aborted(t))));
+        if (!commits && !t.reason.empty()) words.reason.add(tr("Abort reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
     for (const auto& branch : t.branches) {
         if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;

@@ -207,7 +207,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
     }
     CellRow total;
     total.tint = widgets::RowTint::Sum;
-    total.cells = {text(moves ? tr("Sum of the legs") : tr("No funds moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})};
+    total.cells = {text(moves ? tr("Sum of legs") : tr("No funds moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})};
     rows << total;
     return rows;
 }

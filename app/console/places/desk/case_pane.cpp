@@ -322,10 +322,13 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     const bool forced = t.heuristic != events::Heuristic::none;
     m_heuristic->setVisible(forced && !t.damage);
     m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
-    const std::int64_t due = t.look_again_ns ? t.look_again_ns : t.next_due_ns();  // the payment's own due time stands in the advice, too
-    const bool undated = t.to_tell() && t.look_again_ns == 0;
-    m_due->setVisible(undated || (due != 0 && (t.open() || t.look_again_ns != 0)));
-    m_due->setText(undated ? tr("reminder: inform the customer") : (t.look_again_ns ? tr("reminder %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
+    const auto zone = m_context.session->zone();
+    const std::int64_t reminder = t.look_again_ns;  // the payment's own due time stands in the advice, too
+    m_due->setVisible(t.to_tell() || reminder != 0 || (t.open() && t.next_due_ns() != 0));
+    m_due->setText(t.to_tell()      ? tr("reminder: inform the customer")
+                   : reminder == 0  ? tr("due %1").arg(feed::dueText(t.next_due_ns(), now, zone))
+                   : reminder < now ? tr("reminder due since %1").arg(feed::momentText(reminder, now, zone, feed::Precision::Minutes))
+                                    : tr("reminder %1").arg(feed::hourText(reminder, now, zone)));
     m_held->setVisible(t.held_minor() > 0);
     m_held->setText(tr("%1 on hold").arg(feed::amountText(t.held_minor(), currency)));
     const auto waiting = m_context.feed->view().waiting_behind(t.xid).size();
@@ -410,18 +413,18 @@ void CasePane::showWhatIf(const view::Transaction& t) {
     m_whatIf->setColumnHidden(3, commits);
     setWhatIfColumns();
     const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
-    m_whatIfModel->setHeads({mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), !m_context.feed->actable() ? tr("then") : tr("now", "a balance"), known ? tr("after COMMIT") : tr("if %1 decided COMMIT").arg(T), known ? tr("after ROLLBACK") : tr("if %1 decided ROLLBACK").arg(T)});
+    m_whatIfModel->setHeads({mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), !m_context.feed->actable() ? tr("then") : tr("now", "a balance"), known ? tr("after COMMIT") : tr("if %1 decided COMMIT").arg(T), known ? tr("after ROLLBACK") : tr("if %1 decided ABORT").arg(T)});
     m_whatIf->setFixedHeight(tableHeight(static_cast<int>(rows.size())) + 1);
     QString words;
     if (!what.known) words = tr("The preview is incomplete: some accounts of this payment are unknown.");
     else if (!decided && !free.committable) words = tr("The payment cannot commit: one of its accounts is in a different currency.");
     else if (known) words = tr("The outcome is known. These are the balances once every branch has applied it.");
     else if (what.agrees(events::Outcome::commit) && what.agrees(events::Outcome::abort)) words = force ? tr("The branches stay consistent in either case.") : tr("Waiting is safe: the branches stay consistent whatever %1 decided.").arg(T);
-    else if (!force) words = tr("Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.").arg(T, what.agrees(events::Outcome::commit) ? tr("ROLLBACK") : tr("COMMIT"));
+    else if (!force) words = tr("Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.").arg(T, what.agrees(events::Outcome::commit) ? tr("ABORT") : tr("COMMIT"));
     else {
         const bool commitsWrong = !what.agrees(events::Outcome::commit);
         const auto decision = commitsWrong ? events::Outcome::commit : events::Outcome::abort;
-        words = (commitsWrong ? tr("If %1 decided COMMIT, %2.") : tr("If %1 decided ROLLBACK, %2.")).arg(T, consequenceText(m_context.feed->view(), t, *force, decision));
+        words = (commitsWrong ? tr("If %1 decided COMMIT, %2.") : tr("If %1 decided ABORT, %2.")).arg(T, consequenceText(m_context.feed->view(), t, *force, decision));
     }
     const QString toVote = known ? QString() : toVoteText(m_context.feed->view(), what);
     m_consequence->setText(toVote.isEmpty() ? words : toVote + u' ' + words);

@@ -22,7 +22,7 @@ CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid
     const bool commit = m_payment && m_payment->decision == events::Outcome::commit;
     addWords(widgets::Markup::of(commit ? tr("The decision for <b>%1</b> is COMMIT, but this branch was forced to roll back. The "
                                              "missing entries will be posted as part of the same payment.")
-                                        : tr("The decision for <b>%1</b> is ROLLBACK, but this branch was forced to commit. Its entries "
+                                        : tr("The decision for <b>%1</b> is ABORT, but this branch was forced to commit. Its entries "
                                              "will be reversed as part of the same payment."),
                                  m_reference));
     addBookings(m_owed);

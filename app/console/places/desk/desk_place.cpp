@@ -78,6 +78,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     m_columns->addWidget(right);
     connect(m_back, &QPushButton::clicked, this, [this] { m_queues->showTogether(m_many->payments()); });
     connect(context.selection, &feed::Selection::paymentChanged, this, &DeskPlace::showWayBack);
+    connect(m_queues->model(), &QueueModel::refreshed, this, &DeskPlace::showWayBack);
     m_columns->setStretchFactor(0, 0);
     m_columns->setStretchFactor(1, 1);
     m_columns->setSizes({queues_width - 1, 1008});
@@ -113,6 +114,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         if (page != m_shown->currentIndex() && m_shown->isAncestorOf(window()->focusWidget())) m_queues->table()->setFocus(Qt::OtherFocusReason);
         m_shown->setCurrentIndex(page);
         m_many->offerMore(0);  // until somebody looks for more
+        if (!payments.empty()) m_backSearch = m_queues->model()->search();
         if (!payments.empty()) m_many->setPayments(payments, m_queues->model()->search());
         showWayBack();
     });
@@ -164,7 +166,7 @@ void DeskPlace::refresh() {
 // Whoever opened one of many looks at it and goes on with the others.
 void DeskPlace::showWayBack() {
     const auto& many = m_many->payments();
-    const bool oneOfThem = !showsMany() && std::find(many.begin(), many.end(), selection().xid()) != many.end();
+    const bool oneOfThem = !showsMany() && m_backSearch == m_queues->model()->search() && std::find(many.begin(), many.end(), selection().xid()) != many.end();
     if (oneOfThem) m_back->setText(tr("Back to the %1 selected payments").arg(feed::countText(many.size())));
     if (!oneOfThem && m_back->hasFocus()) m_queues->table()->setFocus(Qt::OtherFocusReason);  // else the next space presses what comes next
     m_back->setVisible(oneOfThem);

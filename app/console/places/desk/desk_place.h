@@ -51,6 +51,7 @@ class DeskPlace : public feed::Place {
     AdvicePane* m_advice;
     ManyPane* m_many;
     QPushButton* m_back;  // to the selection out of which one payment was opened
+    QString m_backSearch;  // the search that the selection was made in
     QStackedWidget* m_shown;  // one payment, or many
     QSplitter *m_columns, *m_right;
     QScrollArea* m_scroll;

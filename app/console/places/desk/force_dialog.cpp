@@ -123,11 +123,11 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
             addConsequence(what.agrees(decision) ? theme::Glyph::Check : theme::Glyph::Damage, condition, consequenceText(view, *m_payment, m_force, decision));
         };
         QStringList evidence;
-        for (const auto& row : evidenceRows(view, *m_payment, context.feed->nowHlc(), *context.session)) evidence << QStringLiteral("%1 %2 (%3)").arg(row.cells[0].plate, row.cells[2].text, row.cells[3].text);
+        for (const auto& row : evidenceRows(view, *m_payment, context.feed->nowHlc(), *context.session)) evidence << row.cells[0].plate + u' ' + row.cells[2].text;
         addWords(tr("Evidence as of %1: %2.").arg(feed::timeText(context.feed->nowHlc(), context.session->zone(), feed::Precision::Seconds), evidence.join(QStringLiteral("; "))));
         const QString T = qs(xid.coordinator.name());
         addBooks(what, T);
-        add(events::Outcome::abort, tr("If %1 decided ROLLBACK").arg(T));
+        add(events::Outcome::abort, tr("If %1 decided ABORT").arg(T));
         add(events::Outcome::commit, tr("If %1 decided COMMIT").arg(T));
         m_verdict = advice::advise(view, *m_payment).verdict;
     }
@@ -139,7 +139,7 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     m_told = addField(tr("What the customer was told"), false);
     if (m_payment && m_payment->payment) {
         const auto& amount = m_payment->payment->amount;
-        auto* typed = addTypeToContinue(tr("Type the amount in %1 to continue").arg(qs(amount.currency.code())), qs(base::decimal_text(amount.minor, amount.currency.minor_digits(), true)), [amount](const QString& text) {
+        auto* typed = addTypeToContinue(tr("Confirm amount (%1)").arg(qs(amount.currency.code())), qs(base::decimal_text(amount.minor, amount.currency.minor_digits(), true)), [amount](const QString& text) {
             const auto read = base::typed_amount(text.toStdString(), amount.currency);
             return read.ok() && read->minor == amount.minor;
         });
@@ -195,7 +195,7 @@ void ForceDialog::addBooks(const WhatIf& what, const QString& coordinator) {
     auto* model = new widgets::CellsModel({{"account", mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), -1},
                                            {"now", tr("now", "a balance"), 96, Qt::AlignRight},
                                            {"if_commit", tr("if %1 decided COMMIT").arg(coordinator), 184, Qt::AlignRight},  // a verdict is never cut
-                                           {"if_abort", tr("if %1 decided ROLLBACK").arg(coordinator), 184, Qt::AlignRight}},
+                                           {"if_abort", tr("if %1 decided ABORT").arg(coordinator), 184, Qt::AlignRight}},
                                           this);
     const auto rows = whatIfRows(what);
     model->setRows(rows);

@@ -155,7 +155,6 @@ QWidget* ManyPane::makeAdvice() {
     m_back = new QWidget(surface);
     theme::tight<QVBoxLayout>(m_back)->setSpacing(8);
     m_back->hide();
-    lines->addWidget(m_back);
     m_actions = new QVBoxLayout;
     m_actions->setSpacing(8);
     lines->addLayout(m_actions);
@@ -167,13 +166,14 @@ QWidget* ManyPane::makeAdvice() {
     lines->addWidget(m_progress);
     m_stop = widgets::secondaryButton(tr("Stop"), surface);
     m_stop->setObjectName(QStringLiteral("manyStop"));
-    m_stop->setToolTip(tr("Finish the actions in progress and skip the rest"));
+    m_stop->setToolTip(tr("Finish the actions in progress and start no more"));
     connect(m_stop, &QPushButton::clicked, this, [this] {
         m_orders.cancel();
         m_stop->setEnabled(false);
     });
     m_result = label("manyResult", Ink::Text);
     lines->addWidget(m_stop);
+    lines->addWidget(m_back);  // below the result, so that it does not appear where an action was just clicked
     m_more = widgets::secondaryButton({}, surface);
     m_more->setObjectName(QStringLiteral("manyMore"));
     connect(m_more, &QPushButton::clicked, this, &ManyPane::moreWanted);
@@ -346,7 +346,7 @@ void ManyPane::showSummary(const Looked& looked) {
         : over && (others || m_moreWait > 0)  ? tr("All have finished. Other payments are still waiting.")
         : over                                ? tr("All have finished. No action is needed.")
         : actions.isEmpty() && away.isEmpty() ? nothingLeftText(summary, m_came.get(), older)
-        : actions.isEmpty()                   ? tr("No action can resolve them yet. Recommended: bring %1 back up.").arg(feed::listed(away))
+        : actions.isEmpty()                   ? tr("Payments are waiting for a node. Next step: bring %1 back up.").arg(feed::listed(away))
         : left == 0 ? nextStepText(actions) + tr("All can be resolved safely, without forcing.") + byItselfText(actions, *m_context.session)
                     : nextStepText(actions) + someText(summary.ordered(), left) + byItselfText(actions, *m_context.session));
     showActions(actions, away);
@@ -669,15 +669,13 @@ void ManyPane::start(const Payments& payments, const QString& what, const batch:
     m_ordered = what;
     m_remarked = wanted.order && events::is_remark(*wanted.order);
     m_unaffected = {};
-    if (m_remarked) {
-        std::size_t evicted = payments->size();
-        for (const batch::Group& group : groups) {
-            evicted -= group.payments.size();
-            if (group.left != batch::Left::over) continue;
-            for (const auto& [why, count] : group.reasons) m_unaffected.add(why, count);
-        }
-        if (evicted > 0) m_unaffected.add(msg("finished earlier"), evicted);
+    std::size_t rest = payments->size();
+    for (const batch::Group& group : groups) {
+        rest -= group.payments.size();
+        if (group.left != batch::Left::over) continue;
+        for (const auto& [why, count] : group.reasons) m_unaffected.add(why, count);
     }
+    if (rest > 0) m_unaffected.add(m_remarked ? msg("finished earlier") : msg("not covered by this action"), rest);
     m_secondInPlace = false;
     m_firstOfTwo = !groups.empty() && groups.front().order && groups.front().order->order == client::Action::refuse;
     m_stop->setEnabled(true);

@@ -110,7 +110,7 @@ class ManyPane : public QWidget {
     std::shared_ptr<const SelectionFacts> m_facts;                                             // of m_payments; null: not read yet
     QString m_search;
     std::stop_source m_reading;
-    feed::ManyOrders::LeftOut m_unaffected;  // of m_orderedFor: those that the claim or release does not apply to
+    feed::ManyOrders::LeftOut m_unaffected;  // of m_orderedFor: those that the action does not apply to
     QString m_ordered;                       // what is done for m_orderedFor: "Commit 12"
     bool m_remarked = false;                 // and it was a note, a claim or a release
     bool m_firstOfTwo = false;               // or what has to come before they can be ended

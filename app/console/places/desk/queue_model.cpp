@@ -321,7 +321,7 @@ int QueueModel::count(Queue queue) const { return m_counts[static_cast<int>(queu
 
 QueueModel::Columns QueueModel::describe() const {
     const auto due = [this](const view::Transaction& t) {
-        if (t.to_tell()) return tr("now");
+        if (t.to_tell()) return tr("inform");
         const std::int64_t at = t.next_due_ns();
         return at ? feed::dueShort(at, m_context.feed->nowHlc(), m_context.session->zone()) : QStringLiteral("–");
     };
@@ -337,6 +337,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     if (role == widgets::CopyRole) {  // a row that has not been read has only its XID
         QStringList cells;
         if (t && !m_text.isEmpty()) cells << feed::stateWord(*t) << index.data(DateRole).toString() << feed::partiesText(*t);
+        if (t && t->payment && !listed() && !m_context.session->databases()) cells << widgets::amountText(feed::amountOf(t->payment->amount));
         return cells << feed::qs(xidAt(index.row()).text());
     }
     if (!t) return {};

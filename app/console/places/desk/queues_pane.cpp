@@ -90,9 +90,9 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("in doubt > 2 s"));
     addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
     addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting for a lock"));
-    addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic"));
+    addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic outcome"));
     addQueue(Queue::Damage, theme::Glyph::Damage, tr("heuristic damage"));
-    addQueue(Queue::PastDue, theme::Glyph::Clock, tr("past due"));
+    addQueue(Queue::PastDue, theme::Glyph::Clock, tr("overdue"));
     addQueue(Queue::Watched, theme::Glyph::Bell, tr("watched by me"));
     addOtherQueues();
     m_rows[int(Queue::Stuck)]->setChecked(true);
@@ -240,13 +240,15 @@ void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words)
 
 // However many causes there are, and whatever they say, the list below begins at the same height: somebody may be aiming at a row.
 void QueuesPane::arrange() {
-    constexpr int listed_least = 6, listed_low = 4;
+    constexpr int listed_least = 6, listed_low = 4, listed_roomy = 10;
     namespace grid = theme::grid;
     const int queue = grid::row + 1, queues = usualQueues() * queue;
     const int around = grid::filterRow + 1 + grid::paneHead + 1 + grid::filterRow;
     const bool low = height() < around + queues + CausesBox::least + grid::tableHead + listed_low * grid::row;
-    const int others = around + (low ? 2 * queue : queues);
-    showQueues(low);
+    const bool roomy = height() >= around + queues + CausesBox::usual + grid::tableHead + listed_roomy * grid::row;
+    const int shownQueues = low ? 1 : roomy || usualQueues() <= 4 ? usualQueues() : 3;
+    const int others = around + std::min(queues, (shownQueues + 1) * queue);
+    showQueues(shownQueues);
     const int room = std::min(CausesBox::usual, height() - others - grid::tableHead - listed_least * grid::row - 1);
     const auto shown = std::count_if(std::begin(seldom), std::end(seldom), [this](Queue one) { return !m_rows[int(one)]->isHidden(); });
     m_causes->setRoom(room - static_cast<int>(shown) * queue);
@@ -329,10 +331,7 @@ void QueuesPane::showCauses() {
     m_head->setTitle(looksFor ? tr("Results") : tr("Stuck"));
     m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
     const auto& causes = m_causes->causes();
-    const std::size_t stuck = looksFor ? feed::heldUp(causes) : 0;
-    m_head->setRight(causes.empty() ? QString()
-                     : stuck > 0    ? feed::counted(stuck, tr("1 payment is stuck"), tr("%1 payments are stuck"))
-                                    : feed::countedText(causes));
+    m_head->setRight(looksFor || causes.empty() ? QString() : feed::countedText(causes));
 }
 
 void QueuesPane::chooseFound() {
@@ -576,7 +575,7 @@ QString QueuesPane::whyEmpty() const {
         case Queue::Waiting: return tr("No payment is waiting for a lock.");
         case Queue::Heuristic: return tr("No forced outcomes to review.");
         case Queue::Damage: return tr("No forced outcome contradicts a decision.");
-        case Queue::PastDue: return tr("No open payment is past due.");
+        case Queue::PastDue: return tr("No open payment is overdue.");
         case Queue::Reminders: return tr("No reminders are due.");
         case Queue::ToApprove: return tr("No approval requests.");
         case Queue::Watched: return tr("You are not watching any payments. To add one, click \"Notify me\" in its advice.");
@@ -597,7 +596,7 @@ void QueuesPane::showEmpty() {
     if (empty) m_empty->setText(whyEmpty());
 }
 
-// A low window shows only the current queue, and one line that opens a list of the others.
+// A low window shows only some queues, and one line that opens a list of the others.
 
 // What needs a person most comes first.
 static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck,  Queue::Undelivered,
@@ -634,19 +633,23 @@ void QueuesPane::fitForDatabases() {
     m_table->setItemDelegateForColumn(QueueModel::Reference, names);
 }
 
-void QueuesPane::showQueues(bool low) {
+void QueuesPane::showQueues(int most) {
     fitForDatabases();
     const auto isUsual = [](Queue one) { return std::find(std::begin(usual), std::end(usual), one) != std::end(usual); };
     const Queue listed = isUsual(m_model->queue()) ? m_model->queue() : Queue::Stuck;
     const bool all = !m_context.feed->partly();
     theme::Glyph glyph = all ? theme::Glyph::Check : theme::Glyph::None;
     std::uint64_t filled = 0;
+    QList<Queue> visible{listed};  // always `most` rows, so that the list below does not move; empty queues come last
+    for (const bool empty : {false, true})
+        for (const Queue queue : usual)
+            if (visible.size() < most && shows(queue) && !visible.contains(queue) && (empty || m_model->count(queue) > 0)) visible << queue;
     for (const Queue queue : usual) {
-        m_rows[int(queue)]->setVisible(low ? queue == listed : shows(queue));
-        if (queue == listed || m_model->count(queue) == 0) continue;
+        m_rows[int(queue)]->setVisible(visible.contains(queue));
+        if (visible.contains(queue) || m_model->count(queue) == 0) continue;
         if (filled++ == 0) glyph = m_glyphs[int(queue)];
     }
-    m_otherQueues->setVisible(low);
+    m_otherQueues->setVisible(most < usualQueues());
     m_otherQueues->setGlyph(glyph);
     m_otherQueues->setText(filled > 0 ? feed::counted(filled, tr("1 other queue has payments..."), tr("%1 other queues have payments..."))
                            : all      ? tr("The other queues are empty...")

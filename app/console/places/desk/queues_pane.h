@@ -66,7 +66,7 @@ class QueuesPane : public QWidget {
     void openOnly();
     void addQueue(Queue queue, theme::Glyph glyph, const QString& words);
     void addOtherQueues();
-    void showQueues(bool low);           // all of them, or in a low window the one that is listed
+    void showQueues(int most);           // the listed one first, then those with payments
     void listQueues();                   // to choose one
     void showCauses();
     bool shows(Queue queue) const;

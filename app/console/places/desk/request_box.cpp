@@ -38,7 +38,7 @@ QString riskText(const view::Transaction& payment, const view::ForceRequest& req
         if (request.branch.empty() ? branch.in_doubt() : branch.node == request.branch) forcing.at.push_back(branch.node);
     const auto other = request.commit ? events::Outcome::abort : events::Outcome::commit;
     const QString wrong = wrongText(advice::wrong_after(payment, other, forcing), payment.payment->amount.currency);
-    return (request.commit ? RequestBox::tr("If %1 decided ROLLBACK: %2.") : RequestBox::tr("If %1 decided COMMIT: %2."))
+    return (request.commit ? RequestBox::tr("If %1 decided ABORT: %2.") : RequestBox::tr("If %1 decided COMMIT: %2."))
         .arg(qs(payment.xid.coordinator.name()), wrong);
 }
 

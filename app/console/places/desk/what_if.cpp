@@ -131,8 +131,7 @@ QList<CellRow> whatIfRows(const WhatIf& what) {
     Cell now = number(events::in(what.nowSum, what.currency), what.currency, Tone::Muted);
     for (const auto& [of, sum] : what.nowSum)
         if (of != what.currency && sum != 0) now.text += QStringLiteral(", ") + feed::amountText(sum, of);
-    total.cells = {text(what.lines.size() == 3 ? tr("Sum of the three legs") : tr("Sum of the legs"), Tone::Strong), now,
-                   verdict(what.ifCommit), verdict(what.ifRollback)};
+    total.cells = {text(tr("Sum of legs"), Tone::Strong), now, verdict(what.ifCommit), verdict(what.ifRollback)};
     if (what.ifCommit.none() && !what.toVote.empty()) {
         const QStringList names = namesOf(what.unable.empty() ? what.toVote : what.unable);
         total.cells[2].text = (what.unable.empty() ? tr("needs YES from %1") : tr("%1 cannot vote YES")).arg(feed::listed(names));

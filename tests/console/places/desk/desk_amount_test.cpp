@@ -30,7 +30,7 @@ class DeskAmountTest : public QObject {
         auto* typed = dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"));
         typed->setText(QStringLiteral("12"));
         QVERIFY(!dialog.actButton()->isEnabled());
-        QVERIFY2(dialog.actButton()->accessibleDescription().endsWith(QStringLiteral("Type the amount in EUR to continue: 120.00")), qPrintable(dialog.actButton()->accessibleDescription()));
+        QVERIFY2(dialog.actButton()->accessibleDescription().endsWith(QStringLiteral("Confirm amount (EUR): 120.00")), qPrintable(dialog.actButton()->accessibleDescription()));
         for (const char* right : {"120", "120.0", "120.00", " 120.00 ", "120,00"}) {
             typed->setText(QLatin1String(right));
             QVERIFY2(dialog.actButton()->isEnabled(), right);

@@ -394,7 +394,7 @@ class DeskApprovalTest : public QObject {
         const QString wrong = seat.find<console::widgets::DataTable>("whatIfTable")->model()->index(3, 3).data().toString();
         QCOMPARE(wrong, QStringLiteral("119.40 EUR too much"));
         const QString words = seat.find<QLabel>("requestWords")->text();
-        QVERIFY2(words.contains(QStringLiteral("If T decided ROLLBACK: ") + wrong), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("If T decided ABORT: ") + wrong), qPrintable(words));
 
         QVERIFY(client.node(NodeId::of("T"), client::NodeAction::restart, "Ana Ruiz").ok());
         QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return !t.open(); }));

@@ -44,6 +44,7 @@ class DeskDueTest : public QObject {
         QCOMPARE(due(-2), QStringLiteral("21:30"));
         QCOMPARE(due(24 * 11), QStringLiteral("28 Dec"));
         QCOMPARE(feed::dueText(night + 2 * hour, night, feed::Zone::Utc), QStringLiteral("01:30"));
+        QCOMPARE(feed::dueText(night + hour / 120, night, feed::Zone::Utc), QStringLiteral("23:30, in 1 min"));
         QCOMPARE(feed::hourText(night + 24 * 5 * hour, night, feed::Zone::Utc), QStringLiteral("22 Dec, 23:30"));
     }
 

@@ -167,6 +167,15 @@ class DeskManyCalmTest : public QObject {
                  QStringLiteral("3 have finished. 2 are skipped; see the table for the reasons."));
     }
 
+    void a_result_counts_the_selected_payments_that_the_action_does_not_cover() {
+        m_script.all_committed(m_xids.front(), m_made.front(), false);
+        tell();
+        QTRY_VERIFY((m_pane->refresh(), offers(QStringLiteral("Commit 2"))));
+        QTest::mouseClick(button(), Qt::LeftButton);
+        QTRY_VERIFY(m_cluster->taken == 2 && m_parts->executor.ordersToGo() == 0);
+        QTRY_COMPARE((m_now += 3'000'000'000, result()), QStringLiteral("Commit 2: 2 of 3 done. 1 skipped: not covered by this action."));
+    }
+
     void a_result_accounts_for_every_payment() {
         feed::ManyOrders::Results results;
         using batch::End;

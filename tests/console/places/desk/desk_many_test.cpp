@@ -199,6 +199,7 @@ class DeskManyTest : public QObject {
         QVERIFY(!many->isVisible());
         QTRY_COMPARE(table->model()->rowCount(), 1);
         click(0, {});
+        QVERIFY(place.findChild<QPushButton*>(QStringLiteral("deskBack"))->isHidden());
         QVERIFY(!many->isVisible());
 
         // Whoever opens one of many sees that one, also when it is selected already.
@@ -291,7 +292,9 @@ class DeskManyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(commit->text(), QStringLiteral("Commit %1").arg(left), 20'000);
         QTRY_VERIFY(commit->isEnabled());
         QTest::mouseClick(commit, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Commit %1: %1 of %1 done.").arg(left), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(result->text().startsWith(QStringLiteral("Commit %1: %1 of 400 done.").arg(left)) &&
+                                     !result->text().contains(QStringLiteral("not attempted")),
+                                 60'000);
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(0), 20'000);
     }
 

@@ -426,7 +426,7 @@ class DeskPlaceTest : public QObject {
         Fed fed(*made);
         desk::ForceDialog dialog(fed.context(), made->xid(), {base::NodeId::of("A"), Outcome::abort}, nullptr);
         const QString all = wordsIn(dialog);
-        QVERIFY2(all.contains(QStringLiteral("A prepared (PREPARED, record ")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("T not responding; A prepared; B prepared")), qPrintable(all));
         QVERIFY(all.contains(QStringLiteral("120.00 EUR too much")));
         QVERIFY(all.contains(QStringLiteral("consistent, difference 0.00 EUR")));
         // Whose payment, at which branch, what happens there and at the others, what it may cost and whose it is then.

@@ -71,7 +71,7 @@ class DeskRemindersTest : public QObject {
         whose->setCurrentIndex(1);
         QCOMPARE(table->model()->rowCount(), 1);
         QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("CALL-1"));
-        QTRY_COMPARE(table->model()->index(0, desk::QueueModel::Due).data().toString(), QStringLiteral("now"));
+        QTRY_COMPARE(table->model()->index(0, desk::QueueModel::Due).data().toString(), QStringLiteral("inform"));
 
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(reference(place, 0)).center());
         QCOMPARE(fed.selection().xid(), paid->xid);

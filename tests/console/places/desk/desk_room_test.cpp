@@ -88,6 +88,18 @@ class DeskRoomTest : public QObject {
         shoot(desk.place, QStringLiteral("desk-two-causes"));
     }
 
+    void a_small_window_hides_empty_queues_first() {
+        DeskCase made;
+        damageAt(made, "A", "INV-2042");
+        Surroundings all;
+        hear(all, made);
+        Desk desk(all);
+        const auto visible = [&](const QString& name) { return desk.place.findChild<QWidget*>(name)->isVisible(); };
+        QTRY_VERIFY(visible(QStringLiteral("deskOtherQueues")));
+        QVERIFY(visible(QStringLiteral("queue.%1").arg(int(desk::Queue::Damage))));
+        QVERIFY(!visible(QStringLiteral("queue.%1").arg(int(desk::Queue::Watched))));
+    }
+
     // Ages grow, causes come, change and go: whoever aims at a row hits it.
     void the_list_begins_at_the_same_height_whatever_is_stuck() {
         DeskCase made;

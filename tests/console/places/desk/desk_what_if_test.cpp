@@ -66,7 +66,7 @@ class DeskWhatIfTest : public QObject {
         damageAt(*made, "B", "INV-2043");
         read.more(*made);
         for (const auto& row : rows().first(3)) QCOMPARE(row.cells[2].amount.has_value(), row.cells[0].tail != feed::nodeTitle(read.view, base::NodeId::of("B")));
-        QCOMPARE(rows().last().cells[0].text, QStringLiteral("Sum of the legs"));
+        QCOMPARE(rows().last().cells[0].text, QStringLiteral("Sum of legs"));
         QVERIFY(rows().last().cells[2].amount->minor != 0);
     }
 
