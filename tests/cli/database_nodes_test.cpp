@@ -98,10 +98,10 @@ class DatabaseNodesTest : public QObject {
         const auto& daemon = m_stuck.daemon();
         const auto alerts = [&] { return daemon.ctl({"alerts"}).out; };
         QTRY_VERIFY_WITH_TIMEOUT(alerts().contains("PostgreSQL subscription"), 30'000);
-        QVERIFY2(alerts().contains("it will resolve automatically") && !alerts().contains("pg-subs") && !alerts().contains("tx advise"),
+        QVERIFY2(alerts().contains("do not resolve them") && !alerts().contains("pg-subs") && !alerts().contains("tx advise"),
                  qPrintable(alerts()));
         const auto advice = daemon.ctl({"tx", "advise", "pg_gid_24597_1114"});
-        QVERIFY2(advice.out.startsWith("No action needed."), advice.text());
+        QVERIFY2(advice.out.startsWith("Do not resolve."), advice.text());
         for (const char* wrong : {"indoubtctl", "Customer", "customer", "Undetermined"})
             QVERIFY2(!advice.out.contains(wrong), advice.text());
         QVERIFY(connection->command("ROLLBACK PREPARED 'pg_gid_24597_1114'"));

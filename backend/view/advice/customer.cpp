@@ -141,8 +141,8 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
     const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
     const std::int64_t whole = t.payment->amount.minor;
     if (later.expired && later.taken == 0) return {msg("The authorisation has expired, and the amount is no longer reserved.")};
-    if (type == "card-release" || (later.released && later.taken == 0))
-        return {msg("The merchant has cancelled the authorisation. You were not charged.")};
+    if (type == "card-release") return {msg("The reserved amount of %1 has been released.", money(whole))};  // the rest may be captured
+    if (later.released && later.taken == 0) return {msg("The merchant has cancelled the authorisation. You were not charged.")};
     if (type == "refund" || type == "return") {
         if (later.back <= 0) return {msg("An amount of %1 was returned.", money(whole))};
         return {msg("An amount of %1 was returned.", money(whole)), msg("Of that, %1 was paid again.", money(later.back))};

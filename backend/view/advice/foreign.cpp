@@ -81,7 +81,7 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
             say(why);
             break;
         case Ending::leave_alone:
-            advice.title = msg("No action needed");
+            advice.title = msg("Do not resolve");
             say(kept.by_itself);
             say(msg("If it stays prepared for long, check that the publisher is reachable."));
             break;

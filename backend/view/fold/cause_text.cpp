@@ -60,7 +60,7 @@ Text text(const View& view, const Cause& cause) {
     const bool repaired = cause.repaired_hlc != 0;
     if (cause.node == own_node) return msg("a server has not yet applied a decision");
     if (foreign && settles_itself(cause.node))
-        return msg("a PostgreSQL subscription has prepared transactions, which it will resolve automatically");
+        return msg("a PostgreSQL subscription has prepared transactions; do not resolve them, it will resolve them automatically");
     if (foreign) return msg("%1 has unresolved prepared transactions", name);
     if (cause.kind == Kind::damage && view.shape() && has_databases(*view.shape()))
         return msg("the outcome of a transaction at %1 contradicts the decision", name);
