@@ -36,11 +36,12 @@ Summary summarize(const std::vector<CheckResult>& results) {
 std::string text(const Summary& summary) {
     if (summary.broken > 0) return "Violated: " + summary.first.name + ". " + summary.first.why.english();
     const int applied = summary.holds + summary.in_part;
-    if (applied == 0) return "Invariants not checked";
+    const std::string except = summary.except.empty() ? "" : ", but " + summary.except.english();
+    if (applied == 0) return "Invariants not checked" + except;
     std::string line = "No violations (" + std::to_string(applied) + (applied == 1 ? " check applies" : " checks apply");
     if (summary.in_part > 0) line += ", " + std::to_string(summary.in_part) + " of them partly traced";
     if (summary.not_traced > 0) line += ", " + std::to_string(summary.not_traced) + " more not traced";
-    return line + (summary.except.empty() ? ")" : "), but " + summary.except.english());
+    return line + ")" + except;
 }
 
 void add(std::vector<CheckResult>& sum, const std::vector<CheckResult>& more) {
