@@ -131,7 +131,8 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(rows(report, "Payments delayed over 2 s or forced"), (QJsonArray{QJsonArray{"committed", "1", "120.00 EUR"}}));
         const QJsonArray plots = report.json().value("plots").toArray();
         QCOMPARE(plots.size(), 2);
-        QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Committed: 1, aborted: 0, from "), report.text());
+        QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Committed: 1, aborted: 0. The chart runs from "),
+                 report.text());
         const QString page = daemon.ctl({"report", "incident", "--since", begin, "--html"}).out;
         QVERIFY2(page.count("<svg") == 2 && page.contains("Longest time without a commit decision"), qPrintable(page));
         const QStringList who = column(rows(report, "Operator actions"), 1);

@@ -76,8 +76,8 @@ Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
         plot.series[0].values.push_back(static_cast<double>(bar.committed));
         plot.series[1].values.push_back(static_cast<double>(bar.aborted));
     }
-    plot.caption = {msg("Committed: %1, aborted: %2, from %3 until %4.", count_text(flow.all.committed), count_text(flow.all.aborted),
-                        clock(flow.from_s), clock(flow.until_s)),
+    plot.caption = {msg("Committed: %1, aborted: %2.", count_text(flow.all.committed), count_text(flow.all.aborted)),
+                    msg("The chart runs from %1 until %2.", clock(flow.from_s), clock(flow.until_s)),
                     bars_text(flow.from_s, flow.until_s, flow.bucket_s)};
     // The tables count these as open.
     if (flow.unbooked == 1) plot.caption.push_back(msg("1 committed payment has not been posted at all participants yet."));

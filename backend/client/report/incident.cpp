@@ -40,24 +40,49 @@ Table figures_table(const Text& title) {
     return {title, {{msg("Current state")}, {msg("Payments"), Of::count}, {msg("Amount"), Of::number}}, {}};
 }
 
+// An alert is a symptom, so the report lists it apart from the causes.
+bool is_alert(const summary::CauseTotal& one) { return one.kind == view::word(view::Cause::Kind::rule); }
+
+// No record shows such a cause. It is inferred from the payments that no outage explains.
+bool is_inferred(const summary::CauseTotal& one) {
+    return one.kind == view::word(view::Cause::Kind::not_delivered) || one.kind == view::word(view::Cause::Kind::no_answer);
+}
+
+std::vector<Text> period_cells(const summary::CauseTotal& one, Span span, const Reader& reader) {
+    return {verbatim(time_beside(one.since_hlc, span.until_hlc, reader.zone)),
+            one.until_hlc == 0 ? msg("ongoing") : verbatim(time_beside(one.until_hlc, span.until_hlc, reader.zone)), one.text};
+}
+
+Table alerts_table(const RangeSummary& range, Span span, const Reader& reader) {
+    Table table{msg("Alerts"), {{msg("Start"), Of::as_is}, {msg("End")}, {msg("Alert")}}, {}};
+    std::uint64_t all = 0;
+    for (const summary::CauseTotal& one : range.causes)
+        if (is_alert(one) && ++all <= causes_shown) table.rows.push_back(period_cells(one, span, reader));
+    if (all > causes_shown) table.remarks.push_back(msg("And %1 more.", count_text(all - causes_shown)));
+    return table;
+}
+
 Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
+    std::vector<summary::CauseTotal> causes = range.causes;
+    const std::uint64_t cause_count = range.cause_count - std::erase_if(causes, is_alert);
     Table table{msg("Causes"),
                 {{msg("Start"), Of::as_is}, {msg("End")}, {msg("Cause")}, {msg("Payments"), Of::count}, {msg("Amount"), Of::number}},
                 {}};
     bool longer = false;
-    for (const summary::CauseTotal& one : summary::weightiest(range.causes, causes_shown)) {
+    for (const summary::CauseTotal& one : summary::weightiest(causes, causes_shown)) {
         longer = longer || one.since_hlc < span.from_hlc || (one.until_hlc > span.until_hlc);
-        table.rows.push_back({verbatim(time_beside(one.since_hlc, span.until_hlc, reader.zone)),
-                              one.until_hlc == 0 ? msg("ongoing") : verbatim(time_beside(one.until_hlc, span.until_hlc, reader.zone)),
-                              one.text, verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
+        auto& row = table.rows.emplace_back(period_cells(one, span, reader));
+        row.insert(row.end(), {verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
     }
-    if (range.cause_count > table.rows.size())
+    if (cause_count > table.rows.size())
         table.remarks.push_back(
-            msg("%1 more causes, which affected fewer payments, are not shown.", count_text(range.cause_count - table.rows.size())));
+            msg("%1 more causes, which affected fewer payments, are not shown.", count_text(cause_count - table.rows.size())));
     if (range.for_several == 1) table.remarks.push_back(msg("1 payment was affected by several causes and is counted for each."));
     if (range.for_several > 1)
         table.remarks.push_back(
             msg("%1 payments were affected by several causes and are counted for each.", count_text(range.for_several)));
+    if (range.for_several > 0 && std::ranges::any_of(causes, is_inferred))
+        table.remarks.push_back(msg("A slow node or an undelivered decision counts only payments that no outage had delayed first."));
     if (longer) table.remarks.push_back(msg("Some causes extend beyond this time range; only payments within it are counted."));
     if (table.rows.empty()) table.remarks.push_back(msg("The logs show no problem that lasted more than two seconds."));
     return table;
@@ -169,10 +194,13 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     if (Text pause = pause_text(range.pause, span, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
     report.facts.push_back({msg("at the end"), end_text(range.lasting)});
     std::vector<Trouble> troubles;
-    for (const summary::CauseTotal& cause : range.causes) troubles.push_back({cause.since_hlc, cause.until_hlc});
+    for (const summary::CauseTotal& cause : range.causes)
+        if (!is_alert(cause)) troubles.push_back({cause.since_hlc, cause.until_hlc});
     report.plots = flow_plots(range.flow, troubles, reader.zone);
     report.tables = {causes_table(range, span, reader), steps_table(range, nodes, span.until_hlc, reader), outcomes_table(range),
                      payments_table(range, span, reader), orders_table(range.actions, span.until_hlc, reader, true)};
+    if (Table alerts = alerts_table(range, span, reader); !alerts.rows.empty())
+        report.tables.insert(report.tables.begin() + 1, std::move(alerts));
 }
 
 base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool totals, Span span, const Reader& reader,

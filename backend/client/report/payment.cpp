@@ -104,7 +104,7 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
     add_customer(facts, t, known, reader);
     facts.push_back({msg("debtor's other open payments"), others_text(view, t)});
     facts.push_back({msg("claimed by"), t.claimed_by});
-    facts.push_back({msg("reminder"), time_text(t.look_again_ns, reader.zone)});
+    facts.push_back({msg("reminder"), t.to_tell() ? msg("inform the customer") : verbatim(time_text(t.look_again_ns, reader.zone))});
     if (t.payment) {
         const events::Payment& payment = *t.payment;
         facts.push_back({msg("debtor"), party_text(payment.debtor, reader)});

@@ -92,8 +92,10 @@ const report::Table& causes_in(const report::Report& report) {
 
 QList<Fact> facts_of(const report::Report& report) {
     QList<Fact> facts;
-    for (const auto& row : causes_in(report).rows)
-        facts << Fact{QString::fromStdString(row[0]), QString::fromStdString(row[1]), QString::fromStdString(row[2])};
+    for (const auto& table : report.tables)
+        if (table.title == "Causes" || table.title == "Alerts")
+            for (const auto& row : table.rows)
+                facts << Fact{QString::fromStdString(row[0]), QString::fromStdString(row[1]), QString::fromStdString(row[2])};
     return facts;
 }
 

@@ -81,7 +81,7 @@ class SpanReportsTest : public QObject {
         const report::Report report = incident(cluster, 0, 240);
         QVERIFY2(!report.plots.empty(), report.title.c_str());
         const QString caption = QString::fromStdString(report.plots[0].caption[0]);
-        QVERIFY2(caption.startsWith("Committed: 5, aborted: 1,200, from 12:00:00 "), qPrintable(caption));
+        QVERIFY2(caption.startsWith("Committed: 5, aborted: 1,200. The chart runs from 12:00:00 "), qPrintable(caption));
         const auto& aborted = report.plots[0].series[1].values;
         QCOMPARE(aborted.at(10), 60.0);  // of six seconds, in the middle of it
         QCOMPARE(waited(report), 1200);
@@ -447,9 +447,10 @@ class SpanReportsTest : public QObject {
         for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")})
             cluster.log_alert(noon + 1, {rule, noon, true, "it rings", {}});
         const report::Report report = incident(cluster, 0, 60);
-        const auto* causes = table(report, "Causes");
-        QVERIFY2(causes && causes->rows.size() == 1, report.title.c_str());
-        QCOMPARE(causes->rows[0][2], std::string("many refusals: it rings"));
+        const auto *causes = table(report, "Causes"), *alerts = table(report, "Alerts");
+        QVERIFY2(causes && causes->rows.empty() && alerts && alerts->rows.size() == 1, report.title.c_str());
+        QCOMPARE(alerts->rows[0][2], std::string("many refusals: it rings"));
+        QCOMPARE(report.facts.at(2).text, std::string("no ongoing problems"));
     }
 };
 
