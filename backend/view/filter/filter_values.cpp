@@ -120,6 +120,7 @@ struct ValueReader {
         std::replace(wanted.begin(), wanted.end(), '_', '-');
         std::replace(wanted.begin(), wanted.end(), ' ', '-');
         if (field.field == FilterField::is && wanted == "damage") wanted = "damaged";
+        if (field.field == FilterField::is && wanted == "rejected") wanted = "refused";
         for (std::size_t i = 0; i < choices.size(); ++i)
             if (choices[i].text == wanted) value.bits = std::uint64_t{1} << i;
         value.text = wanted;

@@ -187,9 +187,9 @@ AuditColumns auditColumns() {
              [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
             {{"person", Audit::tr("user"), 136},
              [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
-            {{"action", Audit::tr("action"), 210, left, Tone::Text, false, true},
+            {{"action", Audit::tr("action"), 150, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return feed::localized(order.action); }},
-            {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
+            {{"payment", Audit::tr("payment"), 110, left, Tone::Text, false, true}, payment},
             {{"reason", Audit::tr("reason"), -1},
              [](const Order& order, const AuditLook& look) {
                  QString reason = feed::reasonText(order.facts, order.reason);
@@ -197,9 +197,10 @@ AuditColumns auditColumns() {
                  const QString again = Audit::tr("reminder %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
                  return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);
              }},
-            {{"ticket", Audit::tr("ticket"), 88}, [](const Order& order, const AuditLook&) { return qs(order.ticket); }},
+            {{"ticket", Audit::tr("ticket"), 56, left, Tone::Text, false, true},
+             [](const Order& order, const AuditLook&) { return qs(order.ticket); }},
             {{"node", Audit::tr("node"), 52}, [](const Order& order, const AuditLook&) { return qs(view::node_of(order).name()); }},
-            {{"outcome", Audit::tr("outcome"), 120, left, Tone::Muted, false, true},
+            {{"outcome", Audit::tr("outcome"), 90, left, Tone::Muted, false, true},
              [](const Order& order, const AuditLook&) { return feed::localized(view::shown_result(order)); }}};
 }
 

@@ -52,7 +52,7 @@ QWidget* AuditPage::makeFilterRow() {
     m_field->setObjectName(QStringLiteral("auditFilter"));
     m_field->setAccessibleName(tr("Audit filter"));
     m_field->setResults([this] { return m_table; });
-    m_field->setFieldHint(QStringLiteral("by: at: since: ref: node: is:refused"));
+    m_field->setFieldHint(QStringLiteral("by: at: since: ref: node: is:rejected"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     m_field->setLanguage(m_language.get());
     m_field->setMaximumWidth(622);
