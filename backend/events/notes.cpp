@@ -117,9 +117,16 @@ static bool has_fixed_reason(const OperatorNote& note) {
     return note.facts.kind <= NoteKind::action && is_fixed_reason(note.reason.english());
 }
 
+// The service stores the reason of such a note as the client sent it, without message ids.
+static bool lacks_informed_ids(const OperatorNote& note) {
+    return note.facts.kind == NoteKind::remark && !note.facts.informed.empty() && note.reason.ids().empty() &&
+           note.reason == informed_reason(note.facts.informed);
+}
+
 OperatorNote as_given(const OperatorNote& written) {
     OperatorNote given = written;
     if (has_fixed_reason(written)) given.reason = base::term(written.reason.english());
+    if (lacks_informed_ids(written)) given.reason = informed_reason(written.facts.informed);
     if (written.facts.kind == NoteKind::withdrawal) given.action = base::term(phrase::withdraws);
     if (written.facts.kind == NoteKind::release) {
         given.action = base::term(word(OrderKind::release_claim));
@@ -130,8 +137,8 @@ OperatorNote as_given(const OperatorNote& written) {
 }
 
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written) {
-    const bool differs =
-        written && (written->facts.kind == NoteKind::release || written->facts.kind == NoteKind::withdrawal || has_fixed_reason(*written));
+    const bool differs = written && (written->facts.kind == NoteKind::release || written->facts.kind == NoteKind::withdrawal ||
+                                     has_fixed_reason(*written) || lacks_informed_ids(*written));
     return differs ? std::make_shared<const OperatorNote>(as_given(*written)) : written;
 }
 

@@ -24,6 +24,12 @@ class DisplayTextTest : public QObject {
         QCOMPARE(display_text(text), std::string("50%2; overdraft limit 20.00 EUR; ABORT, leadership lost"));
     }
 
+    void a_customer_note_without_ids_is_reworded_from_its_facts() {
+        OperatorNote note = with_facts({}, {.kind = NoteKind::remark, .informed = {indoubt::base::verbatim("It is late.")}});
+        note.reason = indoubt::base::verbatim(note.reason.english());
+        QCOMPARE(display_text(as_given(note).reason), std::string("customer informed:\u00a0It is late."));
+    }
+
     void typed_words_are_not_reworded() {
         const OperatorNote note = with_facts({}, {.kind = NoteKind::remark, .comment = indoubt::base::verbatim("told the customer")});
         QCOMPARE(display_text(note.reason), std::string("told the customer"));
