@@ -42,6 +42,16 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.pay("--amount 2.00"), 0);
     }
 
+    void a_release_after_a_partial_capture_does_not_deny_the_charge() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--type card-authorise --amount 120.00 --key CARD"), 0);
+        VERIFY_EXIT(bank.submit("--type card-capture-part --of CARD --amount 80.00"), 0);
+        const QString release = bank.submit("--type card-release --of CARD").json().value("xid").toString();
+        const auto report = [&] { return bank.run("report payment " + release).out; };
+        QTRY_VERIFY2_WITH_TIMEOUT(report().contains("The reserved amount of 40.00 EUR has been released."), qPrintable(report()), 30'000);
+        QVERIFY(!report().contains("not charged"));
+    }
+
     void a_full_card_number_is_no_alias() {
         Bank bank;
         for (const QString alias : {"4111111111111111", "card:5555-5555-5555-4444", "\"card:4111 1111 1111 1111\"", "378282246310005"}) {

@@ -4,7 +4,6 @@
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "support/typed_note.h"
-#include "view/advice/customer.h"
 
 using namespace indoubt;
 
@@ -76,15 +75,6 @@ class ForcedPaymentTest : public QObject {
         branch.closed_by = by;
         QCOMPARE(steps(), (QStringList{QStringLiteral("200 ROLLBACK forced by ana: the shop waits"),
                                        QStringLiteral("500 compensated by ben: the bank has booked it")}));
-    }
-
-    void a_release_after_a_partial_capture_does_not_deny_the_charge() {
-        auto release = std::make_shared<events::Payment>(*tests::transfer("CARD-1", "A", "A-1", "B", "B-1", 4'000));
-        release->type = "card-release";
-        m_payment.payment = release;
-        m_payment.damage = false;
-        m_payment.branches.clear();
-        QCOMPARE(advice::customer_words(m_known.view, m_payment), std::vector<Text>{"The reserved amount of 40.00 EUR has been released."});
     }
 
     // "Nothing is left to do" stood above the step that puts it right.

@@ -80,7 +80,7 @@ class SpanReportsTest : public QObject {
         for (int i = 0; i < 1200; ++i) cluster.pay(noon + 10 * at_second + i * at_second / 10, 10 * at_second, events::Outcome::abort);
         const report::Report report = incident(cluster, 0, 240);
         QVERIFY2(!report.plots.empty(), report.title.c_str());
-        const QString caption = QString::fromStdString(report.plots[0].caption[0]);
+        const QString caption = QString::fromStdString(report.plots[0].caption[0] + " " + report.plots[0].caption[1]);
         QVERIFY2(caption.startsWith("Committed: 5, aborted: 1,200. The chart runs from 12:00:00 "), qPrintable(caption));
         const auto& aborted = report.plots[0].series[1].values;
         QCOMPARE(aborted.at(10), 60.0);  // of six seconds, in the middle of it
@@ -115,12 +115,12 @@ class SpanReportsTest : public QObject {
     void what_is_committed_and_not_booked_everywhere_is_said() {
         Remembering cluster;
         cluster.pay(noon + at_second, 5'000'000, events::Outcome::commit);
-        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.size(), std::size_t{2});
+        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.size(), std::size_t{3});
         auto open = std::make_shared<view::Transaction>(*cluster.payments.back());
         open->state = view::PaymentState::in_doubt;
         open->ended_hlc = 0;
         cluster.payments.back() = std::move(open);
-        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.at(2),
+        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.at(3),
                  std::string("1 committed payment has not been posted at all participants yet."));
     }
 
