@@ -2,6 +2,7 @@
 // ctest: label=simulation timeout=600
 // A disk that loses what it had reported as written is outside of what any protocol promises for. The run says so, says what became of the
 // payment as it is, and which invariants broke.
+#include "base/prng.h"
 #include "engine/commit/machine.h"
 #include "support/test_main.h"
 #include "verify/simulation/cut_clusters.h"
