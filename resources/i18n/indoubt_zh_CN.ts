@@ -90,7 +90,11 @@
         <translation>%1 笔再执行一步即可安全处置</translation>
     </message>
     <message>
-        <source>%1 safe</source>
+        <source>%1 down since %2</source>
+        <translation>%1 自 %2 起宕机</translation>
+    </message>
+    <message>
+        <source>%1 safe to resolve</source>
         <translation>%1 笔可安全处置</translation>
     </message>
     <message>
@@ -106,12 +110,12 @@
         <translation>%1 笔已结束</translation>
     </message>
     <message>
-        <source>1 has a forced outcome and risks heuristic damage.</source>
-        <translation>1 笔已强制结果，可能出现启发式不一致。</translation>
+        <source>1 payment has a forced outcome and risks heuristic damage.</source>
+        <translation>1 笔支付已强制结果，可能出现启发式不一致。</translation>
     </message>
     <message>
-        <source>%1 have forced outcomes and risk heuristic damage.</source>
-        <translation>%1 笔已强制结果，可能出现启发式不一致。</translation>
+        <source>%1 payments have forced outcomes and risk heuristic damage.</source>
+        <translation>%1 笔支付已强制结果，可能出现启发式不一致。</translation>
     </message>
     <message>
         <source>Another user has claimed it.</source>
@@ -122,20 +126,20 @@
         <translation>其中 %1 笔已被其他用户认领。</translation>
     </message>
     <message>
-        <source>1 is undetermined and may need an operator&apos;s decision.</source>
-        <translation>1 笔未定，可能需要人工决定。</translation>
+        <source>1 payment is undetermined and may need an operator&apos;s decision.</source>
+        <translation>1 笔支付结果未定，可能需要人工决定。</translation>
     </message>
     <message>
-        <source>%1 are undetermined and may need an operator&apos;s decision.</source>
-        <translation>%1 笔未定，可能需要人工决定。</translation>
+        <source>%1 payments are undetermined and may need an operator&apos;s decision.</source>
+        <translation>%1 笔支付结果未定，可能需要人工决定。</translation>
     </message>
     <message>
-        <source>Until then, 1 is undetermined.</source>
-        <translation>在此之前有 1 笔未定。</translation>
+        <source>Until then, 1 payment is undetermined.</source>
+        <translation>在此之前，1 笔支付结果未定。</translation>
     </message>
     <message>
-        <source>Until then, %1 are undetermined.</source>
-        <translation>在此之前有 %1 笔未定。</translation>
+        <source>Until then, %1 payments are undetermined.</source>
+        <translation>在此之前，%1 笔支付结果未定。</translation>
     </message>
     <message>
         <source>%1 of %2 coordinator nodes are down</source>
@@ -156,6 +160,10 @@
     <message>
         <source>Start failed: %1.</source>
         <translation>启动失败：%1。</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>重启 %1</translation>
     </message>
     <message>
         <source>Next step: bring the server back online.</source>
@@ -186,40 +194,60 @@
         <translation>移除故障</translation>
     </message>
     <message>
+        <source>An injected fault is also active.</source>
+        <translation>另有注入的故障仍在生效。</translation>
+    </message>
+    <message>
         <source>Next step: remove all faults.</source>
         <translation>下一步：移除所有故障。</translation>
     </message>
     <message>
-        <source>1 will abort when the vote timeout expires at %1.</source>
-        <translation>%1 投票超时后，1 笔将中止。</translation>
+        <source>1 payment will abort when the vote timeout expires at %1.</source>
+        <translation>%1 投票超时后，1 笔支付将中止。</translation>
     </message>
     <message>
-        <source>%1 will abort when the vote timeout expires at %2.</source>
-        <translation>%2 投票超时后，%1 笔将中止。</translation>
+        <source>%1 payments will abort when the vote timeout expires at %2.</source>
+        <translation>%2 投票超时后，%1 笔支付将中止。</translation>
     </message>
     <message>
-        <source>1 will be decided when the vote timeout expires at %1.</source>
-        <translation>%1 投票超时后，1 笔将作出决定。</translation>
+        <source>1 payment will be decided when the vote timeout expires at %1.</source>
+        <translation>%1 投票超时后，将对 1 笔支付作出决定。</translation>
     </message>
     <message>
-        <source>%1 will be decided when the vote timeout expires at %2.</source>
-        <translation>%2 投票超时后，%1 笔将作出决定。</translation>
+        <source>%1 payments will be decided when the vote timeout expires at %2.</source>
+        <translation>%2 投票超时后，将对 %1 笔支付作出决定。</translation>
     </message>
     <message>
-        <source>1 is decided; delivery is retried within seconds.</source>
-        <translation>1 笔已决定，将在几秒内重试送达。</translation>
+        <source>1 payment is decided; delivery is retried within seconds.</source>
+        <translation>1 笔支付已决定，将在几秒内重试送达。</translation>
     </message>
     <message>
-        <source>%1 are decided; delivery is retried within seconds.</source>
-        <translation>%1 笔已决定，将在几秒内重试送达。</translation>
+        <source>%1 payments are decided; delivery is retried within seconds.</source>
+        <translation>%1 笔支付已决定，将在几秒内重试送达。</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>the link between %1 and %2</source>
+        <translation>%1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>the link from %1 to %2</source>
+        <translation>%1 到 %2 的链路</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1，以及 %2</translation>
     </message>
     <message>
         <source>Prepared by a PostgreSQL subscription since %1</source>
         <translation>PostgreSQL 订阅自 %1 起有已准备事务</translation>
     </message>
     <message>
-        <source>No action needed: the subscription resolves them.</source>
-        <translation>无需操作：订阅会自行结束这些事务。</translation>
+        <source>Do not resolve them: the subscription does.</source>
+        <translation>请勿手动处置：订阅会自行结束这些事务。</translation>
     </message>
     <message>
         <source>If they persist, check that the publisher is responding.</source>
@@ -251,6 +279,22 @@
         <translation>已结束</translation>
     </message>
     <message>
+        <source>safe to commit</source>
+        <translation>可安全提交</translation>
+    </message>
+    <message>
+        <source>safe to roll back</source>
+        <translation>可安全回滚</translation>
+    </message>
+    <message>
+        <source>safe after one step</source>
+        <translation>再执行一步即可安全处置</translation>
+    </message>
+    <message>
+        <source>undetermined</source>
+        <translation>未定</translation>
+    </message>
+    <message>
         <source>unreachable</source>
         <translation>不可达</translation>
     </message>
@@ -278,55 +322,6 @@
         <source>resolved</source>
         <comment>all causes that are listed</comment>
         <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>affected payments are listed under other causes</source>
-        <translation>受影响的支付列在其他原因下</translation>
-    </message>
-    <message>
-        <source>no payments waiting</source>
-        <translation>没有等待中的支付</translation>
-    </message>
-    <message>
-        <source>%1, %2 at risk</source>
-        <translation>%1，涉及金额 %2</translation>
-    </message>
-    <message>
-        <source>1 payment waiting</source>
-        <translation>1 笔支付等待中</translation>
-    </message>
-    <message>
-        <source>%1 waiting</source>
-        <translation>%1等待中</translation>
-    </message>
-    <message>
-        <source>new payments are rejected</source>
-        <translation>新支付被拒绝</translation>
-    </message>
-    <message>
-        <source>%1; new payments are rejected</source>
-        <comment>how many payments wait</comment>
-        <translation>%1；新支付被拒绝</translation>
-    </message>
-    <message>
-        <source>earliest due %1</source>
-        <translation>最早到期 %1</translation>
-    </message>
-    <message>
-        <source>start time unknown</source>
-        <translation>开始时间未知</translation>
-    </message>
-    <message>
-        <source>No forced outcome is needed.</source>
-        <translation>无需强制结果。</translation>
-    </message>
-    <message>
-        <source>Retry delivery</source>
-        <translation>重试送达</translation>
-    </message>
-    <message>
-        <source>%1 down since %2</source>
-        <translation>%1 自 %2 起宕机</translation>
     </message>
     <message>
         <source>Log records lost at %1</source>
@@ -414,40 +409,16 @@
         <translation>%1 个强制结果的请求待审批。</translation>
     </message>
     <message>
-        <source>link %1</source>
-        <translation>链路 %1</translation>
+        <source>1 payment also needs %1.</source>
+        <translation>1 笔支付还需等待恢复：%1。</translation>
     </message>
     <message>
-        <source>1 also depends on %1.</source>
-        <translation>1 笔还依赖 %1。</translation>
-    </message>
-    <message>
-        <source>%1 also depend on %2.</source>
-        <translation>%1 笔还依赖 %2。</translation>
+        <source>%1 payments also need %2.</source>
+        <translation>%1 笔支付还需等待恢复：%2。</translation>
     </message>
     <message>
         <source>List</source>
         <translation>列表</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>重启 %1</translation>
-    </message>
-    <message>
-        <source>safe to commit</source>
-        <translation>可安全提交</translation>
-    </message>
-    <message>
-        <source>safe to roll back</source>
-        <translation>可安全回滚</translation>
-    </message>
-    <message>
-        <source>safe after one step</source>
-        <translation>再执行一步即可安全处置</translation>
-    </message>
-    <message>
-        <source>undetermined</source>
-        <translation>未定</translation>
     </message>
     <message>
         <source>%1, %2 on hold</source>
@@ -511,9 +482,54 @@
         <translation>%1 个原因</translation>
     </message>
     <message>
+        <source>affected payments are listed under other causes</source>
+        <translation>受影响的支付列在其他原因下</translation>
+    </message>
+    <message>
+        <source>no payments waiting</source>
+        <translation>没有等待中的支付</translation>
+    </message>
+    <message>
+        <source>%1, %2 at risk</source>
+        <translation>%1，涉及金额 %2</translation>
+    </message>
+    <message>
+        <source>1 payment waiting</source>
+        <translation>1 笔支付等待中</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1等待中</translation>
+    </message>
+    <message>
+        <source>new payments are rejected</source>
+        <translation>新支付被拒绝</translation>
+    </message>
+    <message>
+        <source>%1; new payments are rejected</source>
+        <comment>how many payments wait</comment>
+        <translation>%1；新支付被拒绝</translation>
+    </message>
+    <message>
+        <source>earliest due %1</source>
+        <translation>最早到期 %1</translation>
+    </message>
+    <message>
         <source>%1, since %2.</source>
         <comment>what is over, since when</comment>
         <translation>%1（自 %2 起）。</translation>
+    </message>
+    <message>
+        <source>start time unknown</source>
+        <translation>开始时间未知</translation>
+    </message>
+    <message>
+        <source>No forced outcome is needed.</source>
+        <translation>无需强制结果。</translation>
+    </message>
+    <message>
+        <source>Retry delivery</source>
+        <translation>重试送达</translation>
     </message>
     <message>
         <source>Next step: resume %1.</source>
@@ -2339,8 +2355,8 @@
         <translation>支付存疑</translation>
     </message>
     <message>
-        <source>The banks voted YES and cannot decide without T. Mara calls to ask about her payment. What do you tell her?</source>
-        <translation>各银行已投 YES，没有 T 就无法作出决定。Mara 来电询问支付情况，您该如何答复？</translation>
+        <source>The banks voted YES and cannot decide without T, so they are blocked until it restarts. Mara calls to ask about her payment. What do you tell her?</source>
+        <translation>各银行已投 YES，没有 T 就无法作出决定，因此在 T 重启前一直处于阻塞状态。Mara 来电询问支付情况，您该如何答复？</translation>
     </message>
     <message>
         <source>Restart the coordinator</source>
@@ -2369,6 +2385,10 @@
     <message>
         <source>&quot;Your payment failed. Please pay again.&quot;</source>
         <translation>“支付失败，请重新支付。”</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;</source>
+        <translation>“%1”</translation>
     </message>
     <message>
         <source>Not yet. T has decided, but no bank has received the decision or posted the payment.</source>
@@ -2839,12 +2859,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>此协议中，多数派无需 %1 即可作出决定。任意两个多数派必有交集，因此不会作出不同的决定。</translation>
     </message>
     <message>
-        <source>%1 was suspended before this payment began and has not voted, so the payment cannot commit. It can be resolved as soon as %2 is up again.</source>
-        <translation>%1 在这笔支付开始前已挂起，尚未投票，因此支付无法提交。%2 恢复后即可处置。</translation>
+        <source>%1 was suspended before this payment began and has not voted. COMMIT needs its vote. The payment can be resolved as soon as %2 is up again.</source>
+        <translation>%1 在这笔支付开始前已挂起，尚未投票，而 COMMIT 需要它的投票。%2 恢复后即可处置。</translation>
     </message>
     <message>
-        <source>%1 went down before this payment began and has not voted, so the payment cannot commit. It can be resolved as soon as %2 is up again.</source>
-        <translation>%1 在这笔支付开始前已宕机，尚未投票，因此支付无法提交。%2 恢复后即可处置。</translation>
+        <source>%1 went down before this payment began and has not voted. COMMIT needs its vote. The payment can be resolved as soon as %2 is up again.</source>
+        <translation>%1 在这笔支付开始前已宕机，尚未投票，而 COMMIT 需要它的投票。%2 恢复后即可处置。</translation>
     </message>
     <message>
         <source>If it has voted in the meantime, the request has no effect.</source>
@@ -2943,6 +2963,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>这笔支付未入账，也没有冻结资金。</translation>
     </message>
     <message>
+        <source>Abort reason: %1.</source>
+        <translation>中止原因：%1。</translation>
+    </message>
+    <message>
         <source>%1 has not received the decision from %2 yet. Forgetting now could hide heuristic damage.</source>
         <translation>%1 尚未收到 %2 的决定，现在清除可能掩盖启发式不一致。</translation>
     </message>
@@ -2981,10 +3005,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Committed</source>
         <translation>已提交</translation>
-    </message>
-    <message>
-        <source>Reason: %1.</source>
-        <translation>原因：%1。</translation>
     </message>
     <message>
         <source>Forget the forced branch at %1</source>
@@ -3151,6 +3171,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>未入账</translation>
     </message>
     <message>
+        <source>Sum of legs</source>
+        <translation>分录合计</translation>
+    </message>
+    <message>
         <source>No funds moved</source>
         <translation>没有资金变动</translation>
     </message>
@@ -3231,10 +3255,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>Sum of the legs</source>
-        <translation>分录合计</translation>
-    </message>
-    <message>
         <source>xid</source>
         <translation>xid</translation>
     </message>
@@ -3289,10 +3309,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>damage at %1</source>
         <translation>%1不一致</translation>
-    </message>
-    <message>
-        <source>Sum of the three legs</source>
-        <translation>三条分录合计</translation>
     </message>
     <message>
         <source>balanced, %1</source>
@@ -3571,8 +3587,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>需单独处理</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
+        <source>%1 %2</source>
+        <translation>%1 笔%2</translation>
+    </message>
+    <message>
+        <source>%2 (%1)</source>
+        <translation>%2（%1 笔）</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>；</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>；</translation>
     </message>
     <message>
         <source>Commit %1</source>
@@ -4075,10 +4103,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::desk::CasePane</name>
     <message>
-        <source>ROLLBACK</source>
-        <translation>ROLLBACK</translation>
-    </message>
-    <message>
         <source>COMMIT</source>
         <translation>COMMIT</translation>
     </message>
@@ -4103,58 +4127,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已复制工单文本。</translation>
     </message>
     <message>
-        <source>Show other users that you are no longer working on this payment</source>
-        <translation>向其他用户表明您不再处理这笔支付</translation>
-    </message>
-    <message>
-        <source>Show other users that you are working on this payment</source>
-        <translation>向其他用户表明您正在处理这笔支付</translation>
-    </message>
-    <message>
-        <source>Take over this payment</source>
-        <translation>接管这笔支付</translation>
-    </message>
-    <message>
-        <source>Read the current state of this payment again</source>
-        <translation>重新读取这笔支付的当前状态</translation>
-    </message>
-    <message>
-        <source>Add a permanent note to this payment&apos;s history</source>
-        <translation>在这笔支付的历史中添加一条永久备注</translation>
-    </message>
-    <message>
-        <source>Action to preview</source>
-        <translation>要预览的操作</translation>
-    </message>
-    <message>
-        <source>The preview is incomplete: some accounts of this payment are unknown.</source>
-        <translation>预览不完整：这笔支付的部分账户未知。</translation>
-    </message>
-    <message>
-        <source>The payment cannot commit: one of its accounts is in a different currency.</source>
-        <translation>支付无法提交：其中一个账户的币种不同。</translation>
-    </message>
-    <message>
-        <source>The outcome is known. These are the balances once every branch has applied it.</source>
-        <translation>结果已确定。以上是所有分支执行后的余额。</translation>
-    </message>
-    <message>
-        <source>The branches stay consistent in either case.</source>
-        <translation>无论哪种情况，各分支都保持一致。</translation>
-    </message>
-    <message>
-        <source>Waiting is safe: the branches stay consistent whatever %1 decided.</source>
-        <translation>等待是安全的：无论 %1 如何决定，各分支都保持一致。</translation>
-    </message>
-    <message>
-        <source>Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.</source>
-        <translation>等待不会增加风险。如果 %1 决定了 %2，已强制的结果将与之相反。</translation>
-    </message>
-    <message>
-        <source>from durable records</source>
-        <translation>基于已落盘的记录</translation>
-    </message>
-    <message>
         <source>node</source>
         <translation>节点</translation>
     </message>
@@ -4165,22 +4137,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Evidence per node</source>
         <translation>各节点的证据</translation>
-    </message>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>meaning</source>
-        <translation>含义</translation>
-    </message>
-    <message>
-        <source>as of</source>
-        <translation>截至</translation>
-    </message>
-    <message>
-        <source>Legs of this payment</source>
-        <translation>这笔支付的分录</translation>
     </message>
     <message>
         <source>account</source>
@@ -4219,12 +4175,213 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>这笔支付的事件</translation>
     </message>
     <message>
+        <source>Select one from the list, or press Ctrl+K and enter a reference, the last digits of an IBAN or an amount.</source>
+        <translation>请从列表中选择，或按 Ctrl+K 输入参考号、IBAN 末几位或金额。</translation>
+    </message>
+    <message>
+        <source>Add a note to this payment</source>
+        <translation>为这笔支付添加备注</translation>
+    </message>
+    <message>
+        <source>Report on this payment</source>
+        <translation>这笔支付的报告</translation>
+    </message>
+    <message>
+        <source>Open a report on this payment to read, print or save</source>
+        <translation>打开这笔支付的报告，可阅读、打印或保存</translation>
+    </message>
+    <message>
+        <source>preview only</source>
+        <translation>不执行任何操作</translation>
+    </message>
+    <message>
+        <source>refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>Refreshed: still %1.</source>
+        <translation>已刷新：仍为%1。</translation>
+    </message>
+    <message>
+        <source>Refreshed: no change.</source>
+        <translation>已刷新：没有变化。</translation>
+    </message>
+    <message>
+        <source>Refreshed: the state is now %1.</source>
+        <translation>已刷新：当前状态为%1。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>decided, not applied</source>
+        <translation>已决定，未执行</translation>
+    </message>
+    <message>
+        <source>reminder: inform the customer</source>
+        <translation>提醒：告知客户</translation>
+    </message>
+    <message>
+        <source>reminder due since %1</source>
+        <translation>提醒已于 %1 到期</translation>
+    </message>
+    <message>
+        <source>reminder %1</source>
+        <translation>提醒 %1</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 笔等待</translation>
+    </message>
+    <message>
+        <source>blocks 1 payment</source>
+        <translation>阻塞 1 笔支付</translation>
+    </message>
+    <message>
+        <source>blocks %1 payments</source>
+        <translation>阻塞 %1 笔支付</translation>
+    </message>
+    <message>
+        <source>Show other users that you are no longer working on this payment</source>
+        <translation>向其他用户表明您不再处理这笔支付</translation>
+    </message>
+    <message>
+        <source>Show other users that you are working on this payment</source>
+        <translation>向其他用户表明您正在处理这笔支付</translation>
+    </message>
+    <message>
+        <source>Take over this payment</source>
+        <translation>接管这笔支付</translation>
+    </message>
+    <message>
+        <source>Read the current state of this payment again</source>
+        <translation>重新读取这笔支付的当前状态</translation>
+    </message>
+    <message>
+        <source>Add a permanent note to this payment&apos;s history</source>
+        <translation>在这笔支付的历史中添加一条永久备注</translation>
+    </message>
+    <message>
+        <source>Action to preview</source>
+        <translation>要预览的操作</translation>
+    </message>
+    <message>
+        <source>if %1 decided ABORT</source>
+        <translation>如果 %1 决定 ABORT</translation>
+    </message>
+    <message>
+        <source>The preview is incomplete: some accounts of this payment are unknown.</source>
+        <translation>预览不完整：这笔支付的部分账户未知。</translation>
+    </message>
+    <message>
+        <source>The payment cannot commit: one of its accounts is in a different currency.</source>
+        <translation>支付无法提交：其中一个账户的币种不同。</translation>
+    </message>
+    <message>
+        <source>The outcome is known. These are the balances once every branch has applied it.</source>
+        <translation>结果已确定。以上是所有分支执行后的余额。</translation>
+    </message>
+    <message>
+        <source>The branches stay consistent in either case.</source>
+        <translation>无论哪种情况，各分支都保持一致。</translation>
+    </message>
+    <message>
+        <source>Waiting is safe: the branches stay consistent whatever %1 decided.</source>
+        <translation>等待是安全的：无论 %1 如何决定，各分支都保持一致。</translation>
+    </message>
+    <message>
+        <source>Waiting adds no risk. If %1 decided %2, the outcome already forced contradicts it.</source>
+        <translation>等待不会增加风险。如果 %1 决定了 %2，已强制的结果将与之相反。</translation>
+    </message>
+    <message>
+        <source>ABORT</source>
+        <translation>ABORT</translation>
+    </message>
+    <message>
+        <source>If %1 decided ABORT, %2.</source>
+        <translation>如果 %1 决定了 ABORT，%2。</translation>
+    </message>
+    <message>
+        <source>from durable records</source>
+        <translation>基于已落盘的记录</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>meaning</source>
+        <translation>含义</translation>
+    </message>
+    <message>
+        <source>as of</source>
+        <translation>截至</translation>
+    </message>
+    <message>
+        <source>Legs of this payment</source>
+        <translation>这笔支付的分录</translation>
+    </message>
+    <message>
         <source>reference</source>
         <translation>参考号</translation>
     </message>
     <message>
         <source>value</source>
         <translation>值</translation>
+    </message>
+    <message>
+        <source>Operator actions on this payment</source>
+        <translation>对这笔支付的操作</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>action</source>
+        <comment>an operator&apos;s</comment>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Payment details</source>
+        <translation>支付详情</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>it is unclaimed</source>
+        <translation>尚未认领</translation>
+    </message>
+    <message>
+        <source>shown in its history</source>
+        <translation>显示在支付的历史中</translation>
+    </message>
+    <message>
+        <source>Payment released.</source>
+        <translation>已取消认领。</translation>
+    </message>
+    <message>
+        <source>Payment claimed.</source>
+        <translation>已认领。</translation>
+    </message>
+    <message>
+        <source>Not recorded. The payment was released in the meantime.</source>
+        <translation>未记录。这笔支付在此期间已被取消认领。</translation>
+    </message>
+    <message>
+        <source>Not recorded. %1 claimed the payment in the meantime.</source>
+        <translation>未记录。%1 在此期间认领了这笔支付。</translation>
+    </message>
+    <message>
+        <source>Note added to History.</source>
+        <translation>备注已添加到“历史”。</translation>
     </message>
     <message>
         <source>References of this payment</source>
@@ -4344,84 +4501,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>ROLLBACK 之后</translation>
     </message>
     <message>
-        <source>if %1 decided ROLLBACK</source>
-        <translation>如果 %1 决定 ROLLBACK</translation>
-    </message>
-    <message>
         <source>If %1 decided COMMIT, %2.</source>
         <translation>如果 %1 决定了 COMMIT，%2。</translation>
     </message>
     <message>
-        <source>If %1 decided ROLLBACK, %2.</source>
-        <translation>如果 %1 决定了 ROLLBACK，%2。</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Select one from the list, or press Ctrl+K and enter a reference, the last digits of an IBAN or an amount.</source>
-        <translation>请从列表中选择，或按 Ctrl+K 输入参考号、IBAN 末几位或金额。</translation>
-    </message>
-    <message>
-        <source>Add a note to this payment</source>
-        <translation>为这笔支付添加备注</translation>
-    </message>
-    <message>
-        <source>Report on this payment</source>
-        <translation>这笔支付的报告</translation>
-    </message>
-    <message>
-        <source>Open a report on this payment to read, print or save</source>
-        <translation>打开这笔支付的报告，可阅读、打印或保存</translation>
-    </message>
-    <message>
-        <source>preview only</source>
-        <translation>不执行任何操作</translation>
-    </message>
-    <message>
-        <source>refresh</source>
-        <translation>刷新</translation>
-    </message>
-    <message>
-        <source>Refreshed: still %1.</source>
-        <translation>已刷新：仍为%1。</translation>
-    </message>
-    <message>
-        <source>Refreshed: no change.</source>
-        <translation>已刷新：没有变化。</translation>
-    </message>
-    <message>
-        <source>Refreshed: the state is now %1.</source>
-        <translation>已刷新：当前状态为%1。</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>decided, not applied</source>
-        <translation>已决定，未执行</translation>
-    </message>
-    <message>
-        <source>reminder: inform the customer</source>
-        <translation>提醒：告知客户</translation>
-    </message>
-    <message>
-        <source>reminder %1</source>
-        <translation>提醒 %1</translation>
-    </message>
-    <message>
-        <source>%1 waiting</source>
-        <translation>%1 笔等待</translation>
-    </message>
-    <message>
-        <source>blocks 1 payment</source>
-        <translation>阻塞 1 笔支付</translation>
-    </message>
-    <message>
-        <source>blocks %1 payments</source>
-        <translation>阻塞 %1 笔支付</translation>
     </message>
     <message>
         <source>released by %1</source>
@@ -4434,59 +4519,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Take over</source>
         <translation>接管</translation>
-    </message>
-    <message>
-        <source>Operator actions on this payment</source>
-        <translation>对这笔支付的操作</translation>
-    </message>
-    <message>
-        <source>user</source>
-        <translation>用户</translation>
-    </message>
-    <message>
-        <source>action</source>
-        <comment>an operator&apos;s</comment>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Payment details</source>
-        <translation>支付详情</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>刷新</translation>
-    </message>
-    <message>
-        <source>it is unclaimed</source>
-        <translation>尚未认领</translation>
-    </message>
-    <message>
-        <source>shown in its history</source>
-        <translation>显示在支付的历史中</translation>
-    </message>
-    <message>
-        <source>Payment released.</source>
-        <translation>已取消认领。</translation>
-    </message>
-    <message>
-        <source>Payment claimed.</source>
-        <translation>已认领。</translation>
-    </message>
-    <message>
-        <source>Not recorded. The payment was released in the meantime.</source>
-        <translation>未记录。这笔支付在此期间已被取消认领。</translation>
-    </message>
-    <message>
-        <source>Not recorded. %1 claimed the payment in the meantime.</source>
-        <translation>未记录。%1 在此期间认领了这笔支付。</translation>
-    </message>
-    <message>
-        <source>Note added to History.</source>
-        <translation>备注已添加到“历史”。</translation>
     </message>
     <message>
         <source>Release this payment</source>
@@ -4596,8 +4628,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>&lt;b&gt;%1&lt;/b&gt; 的决定是 COMMIT，但此分支被强制回滚。缺失的分录将补记到同一笔支付下。</translation>
     </message>
     <message>
-        <source>The decision for &lt;b&gt;%1&lt;/b&gt; is ROLLBACK, but this branch was forced to commit. Its entries will be reversed as part of the same payment.</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt; 的决定是 ROLLBACK，但此分支被强制提交。其分录将在同一笔支付下冲正。</translation>
+        <source>The decision for &lt;b&gt;%1&lt;/b&gt; is ABORT, but this branch was forced to commit. Its entries will be reversed as part of the same payment.</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt; 的决定是 ABORT，但此分支被强制提交。其分录将在同一笔支付下冲正。</translation>
     </message>
     <message>
         <source>The entries are posted atomically. If funds are insufficient or locked, the bank rejects them and nothing changes.</source>
@@ -4757,22 +4789,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>在 %1 强制 ROLLBACK</translation>
     </message>
     <message>
-        <source>This is a heuristic decision, made without the coordinator. It cannot be undone, only compensated.</source>
-        <translation>这是不经协调者的启发式决定，无法撤销，只能补偿。</translation>
-    </message>
-    <message>
-        <source>Evidence as of %1: %2.</source>
-        <translation>截至 %1 的证据：%2。</translation>
-    </message>
-    <message>
-        <source>If %1 decided ROLLBACK</source>
-        <translation>如果 %1 决定了 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>If %1 decided COMMIT</source>
-        <translation>如果 %1 决定了 COMMIT</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <translation>理由</translation>
     </message>
@@ -4785,8 +4801,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已告知客户的内容</translation>
     </message>
     <message>
-        <source>Type the amount in %1 to continue</source>
-        <translation>输入金额（%1）以继续</translation>
+        <source>This is a heuristic decision, made without the coordinator. It cannot be undone, only compensated.</source>
+        <translation>这是不经协调者的启发式决定，无法撤销，只能补偿。</translation>
+    </message>
+    <message>
+        <source>Evidence as of %1: %2.</source>
+        <translation>截至 %1 的证据：%2。</translation>
+    </message>
+    <message>
+        <source>If %1 decided ABORT</source>
+        <translation>如果 %1 决定了 ABORT</translation>
+    </message>
+    <message>
+        <source>If %1 decided COMMIT</source>
+        <translation>如果 %1 决定了 COMMIT</translation>
+    </message>
+    <message>
+        <source>Confirm amount (%1)</source>
+        <translation>确认金额（%1）</translation>
     </message>
     <message>
         <source>Keep waiting</source>
@@ -4842,12 +4874,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>如果 %1 决定 COMMIT</translation>
     </message>
     <message>
-        <source>if %1 decided ROLLBACK</source>
-        <translation>如果 %1 决定 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>Balances after each decision</source>
-        <translation>各种决定之后的余额</translation>
+        <source>if %1 decided ABORT</source>
+        <translation>如果 %1 决定 ABORT</translation>
     </message>
     <message>
         <source>The table is incomplete: some accounts of this payment are unknown.</source>
@@ -4876,6 +4904,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Forcing the outcome...</source>
         <translation>正在强制结果……</translation>
+    </message>
+    <message>
+        <source>Balances after each decision</source>
+        <translation>各种决定之后的余额</translation>
     </message>
 </context>
 <context>
@@ -4944,7 +4976,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>接管</translation>
     </message>
     <message>
-        <source>Release your claim on &lt;b&gt;%1&lt;/b&gt;. The hand-over note is shown with the payment, and any colleague named in it is notified.</source>
+        <source>Release your claim on &lt;b&gt;%1&lt;/b&gt;. Your note is shown with it; colleagues you name are notified.</source>
         <translation>取消对 &lt;b&gt;%1&lt;/b&gt; 的认领。交接备注会随支付显示，其中提到的同事会收到通知。</translation>
     </message>
     <message>
@@ -5137,8 +5169,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>批量操作进度</translation>
     </message>
     <message>
-        <source>Finish the actions in progress and skip the rest</source>
-        <translation>完成进行中的操作，跳过其余操作</translation>
+        <source>Finish the actions in progress and start no more</source>
+        <translation>完成进行中的操作，不再开始新的操作</translation>
     </message>
     <message>
         <source>Past states are read-only.</source>
@@ -5178,8 +5210,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>全部已结束，无需操作。</translation>
     </message>
     <message>
-        <source>No action can resolve them yet. Recommended: bring %1 back up.</source>
-        <translation>目前没有可用的处置操作。建议：恢复 %1。</translation>
+        <source>Payments are waiting for a node. Next step: bring %1 back up.</source>
+        <translation>有支付正在等待节点。下一步：恢复 %1。</translation>
     </message>
     <message>
         <source>All can be resolved safely, without forcing.</source>
@@ -5316,8 +5348,8 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::desk::QueueModel</name>
     <message>
-        <source>now</source>
-        <translation>现在</translation>
+        <source>inform</source>
+        <translation>待告知</translation>
     </message>
     <message>
         <source>due</source>
@@ -5371,10 +5403,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已决定，未送达</translation>
     </message>
     <message>
-        <source>heuristic</source>
-        <translation>启发式</translation>
-    </message>
-    <message>
         <source>watched by me</source>
         <translation>我关注的</translation>
     </message>
@@ -5393,14 +5421,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>in any state</source>
         <translation>任意状态</translation>
-    </message>
-    <message>
-        <source>1 payment is stuck</source>
-        <translation>1 笔支付滞留</translation>
-    </message>
-    <message>
-        <source>%1 payments are stuck</source>
-        <translation>%1 笔支付滞留</translation>
     </message>
     <message>
         <source>All</source>
@@ -5423,10 +5443,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>nothing is stuck</source>
         <translation>没有滞留的支付</translation>
-    </message>
-    <message>
-        <source>past due</source>
-        <translation>已逾期</translation>
     </message>
     <message>
         <source>as of %1</source>
@@ -5469,8 +5485,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>等待锁</translation>
     </message>
     <message>
+        <source>heuristic outcome</source>
+        <translation>启发式结果</translation>
+    </message>
+    <message>
         <source>heuristic damage</source>
         <translation>启发式不一致</translation>
+    </message>
+    <message>
+        <source>overdue</source>
+        <translation>已逾期</translation>
     </message>
     <message>
         <source>Payments in the queue</source>
@@ -5525,7 +5549,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有待核对的强制结果。</translation>
     </message>
     <message>
-        <source>No open payment is past due.</source>
+        <source>No open payment is overdue.</source>
         <translation>没有逾期的支付。</translation>
     </message>
     <message>
@@ -5609,6 +5633,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>如果 %1 决定了 COMMIT：%2。</translation>
     </message>
     <message>
+        <source>If %1 decided ABORT: %2.</source>
+        <translation>如果 %1 决定了 ABORT：%2。</translation>
+    </message>
+    <message>
         <source>the cluster owner</source>
         <translation>集群所有者</translation>
     </message>
@@ -5683,10 +5711,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Withdraw...</source>
         <translation>撤回...</translation>
-    </message>
-    <message>
-        <source>If %1 decided ROLLBACK: %2.</source>
-        <translation>如果 %1 决定了 ROLLBACK：%2。</translation>
     </message>
     <message>
         <source>no payment is selected</source>
@@ -11309,6 +11333,10 @@ It is kept in memory only.</source>
         <translation>资金</translation>
     </message>
     <message>
+        <source>demo accounts</source>
+        <translation>演示账户</translation>
+    </message>
+    <message>
         <source>account</source>
         <translation>账户</translation>
     </message>
@@ -11328,6 +11356,46 @@ It is kept in memory only.</source>
         <source>now</source>
         <comment>a balance</comment>
         <translation>现在</translation>
+    </message>
+    <message>
+        <source>Balances of the demo accounts</source>
+        <translation>演示账户的余额</translation>
+    </message>
+    <message>
+        <source>forced writes: time and duration</source>
+        <translation>强制写盘：时间和耗时</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>Not started at this point in time</source>
+        <translation>在该时间点尚未开始</translation>
+    </message>
+    <message>
+        <source>Sum of legs</source>
+        <translation>分录合计</translation>
+    </message>
+    <message>
+        <source>balanced</source>
+        <translation>借贷平衡</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>3 votes on disk</source>
+        <translation>3 张投票已落盘</translation>
+    </message>
+    <message>
+        <source>all votes on disk</source>
+        <translation>所有投票已落盘</translation>
+    </message>
+    <message>
+        <source>first COMMIT sent</source>
+        <translation>发出首个 COMMIT</translation>
     </message>
     <message>
         <source>On disk</source>
@@ -11358,30 +11426,6 @@ It is kept in memory only.</source>
         <translation>按因果顺序</translation>
     </message>
     <message>
-        <source>demo accounts</source>
-        <translation>演示账户</translation>
-    </message>
-    <message>
-        <source>Balances of the demo accounts</source>
-        <translation>演示账户的余额</translation>
-    </message>
-    <message>
-        <source>forced writes: time and duration</source>
-        <translation>强制写盘：时间和耗时</translation>
-    </message>
-    <message>
-        <source>duration</source>
-        <translation>耗时</translation>
-    </message>
-    <message>
-        <source>messages %1  forced %2  delays %3</source>
-        <translation>消息 %1  强制写盘 %2  消息延迟 %3</translation>
-    </message>
-    <message>
-        <source>Not started at this point in time</source>
-        <translation>在该时间点尚未开始</translation>
-    </message>
-    <message>
         <source>1 event</source>
         <translation>1 个事件</translation>
     </message>
@@ -11392,30 +11436,6 @@ It is kept in memory only.</source>
     <message>
         <source>%1 held</source>
         <translation>冻结 %1</translation>
-    </message>
-    <message>
-        <source>Sum of legs</source>
-        <translation>分录合计</translation>
-    </message>
-    <message>
-        <source>balanced</source>
-        <translation>借贷平衡</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
-        <source>3 votes on disk</source>
-        <translation>3 张投票已落盘</translation>
-    </message>
-    <message>
-        <source>all votes on disk</source>
-        <translation>所有投票已落盘</translation>
-    </message>
-    <message>
-        <source>first COMMIT sent</source>
-        <translation>发出首个 COMMIT</translation>
     </message>
     <message>
         <source>on hold</source>
@@ -12829,12 +12849,12 @@ It is kept in memory only.</source>
         <translation>协调者</translation>
     </message>
     <message>
-        <source>no response</source>
-        <translation>无响应</translation>
+        <source>down</source>
+        <translation>宕机</translation>
     </message>
     <message>
-        <source>no response %1</source>
-        <translation>无响应 %1</translation>
+        <source>down %1</source>
+        <translation>宕机 %1</translation>
     </message>
     <message>
         <source>seen %1</source>
@@ -12858,7 +12878,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>%1 queries/s</source>
-        <translation>查询 %1 次/秒</translation>
+        <translation>查询 %1/秒</translation>
     </message>
     <message>
         <source>was down</source>
@@ -13357,7 +13377,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>due&lt;1h</source>
-        <translation>due&lt;1h</translation>
+        <translation>1 小时内到期</translation>
     </message>
     <message>
         <source>aborted</source>
@@ -13854,20 +13874,32 @@ It is kept in memory only.</source>
         <translation>新建告警规则</translation>
     </message>
     <message>
-        <source>1 payment waiting</source>
-        <translation>1 笔支付等待中</translation>
+        <source>1 payment stuck</source>
+        <translation>1 笔支付滞留</translation>
     </message>
     <message>
-        <source>%1 payments waiting</source>
-        <translation>%1 笔支付等待中</translation>
+        <source>%1 payments stuck</source>
+        <translation>%1 笔支付滞留</translation>
     </message>
     <message>
         <source>New payments are rejected.</source>
         <translation>新支付被拒绝。</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
+        <source>1 cause</source>
+        <translation>1 个原因</translation>
+    </message>
+    <message>
+        <source>%1 causes</source>
+        <translation>%1 个原因</translation>
+    </message>
+    <message>
+        <source>1 alert</source>
+        <translation>1 条告警</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 条告警</translation>
     </message>
     <message>
         <source>1 payment</source>
@@ -13912,10 +13944,6 @@ It is kept in memory only.</source>
     <message>
         <source>Also: %1.</source>
         <translation>另有：%1。</translation>
-    </message>
-    <message>
-        <source>Also: %1, and %2 more.</source>
-        <translation>另有：%1，以及其他 %2 项。</translation>
     </message>
     <message>
         <source>Watch</source>

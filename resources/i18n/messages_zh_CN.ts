@@ -16,6 +16,10 @@
         <translation>此前已结束</translation>
     </message>
     <message>
+        <source>not covered by this action</source>
+        <translation>此操作不适用</translation>
+    </message>
+    <message>
         <source>the server is not responding</source>
         <translation>服务器无响应</translation>
     </message>
@@ -1061,7 +1065,7 @@
     </message>
     <message>
         <source>And %1 more.</source>
-        <translation>另有 %1 笔。</translation>
+        <translation>另有 %1 项。</translation>
     </message>
     <message>
         <source>No transactions are stuck now.</source>
@@ -1093,7 +1097,7 @@
     </message>
     <message>
         <source>incident</source>
-        <translation>故障时段</translation>
+        <translation>事故时段</translation>
     </message>
     <message>
         <source>Each bar covers %1.</source>
@@ -1112,8 +1116,12 @@
         <translation>已中止</translation>
     </message>
     <message>
-        <source>Committed: %1, aborted: %2, from %3 until %4.</source>
-        <translation>已提交 %1 笔，已中止 %2 笔，时段 %3 至 %4。</translation>
+        <source>Committed: %1, aborted: %2.</source>
+        <translation>已提交 %1 笔，已中止 %2 笔。</translation>
+    </message>
+    <message>
+        <source>The chart runs from %1 until %2.</source>
+        <translation>图表范围为 %1 至 %2。</translation>
     </message>
     <message>
         <source>1 committed payment has not been posted at all participants yet.</source>
@@ -1164,20 +1172,28 @@
         <translation>金额</translation>
     </message>
     <message>
-        <source>Causes</source>
-        <translation>故障原因</translation>
+        <source>ongoing</source>
+        <translation>持续中</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
     </message>
     <message>
         <source>End</source>
         <translation>结束</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <translation>原因</translation>
+        <source>Alert</source>
+        <translation>告警</translation>
     </message>
     <message>
-        <source>ongoing</source>
-        <translation>持续中</translation>
+        <source>Causes</source>
+        <translation>故障原因</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
     </message>
     <message>
         <source>%1 more causes, which affected fewer payments, are not shown.</source>
@@ -1192,6 +1208,10 @@
         <translation>%1 笔支付受多个原因影响，已分别计入。</translation>
     </message>
     <message>
+        <source>A slow node or an undelivered decision counts only payments that no outage had delayed first.</source>
+        <translation>节点缓慢或决定未送达这两类原因，只统计此前未因中断而延迟的支付。</translation>
+    </message>
+    <message>
         <source>Some causes extend beyond this time range; only payments within it are counted.</source>
         <translation>部分原因超出了此时间范围；这里只统计范围内的支付。</translation>
     </message>
@@ -1201,7 +1221,7 @@
     </message>
     <message>
         <source>Payments delayed over 2 s or forced</source>
-        <translation>延迟超过 2 秒或被强制的支付</translation>
+        <translation>延迟超过 2 秒或被强制处置的支付</translation>
     </message>
     <message>
         <source>Payments that aborted within two seconds are not included.</source>
@@ -1225,19 +1245,19 @@
     </message>
     <message>
         <source>%1 more are not shown. Forced payments are listed first, followed by open ones.</source>
-        <translation>另有 %1 笔未显示。被强制的支付排在最前，其次是进行中的支付。</translation>
+        <translation>另有 %1 笔未显示。被强制处置的支付排在最前，其次是进行中的支付。</translation>
     </message>
     <message>
         <source>No payment took more than two seconds or was forced.</source>
-        <translation>没有支付耗时超过两秒或被强制。</translation>
+        <translation>没有支付耗时超过两秒或被强制处置。</translation>
     </message>
     <message>
         <source>1 payment of %1 took more than two seconds or was forced.</source>
-        <translation>1 笔支付（%1）耗时超过两秒或被强制。</translation>
+        <translation>1 笔支付（%1）耗时超过两秒或被强制处置。</translation>
     </message>
     <message>
         <source>%1 payments totalling %2 took more than two seconds or were forced.</source>
-        <translation>%1 笔支付（合计 %2）耗时超过两秒或被强制。</translation>
+        <translation>%1 笔支付（合计 %2）耗时超过两秒或被强制处置。</translation>
     </message>
     <message>
         <source>1 payment of %1 was forced against the decision: heuristic damage of %2.</source>
@@ -1257,19 +1277,19 @@
     </message>
     <message>
         <source>1 payment of %1 was forced; it is not yet known whether this caused heuristic damage.</source>
-        <translation>1 笔支付（%1）被强制；是否造成启发式不一致尚未可知。</translation>
+        <translation>1 笔支付（%1）被强制处置；是否造成启发式不一致尚未可知。</translation>
     </message>
     <message>
         <source>%1 payments totalling %2 were forced; it is not yet known whether this caused heuristic damage.</source>
-        <translation>%1 笔支付（合计 %2）被强制；是否造成启发式不一致尚未可知。</translation>
+        <translation>%1 笔支付（合计 %2）被强制处置；是否造成启发式不一致尚未可知。</translation>
     </message>
     <message>
         <source>1 payment of %1 was forced, without heuristic damage.</source>
-        <translation>1 笔支付（%1）被强制，没有启发式不一致。</translation>
+        <translation>1 笔支付（%1）被强制处置，没有启发式不一致。</translation>
     </message>
     <message>
         <source>%1 payments totalling %2 were forced, without heuristic damage.</source>
-        <translation>%1 笔支付（合计 %2）被强制，没有启发式不一致。</translation>
+        <translation>%1 笔支付（合计 %2）被强制处置，没有启发式不一致。</translation>
     </message>
     <message>
         <source>no ongoing problems</source>
@@ -1384,6 +1404,10 @@
         <translation>付款方其他进行中的支付</translation>
     </message>
     <message>
+        <source>inform the customer</source>
+        <translation>告知客户</translation>
+    </message>
+    <message>
         <source>debtor</source>
         <translation>付款方</translation>
     </message>
@@ -1417,7 +1441,7 @@
     </message>
     <message>
         <source>forced: %1</source>
-        <translation>被强制：%1</translation>
+        <translation>被强制处置：%1</translation>
     </message>
     <message>
         <source>COMMIT forced by %1</source>
@@ -7004,7 +7028,7 @@
         <translation>没有参与者有账户 %1</translation>
     </message>
     <message>
-        <source>idempotency_key: "%1" was used for another payment, %2; no new payment was made. Check that payment before you retry with a new key</source>
+        <source>idempotency_key: "%1" was already used for a different payment, %2; no new payment was made. Check that payment before you retry with a new key</source>
         <translation>idempotency_key：“%1”已用于另一笔支付 %2；未发起新的支付。换用新的键重试前，请先核对那一笔</translation>
     </message>
     <message>
@@ -8364,6 +8388,10 @@
         <translation>预授权已过期，该金额不再冻结。</translation>
     </message>
     <message>
+        <source>The reserved amount of %1 has been released.</source>
+        <translation>冻结的 %1 已解冻。</translation>
+    </message>
+    <message>
         <source>The merchant has cancelled the authorisation. You were not charged.</source>
         <translation>商户已撤销预授权，未向您扣款。</translation>
     </message>
@@ -8492,8 +8520,8 @@
         <translation>很可能应回滚</translation>
     </message>
     <message>
-        <source>No action needed</source>
-        <translation>无需操作</translation>
+        <source>Do not resolve</source>
+        <translation>请勿处置</translation>
     </message>
     <message>
         <source>If it stays prepared for long, check that the publisher is reachable.</source>
@@ -9272,8 +9300,8 @@
         <translation>有服务器尚未执行决定</translation>
     </message>
     <message>
-        <source>a PostgreSQL subscription has prepared transactions, which it will resolve automatically</source>
-        <translation>PostgreSQL 订阅有已准备的事务，将自动处置</translation>
+        <source>a PostgreSQL subscription has prepared transactions; do not resolve them, it will resolve them automatically</source>
+        <translation>PostgreSQL 订阅有已准备的事务；请勿手动处置，订阅会自动处置</translation>
     </message>
     <message>
         <source>%1 has unresolved prepared transactions</source>
@@ -9413,7 +9441,7 @@
     </message>
     <message>
         <source>%1 to %2 lost</source>
-        <translation>发往 %2 的 %1 已丢失</translation>
+        <translation>%1 → %2 丢失</translation>
     </message>
     <message>
         <source>%1 from %2 held back</source>
