@@ -66,8 +66,8 @@ class ShellManyBenchTest : public QObject {
             auto* label = find<console::widgets::TextLabel>("manyResult");
             return label ? label->text().remove(u',') : QString();
         };
-        const QString done = QStringLiteral("%1: %2 of ").arg(QString(words).remove(QStringLiteral("..."))).arg(payments);
-        QTRY_VERIFY2_WITH_TIMEOUT(result().startsWith(done) && result().contains(QStringLiteral(" done.")), qPrintable(result()), 90'000);
+        const QString prefix = QStringLiteral("%1: %2 of ").arg(QString(words).remove(QStringLiteral("..."))).arg(payments);
+        QTRY_VERIFY2_WITH_TIMEOUT(result().startsWith(prefix) && result().contains(QStringLiteral(" done.")), qPrintable(result()), 90'000);
         const double seconds = static_cast<double>(clock.elapsed()) / 1000;
         m_seconds += seconds;
         QTRY_VERIFY(find<console::widgets::DataTable>("manyResults"));
