@@ -66,7 +66,8 @@ class ShellManyBenchTest : public QObject {
             auto* label = find<console::widgets::TextLabel>("manyResult");
             return label ? label->text().remove(u',') : QString();
         };
-        const QString prefix = QStringLiteral("%1: %2 of ").arg(QString(words).remove(QStringLiteral("..."))).arg(payments);
+        const QString action = QString(words).remove(QStringLiteral("...")).remove(QStringLiteral(" %1").arg(payments));
+        const QString prefix = QStringLiteral("%1: %2 of ").arg(action).arg(payments);
         QTRY_VERIFY2_WITH_TIMEOUT(result().startsWith(prefix) && result().contains(QStringLiteral(" done.")), qPrintable(result()), 90'000);
         const double seconds = static_cast<double>(clock.elapsed()) / 1000;
         m_seconds += seconds;

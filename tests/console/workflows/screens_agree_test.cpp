@@ -479,7 +479,7 @@ class ScreensAgreeTest : public QObject {
         dialog->actButton()->click();
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
         QTRY_VERIFY_WITH_TIMEOUT(result->text().endsWith(QStringLiteral("of 2 done.")), 20'000);
-        QCOMPARE(result->text(), QStringLiteral("Abort 2 at the coordinator: 2 of 2 done."));
+        QCOMPARE(result->text(), QStringLiteral("Abort at the coordinator: 2 of 2 done."));
     }
 };
 

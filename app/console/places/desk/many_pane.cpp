@@ -44,6 +44,17 @@ int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>
 
 QString wordsOn(const QPushButton* button) { return button->property("words").toString(); }
 
+// Without the button's count: the progress and the result that follow it have their own.
+QString bulkActionName(const ManyAction& action) {
+    const batch::Group& group = action.groups.front();
+    if (group.verdict == commit::Verdict::safe_to_commit) return ManyPane::tr("Commit");
+    if (group.verdict == commit::Verdict::safe_to_roll_back) return ManyPane::tr("Roll back");
+    if (action.asks()) return ManyPane::tr("Abort at the coordinator");
+    if (group.order && group.order->order == client::Action::refuse)
+        return ManyPane::tr("Ask %1 to vote NO").arg(feed::qs(group.order->branch.name()));
+    return ManyPane::tr("Retry");
+}
+
 QString someText(std::size_t ordered, std::size_t left) {
     return ManyPane::tr("%1 can be resolved safely, without forcing.").arg(feed::countText(ordered)) + u' ' +
            feed::counted(left, ManyPane::tr("1 is skipped; see the table for the reason."),
@@ -602,7 +613,7 @@ void ManyPane::judgeAnew(const Payments& payments, const QString& words, const s
 
 void ManyPane::orderAnew(const Payments& payments, const QString& words, const std::string& reason) {
     judgeAnew(payments, words, [this, payments, reason](const ManyAction& now) {
-        start(payments, now.label(), {std::nullopt, m_context.session->actor()}, now.groups, reason);
+        start(payments, bulkActionName(now), {std::nullopt, m_context.session->actor()}, now.groups, reason);
     });
 }
 
@@ -610,7 +621,7 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
     judgeAnew(payments, words, [this, payments, words](const ManyAction& asked) {
         // Some end while the reason is written. They are in the results, too, and so these are the payments of now.
         const auto order = [this, payments, asked](const std::string& reason, std::int64_t) {
-            start(payments, asked.label(), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
+            start(payments, bulkActionName(asked), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
         };
         m_asking = askWhy(Why::Order, tr("Abort at the coordinator"),
                           tr("The coordinator will decide ABORT for each payment that is still collecting votes. Nothing is forced and no "

@@ -265,7 +265,7 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             const batch::Outcome& outcome = result->second->outcome;
             stands = {byItself(outcome) ? tr("already finished") : feed::localized(batch::label(outcome.end)),
                       isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
-            why.text = once(outcome.text);
+            why.text = outcome.end == batch::End::done ? QString() : once(outcome.text);  // success needs no reason
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);

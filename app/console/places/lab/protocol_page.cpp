@@ -422,7 +422,7 @@ void ProtocolPage::light() {
         // Where a node that does not answer stands now, nobody knows: it may have gone on, and forgotten.
         for (const auto& node : view.nodes())
             if (node.state != view::NodeState::up && (node.node == t->xid.coordinator || t->branch(node.node))) silent << qs(node.node.name());
-        if (!silent.isEmpty()) m_follow->setText(tr("Highlighted: the state of %1. Not responding, shown as last known: %2.").arg(feed::referenceText(*t), feed::listed(silent)));
+        if (!silent.isEmpty()) m_follow->setText(tr("Highlighted: the state of %1. The last known state is shown for %2 (not responding).").arg(feed::referenceText(*t), feed::listed(silent)));
     }
     m_coordinator->setLit(coordinator, silent);
     m_participant->setLit(participant, silent);

@@ -226,7 +226,7 @@ void LogPane::showCounts() {
     else if (feed().foldedAway() > 0) text += Markup::of(tr(", %1 older ones not loaded"), bold(feed().foldedAway()));
     // In the past nobody knows yet what will be kept; of what was before, the disks have more.
     const std::uint64_t unseen = feed().isLive() && !feed().hasOlder() ? feed().rows().unseen() : 0, known = feed().foldedAway() + feed().view().gaps();
-    if (unseen > known) text += Markup::of(tr(", a further %1 of %2 were not sampled"), bold(unseen - known), countText(unseen - known + all + feed().foldedAway()));
+    if (unseen > known) text += Markup::of(tr(", %1 more not sampled"), bold(unseen - known));
     if (feed().view().gaps() > 0) text += Markup::of(tr(", a further %1 are missing"), bold(feed().view().gaps()));
     m_filterBar->showCounts(text);
     const bool none = m_model->rowCount() == 0 && !m_filter->running();

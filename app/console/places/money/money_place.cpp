@@ -295,11 +295,11 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
 
 void MoneyPlace::showSettingsColumn() { m_accountsTable->setColumnHidden(AccountsModel::Settings, width() < 1300 || !m_accounts->anySettings()); }
 
-// Of the times of bookings; where there is no room for more, the zone alone.
+// The head of the time column names the zone if there is room. The time bar always shows it.
 void MoneyPlace::nameZone() {
     constexpr int roomy = 100;
     const QString zone = feed::offsetText(feed().nowHlc(), context().session->zone());
-    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? zone : tr("booked") + u' ' + zone);
+    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? tr("time") : tr("booked") + u' ' + zone);
 }
 
 void MoneyPlace::activate() {
@@ -383,9 +383,9 @@ void MoneyPlace::showSums() {
         const QString offText = base::narrowed(off < 0 ? -off : off) ? feed::offByText(base::saturated(off), currency) : tr("not balanced");
         Line line;
         line.cells = {{qs(currency.code()), Tone::Reference}, sumCell(posted), sumCell(value(sums.held)), sumCell(way), sumCell(off),
-                      {off != 0 ? offText : way ? tr("not yet posted at every bank") : tr("balanced"), off ? Tone::Strong : Tone::Text,
+                      {off != 0 ? offText : way ? tr("partly posted") : tr("balanced"), off ? Tone::Strong : Tone::Text,
                        off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
-        if (sums.unopened.contains(currency)) line.cells.back() = {tr("unknown: opening records lost"), Tone::Strong};
+        if (sums.unopened.contains(currency)) line.cells.back() = {tr("unknown: data lost"), Tone::Strong};
         if (!absent.isEmpty()) line.cells.back() = {tr("not checked"), Tone::Muted};
         lines.push_back(std::move(line));
     }
@@ -531,11 +531,7 @@ void MoneyPlace::showHistory() {
     opening.tint = widgets::RowTint::Sum;
     opening.cells = {{tr("opening"), Tone::Muted},
                      {},
-                     {first > 0             ? tr("before these postings")
-                      : m_bookings->whole() ? tr("when the account was opened")
-                      : postings.empty()    ? tr("no postings loaded")
-                                            : tr("earliest known balance"),
-                      Tone::Muted},
+                     {first == 0 && m_bookings->whole() ? tr("at opening") : QString(), Tone::Muted},
                      {},
                      amountCell(before, row->currency)};
     lines.push_back(std::move(opening));

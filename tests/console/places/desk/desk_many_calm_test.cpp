@@ -100,7 +100,7 @@ class DeskManyCalmTest : public QObject {
             m_pane->refresh();
             if (since) offered = since->count;
         }
-        QTRY_COMPARE(result(), QStringLiteral("Commit 3: 3 of 3 done."));
+        QTRY_COMPARE(result(), QStringLiteral("Commit: 3 of 3 done."));
         QTRY_VERIFY(!button() || !button()->isVisible());
         QCOMPARE(offered, 0);
         QCOMPARE(m_cluster->taken, payments);
@@ -113,7 +113,7 @@ class DeskManyCalmTest : public QObject {
         QVERIFY(!button()->isEnabled());
         m_now += 3'000'000'000;
         QTRY_VERIFY(offers(QStringLiteral("Commit 3")));
-        QCOMPARE(result(), QStringLiteral("Commit 3: 3 of 3 done."));
+        QCOMPARE(result(), QStringLiteral("Commit: 3 of 3 done."));
     }
 
     // Somebody aims at it, and the words above it say more by now.
@@ -173,7 +173,7 @@ class DeskManyCalmTest : public QObject {
         QTRY_VERIFY((m_pane->refresh(), offers(QStringLiteral("Commit 2"))));
         QTest::mouseClick(button(), Qt::LeftButton);
         QTRY_VERIFY(m_cluster->taken == 2 && m_parts->executor.ordersToGo() == 0);
-        QTRY_COMPARE((m_now += 3'000'000'000, result()), QStringLiteral("Commit 2: 2 of 3 done. 1 skipped: not covered by this action."));
+        QTRY_COMPARE((m_now += 3'000'000'000, result()), QStringLiteral("Commit: 2 of 3 done. 1 skipped: not covered by this action."));
     }
 
     void a_result_accounts_for_every_payment() {

@@ -93,7 +93,7 @@ class DeskManyTest : public QObject {
         QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
         QTest::mouseClick(commit, Qt::LeftButton);
         auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
-        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Commit 12: 12 of 12 done."), 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Commit: 12 of 12 done."), 20'000);
         QTRY_COMPARE(place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->model()->rowCount(), 12);
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-many-done"));
         QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
@@ -273,7 +273,7 @@ class DeskManyTest : public QObject {
         QTest::mouseClick(stop, Qt::LeftButton);
         QVERIFY(!stop->isEnabled());
         auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
-        static const QRegularExpression ended(QStringLiteral("^Commit 400: (\\d+) of 400 done\\. (\\d+) not attempted\\.$"));
+        static const QRegularExpression ended(QStringLiteral("^Commit: (\\d+) of 400 done\\. (\\d+) not attempted\\.$"));
         QTRY_VERIFY2_WITH_TIMEOUT(ended.match(result->text()).hasMatch(), qPrintable(result->text()), 60'000);
         const int done = ended.match(result->text()).captured(1).toInt(), left = count - done;
         QVERIFY2(left > 0, qPrintable(result->text()));
@@ -292,7 +292,7 @@ class DeskManyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(commit->text(), QStringLiteral("Commit %1").arg(left), 20'000);
         QTRY_VERIFY(commit->isEnabled());
         QTest::mouseClick(commit, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(result->text().startsWith(QStringLiteral("Commit %1: %1 of 400 done.").arg(left)) &&
+        QTRY_VERIFY_WITH_TIMEOUT(result->text().startsWith(QStringLiteral("Commit: %1 of 400 done.").arg(left)) &&
                                      !result->text().contains(QStringLiteral("not attempted")),
                                  60'000);
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(0), 20'000);
@@ -329,7 +329,7 @@ class DeskManyTest : public QObject {
         QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("manyReason")), QStringLiteral("B is cut off"));
         dialog->actButton()->click();
         const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
-        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Abort 4 at the coordinator: 2 of 4 done. 2 had already committed."),
+        QTRY_COMPARE_WITH_TIMEOUT(result->text(), QStringLiteral("Abort at the coordinator: 2 of 4 done. 2 had already committed."),
                                   20'000);
         const auto* results = place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->model();
         const auto ended = [&] {
@@ -339,9 +339,15 @@ class DeskManyTest : public QObject {
             return rows;
         };
         QTRY_COMPARE_WITH_TIMEOUT(ended(), 2, 20'000);
-        place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->selectRow(0);
+        int finished = 0;
+        for (int row = 0; row < results->rowCount(); ++row) {
+            const bool done = results->index(row, 2).data().toString() == QStringLiteral("done");
+            QCOMPARE(results->index(row, 3).data().toString().isEmpty(), done);
+            if (!done) finished = row;
+        }
+        place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->selectRow(finished);
         QTRY_COMPARE(place.findChild<QLabel*>(QStringLiteral("manyResultReason"))->accessibleName(),
-                     results->index(0, 3).data().toString());
+                     results->index(finished, 3).data().toString());
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-many-ended"));
         QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
     }

@@ -197,12 +197,12 @@ class LabProtocolsTest : public QObject {
         QCOMPARE(participant->lit().value(Phase::committed), (QStringList{"A", "B", "C"}));
         // Of a node that does not answer it is only said where it stood.
         const auto* said = m_place->findChild<QLabel*>(QStringLiteral("protocol.payment"));
-        QVERIFY(!said->text().contains(QStringLiteral("as last known")));
+        QVERIFY(!said->text().contains(QStringLiteral("last known state")));
         QVERIFY(m_fed.cluster().client().node(base::NodeId::of("T"), client::NodeAction::crash, "test").ok());
-        QTRY_VERIFY2_WITH_TIMEOUT(said->text().contains(QStringLiteral("as last known: T")), qPrintable(said->text()), 5000);
+        QTRY_VERIFY2_WITH_TIMEOUT(said->text().contains(QStringLiteral("last known state is shown for T")), qPrintable(said->text()), 5000);
         QVERIFY(coordinator->accessibleDescription().contains(QStringLiteral("T: last known")));
         QVERIFY(m_fed.cluster().client().node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
-        QTRY_VERIFY_WITH_TIMEOUT(!said->text().contains(QStringLiteral("as last known")), 5000);
+        QTRY_VERIFY_WITH_TIMEOUT(!said->text().contains(QStringLiteral("last known state")), 5000);
         page->setProtocol(QStringLiteral("3pc"));
         QVERIFY(coordinator->lit().isEmpty() && participant->lit().isEmpty());
         QVERIFY(m_place->findChild<QLabel*>(QStringLiteral("protocol.payment"))->text().contains(QStringLiteral("2pc-pa")));
