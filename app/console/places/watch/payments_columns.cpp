@@ -108,7 +108,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
                    {{"due", tr("due"), 64, right, Tone::Muted}, dueText},
                    {{"waiting", tr("waiting"), 60, right, Tone::Muted}, waiting},
                    {{"waits_behind", tr("lock holder"), 108, left, Tone::Reference}, behind},
-                   {{"last_event", tr("last event"), 164, left, Tone::Muted}, last}} +
+                   {{"last_event", tr("last event"), 164, left, Tone::Muted, false, true}, last}} +
            referenceColumns() +
            Columns{{{"debtor_account", tr("debtor's account"), 188, left, Tone::MonoMuted, true}, debtor},
                    {{"creditor_account", tr("creditor's account"), 188, left, Tone::MonoMuted, true}, creditor},

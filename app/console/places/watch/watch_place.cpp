@@ -189,9 +189,10 @@ void WatchPlace::showAlert() {
     const auto count = alerted->payments.size();
     const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment stuck"), tr("%1 payments stuck"));
     using Kind = view::Cause::Kind;
-    QString told = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic ? words.size : alerted->held_minor.empty() ? wait : tr("%1, %2 on hold").arg(wait, feed::amountsText(alerted->held_minor));
+    // Amounts and due times would not fit. The cause's card shows them.
+    const bool forced = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic;
+    QString told = forced && count > 0 ? feed::counted(count, tr("1 payment"), tr("%1 payments")) : wait;
     if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
-    if (!words.due.isEmpty()) told = feed::listed({told, words.due});
     told = feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
     if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are rejected.") + u' ' + told;
@@ -205,8 +206,7 @@ void WatchPlace::showAlert() {
     told.replace(QStringLiteral("。 "), QStringLiteral("。"));  // Chinese has no space between sentences.
     const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
     const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
-    m_alert->setText(strong, told, count == 0 ? tr("since %1").arg(raised) : tr("%1 affected, since %2").arg(feed::counted(count, tr("1 payment"), tr("%1 payments")), raised),
-                     words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
+    m_alert->setText(strong, told, tr("since %1").arg(raised), words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
 }
 
 QString WatchPlace::alerted() {
