@@ -134,7 +134,7 @@ void PaymentHead::setText(const PaymentHeadText& text) {
     m_state->setText(word);
     m_state->show();
     if (m_right) m_right->show();
-    m_fault->setText(tr("%1 injected").arg(text.faults));
+    m_fault->setText(tr("triggered ×%1").arg(text.faults));
     m_fault->setVisible(text.faults > 0);
     setAccessibleName(QStringLiteral("%1, %2 %3, %4, %5 %6")
                           .arg(text.reference, text.amount, text.currency, text.parties, word, text.age));

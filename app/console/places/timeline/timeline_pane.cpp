@@ -238,6 +238,8 @@ bool TimelinePane::eventFilter(QObject* watched, QEvent* event) {
                 setEventsColumns(m_table, {{"number", 40}, {"since", 84}, {"event", -1}, {"on_disk", 132}, {"bytes", 0}, {"caused_by", 76}});
             else
                 setEventsColumns(m_table, {});
+        } else if (!narrow) {
+            setEventsColumns(m_table, {});  // The width of the event column depends on the table's.
         }
     }
     return Place::eventFilter(watched, event);

@@ -42,6 +42,13 @@ void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others) 
             constexpr int most = 60;  // what rests on a dozen events may be cut: its detail names them
             wide[column] = std::clamp(static_cast<int>(std::ceil(theme::tabularWidth(theme::font(role), model->widest(column)))) + 2 * theme::grid::cellPad + 1, least, least + most);
         }
+    // A fixed event column grows with its longest text, as far as the table has room to spare.
+    if (const int least = widths[EventsModel::Title]; least > 0) {
+        constexpr int glyph_room = 24, other_columns = 720;
+        const double text = theme::tabularWidth(theme::font(theme::TextRole::Body), model->widest(EventsModel::Title));
+        const int needed = static_cast<int>(std::ceil(text)) + glyph_room + 2 * theme::grid::cellPad;
+        wide[EventsModel::Title] = std::max(least, std::min(needed, table->width() - other_columns));
+    }
     table->setColumns(wide);
 }
 
@@ -316,7 +323,7 @@ void TimelinePanel::hideEvent(QHideEvent* event) {
 
 void TimelinePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    const bool room = width() >= 1080;
+    const bool room = width() >= 1320;  // Otherwise the key hints would clip the event count.
     for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
     m_legend->setVisible(width() >= (m_style == PanelStyle::Large ? 660 : 560));
     // In a narrow panel, the title and the legend take precedence over the event count.

@@ -299,7 +299,7 @@ QString TimeBarLink::behindOthers() const {
     const QString all = names.join(QStringLiteral(", ")), &time = times.first();
     if (times.size() > 2) return tr("%1 as of %2 or later").arg(all, time);
     if (static_cast<std::size_t>(stopped.begin()->second.size()) == feed.newest().nodes().size()) return tr("%1 as of %2").arg(all, time);
-    return tr("%1 as of %2, others %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
+    return tr("%1 as of %2, others lag %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
 }
 
 void TimeBarLink::tick() {

@@ -334,7 +334,7 @@ QWidget* makeWindow(const theme::Tokens& tokens, theme::Environment environment)
         tools->addWidget(chip);
     }
     tools->addWidget(new widgets::StateChip(PaymentState::Blocked));
-    tools->addWidget(new widgets::FaultChip("2 injected"));
+    tools->addWidget(new widgets::FaultChip("triggered ×2"));
     tools->addStretch(1);
     tools->addWidget(widgets::secondaryButton("12 new"));
     column->addLayout(tools);
@@ -368,7 +368,7 @@ QWidget* makeWindow(const theme::Tokens& tokens, theme::Environment environment)
     bar->setMarks({{0.9, Glyph::Crash, "T crashed 12:04:31"}});
     bar->setTime("12:05:12.384", "+01:00 local");
     if (incident) {
-        bar->setLag("T as of 12:04:31, others 0.1 s");
+        bar->setLag("T as of 12:04:31, others lag 0.1 s");
         bar->setLive();
     } else {
         bar->setPaused(true);
