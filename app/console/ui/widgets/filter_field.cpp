@@ -210,7 +210,8 @@ void FilterField::paintEvent(QPaintEvent* event) {
                 right -= key.width() + 4;
             }
         }
-        if (!m_hint.isEmpty() && m_verdict.ok && !completionOpen() && end + 60 < right) {
+        const double hintRoom = text().isEmpty() ? 60 : QFontMetricsF(theme::font(TextRole::Small)).horizontalAdvance(m_hint);
+        if (!m_hint.isEmpty() && m_verdict.ok && !completionOpen() && end + hintRoom < right) {
             p.setPen(t.muted);
             p.drawText(QRectF(end, 0, right - end, height()), Qt::AlignLeft | Qt::AlignVCenter,
                        QFontMetricsF(p.font()).elidedText(m_hint, Qt::ElideRight, right - end));
