@@ -3740,11 +3740,11 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>COMMIT at %1</source>
-        <translation>在 %1 COMMIT</translation>
+        <translation>在 %1 提交</translation>
     </message>
     <message>
         <source>ROLLBACK at %1</source>
-        <translation>在 %1 ROLLBACK</translation>
+        <translation>在 %1 回滚</translation>
     </message>
     <message>
         <source>Resume %1</source>
@@ -4474,11 +4474,11 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>ROLLBACK at %1</source>
-        <translation>在 %1 ROLLBACK</translation>
+        <translation>在 %1 回滚</translation>
     </message>
     <message>
         <source>COMMIT at %1</source>
-        <translation>在 %1 COMMIT</translation>
+        <translation>在 %1 提交</translation>
     </message>
     <message>
         <source>booked balance, %1</source>
@@ -5129,6 +5129,26 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 / %2...</translation>
     </message>
     <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>回滚</translation>
+    </message>
+    <message>
+        <source>Abort at the coordinator</source>
+        <translation>由协调者中止</translation>
+    </message>
+    <message>
+        <source>Ask %1 to vote NO</source>
+        <translation>要求 %1 投 NO 票</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
         <source>%1 can be resolved safely, without forcing.</source>
         <translation>%1 笔可以安全处置，无需强制结果。</translation>
     </message>
@@ -5232,10 +5252,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Nothing was done: this action no longer applies to any of the payments.</source>
         <translation>未执行：此操作已不适用于任何一笔支付。</translation>
-    </message>
-    <message>
-        <source>Abort at the coordinator</source>
-        <translation>由协调者中止</translation>
     </message>
     <message>
         <source>The coordinator will decide ABORT for each payment that is still collecting votes. Nothing is forced and no money moves. Finished payments are not affected.</source>
@@ -6746,10 +6762,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>检测器(&amp;D)</translation>
     </message>
     <message>
-        <source> thousand</source>
-        <translation> 千</translation>
-    </message>
-    <message>
         <source> GiB</source>
         <translation> GiB</translation>
     </message>
@@ -7383,7 +7395,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>高亮部分：%1 的状态。</translation>
     </message>
     <message>
-        <source>Highlighted: the state of %1. Not responding, shown as last known: %2.</source>
+        <source>Highlighted: the state of %1. The last known state is shown for %2 (not responding).</source>
         <translation>高亮部分：%1 的状态。%2 无响应，显示的是最后已知状态。</translation>
     </message>
     <message>
@@ -7907,8 +7919,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>，%1 个较早的事件未加载</translation>
     </message>
     <message>
-        <source>, a further %1 of %2 were not sampled</source>
-        <translation>，另有 %1 个（共 %2 个）未被采样</translation>
+        <source>, %1 more not sampled</source>
+        <translation>，另有 %1 个未采样</translation>
     </message>
     <message>
         <source>No events yet.</source>
@@ -8432,34 +8444,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>No account is selected.</source>
-        <translation>未选择账户。</translation>
-    </message>
-    <message>
-        <source>Select an account to see its postings and running balance.</source>
-        <translation>选择账户以查看其入账记录和余额变化。</translation>
-    </message>
-    <message>
-        <source>opening</source>
-        <translation>期初</translation>
-    </message>
-    <message>
-        <source>before these postings</source>
-        <translation>所列记录之前</translation>
-    </message>
-    <message>
-        <source>when the account was opened</source>
-        <translation>开户时</translation>
-    </message>
-    <message>
-        <source>no postings loaded</source>
-        <translation>尚未加载入账记录</translation>
-    </message>
-    <message>
-        <source>earliest known balance</source>
-        <translation>已知最早余额</translation>
-    </message>
-    <message>
         <source>1 posting</source>
         <translation>1 笔入账</translation>
     </message>
@@ -8556,6 +8540,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>所选账户</translation>
     </message>
     <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
         <source>%1 on hold (oldest %2 shown), %3 waiting</source>
         <translation>%1 笔冻结（显示最早的 %2 笔），%3 笔等待</translation>
     </message>
@@ -8566,34 +8554,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 more</source>
         <translation>另外 %1 笔</translation>
-    </message>
-    <message>
-        <source>not balanced</source>
-        <translation>借贷不平衡</translation>
-    </message>
-    <message>
-        <source>not yet posted at every bank</source>
-        <translation>尚未在所有银行入账</translation>
-    </message>
-    <message>
-        <source>balanced</source>
-        <translation>借贷平衡</translation>
-    </message>
-    <message>
-        <source>unknown: opening records lost</source>
-        <translation>未知：开户记录丢失</translation>
-    </message>
-    <message>
-        <source>not checked</source>
-        <translation>未核对</translation>
-    </message>
-    <message>
-        <source>all participants, as of %1</source>
-        <translation>所有参与者，截至 %1</translation>
-    </message>
-    <message>
-        <source>%1; row order is paused</source>
-        <translation>%1；已暂停重新排序</translation>
     </message>
     <message>
         <source>Names stay masked because the audit entry could not be written. %1</source>
@@ -8629,6 +8589,62 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>账户</translation>
     </message>
     <message>
+        <source>No money is on hold.</source>
+        <translation>没有冻结的资金。</translation>
+    </message>
+    <message>
+        <source>Money is on hold from a payment&apos;s vote until its decision, normally for milliseconds.</source>
+        <translation>资金从投票起冻结到作出决定为止，通常只有几毫秒。</translation>
+    </message>
+    <message>
+        <source>excluding %1, which did not start</source>
+        <translation>不含未能启动的 %1</translation>
+    </message>
+    <message>
+        <source>not balanced</source>
+        <translation>借贷不平衡</translation>
+    </message>
+    <message>
+        <source>partly posted</source>
+        <translation>部分入账</translation>
+    </message>
+    <message>
+        <source>balanced</source>
+        <translation>借贷平衡</translation>
+    </message>
+    <message>
+        <source>unknown: data lost</source>
+        <translation>未知：数据丢失</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未核对</translation>
+    </message>
+    <message>
+        <source>all participants, as of %1</source>
+        <translation>所有参与者，截至 %1</translation>
+    </message>
+    <message>
+        <source>%1; row order is paused</source>
+        <translation>%1；已暂停重新排序</translation>
+    </message>
+    <message>
+        <source>No account is selected.</source>
+        <translation>未选择账户。</translation>
+    </message>
+    <message>
+        <source>Select an account to see its postings and running balance.</source>
+        <translation>选择账户以查看其入账记录和余额变化。</translation>
+    </message>
+    <message>
+        <source>opening</source>
+        <translation>期初</translation>
+    </message>
+    <message>
+        <source>at opening</source>
+        <translation>开户时</translation>
+    </message>
+    <message>
         <source>Positions</source>
         <translation>头寸</translation>
     </message>
@@ -8647,18 +8663,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>node, account, holder, currency; held; amount&gt;100</source>
         <translation>节点、账号、户名、币种；held；amount&gt;100</translation>
-    </message>
-    <message>
-        <source>No money is on hold.</source>
-        <translation>没有冻结的资金。</translation>
-    </message>
-    <message>
-        <source>Money is on hold from a payment&apos;s vote until its decision, normally for milliseconds.</source>
-        <translation>资金从投票起冻结到作出决定为止，通常只有几毫秒。</translation>
-    </message>
-    <message>
-        <source>excluding %1, which did not start</source>
-        <translation>不含未能启动的 %1</translation>
     </message>
     <message>
         <source>too large to show</source>
@@ -11374,6 +11378,10 @@ It is kept in memory only.</source>
         <translation>在该时间点尚未开始</translation>
     </message>
     <message>
+        <source>%1 on hold</source>
+        <translation>冻结 %1</translation>
+    </message>
+    <message>
         <source>Sum of legs</source>
         <translation>分录合计</translation>
     </message>
@@ -11434,10 +11442,6 @@ It is kept in memory only.</source>
         <translation>%1 个事件</translation>
     </message>
     <message>
-        <source>%1 held</source>
-        <translation>冻结 %1</translation>
-    </message>
-    <message>
         <source>on hold</source>
         <translation>冻结</translation>
     </message>
@@ -11485,6 +11489,10 @@ It is kept in memory only.</source>
         <translation>新增 %1 个事件</translation>
     </message>
     <message>
+        <source>%1 as of %2, others lag %3 s</source>
+        <translation>%1 截至 %2，其余落后 %3 秒</translation>
+    </message>
+    <message>
         <source>%1 s behind</source>
         <translation>落后 %1 秒</translation>
     </message>
@@ -11501,32 +11509,20 @@ It is kept in memory only.</source>
         <translation>缺失 1 个事件</translation>
     </message>
     <message>
-        <source>No data yet</source>
-        <translation>暂无数据</translation>
-    </message>
-    <message>
-        <source>traces sampled</source>
-        <translation>采样跟踪</translation>
-    </message>
-    <message>
-        <source>%1 as of %2, others %3 s</source>
-        <translation>%1 截至 %2，其余 %3 秒</translation>
-    </message>
-    <message>
-        <source>That point in time is no longer in memory. Showing the earliest available one.</source>
-        <translation>该时间点已不在内存中，现显示最早的可用时间点。</translation>
-    </message>
-    <message>
-        <source>Cannot load that point in time from the cluster&apos;s logs. %1</source>
-        <translation>无法从集群日志加载该时间点。%1</translation>
-    </message>
-    <message>
         <source>full tracing</source>
         <translation>全量跟踪</translation>
     </message>
     <message>
         <source>tracing off</source>
         <translation>跟踪已关闭</translation>
+    </message>
+    <message>
+        <source>No data yet</source>
+        <translation>暂无数据</translation>
+    </message>
+    <message>
+        <source>traces sampled</source>
+        <translation>采样跟踪</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -11565,6 +11561,14 @@ It is kept in memory only.</source>
         <source>%1 as of %2, %3 %4</source>
         <comment>nodes, time, nodes, time</comment>
         <translation>%1 截至 %2，%3 截至 %4</translation>
+    </message>
+    <message>
+        <source>That point in time is no longer in memory. Showing the earliest available one.</source>
+        <translation>该时间点已不在内存中，现显示最早的可用时间点。</translation>
+    </message>
+    <message>
+        <source>Cannot load that point in time from the cluster&apos;s logs. %1</source>
+        <translation>无法从集群日志加载该时间点。%1</translation>
     </message>
     <message>
         <source>%1 as of %2 or later</source>
@@ -12222,8 +12226,8 @@ It is kept in memory only.</source>
         <translation>未选择支付</translation>
     </message>
     <message>
-        <source>%1 injected</source>
-        <translation>已注入 %1 个</translation>
+        <source>triggered ×%1</source>
+        <translation>已触发 %1 次</translation>
     </message>
     <message>
         <source>xid </source>
@@ -13058,7 +13062,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>%1 p50 of commits</source>
-        <translation>%1 提交的 p50</translation>
+        <translation>%1（提交 p50）</translation>
     </message>
     <message>
         <source>none</source>
@@ -13882,6 +13886,14 @@ It is kept in memory only.</source>
         <translation>%1 笔支付滞留</translation>
     </message>
     <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
+    </message>
+    <message>
         <source>New payments are rejected.</source>
         <translation>新支付被拒绝。</translation>
     </message>
@@ -13902,20 +13914,8 @@ It is kept in memory only.</source>
         <translation>%1 条告警</translation>
     </message>
     <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
-    </message>
-    <message>
         <source>since %1</source>
         <translation>自 %1 起</translation>
-    </message>
-    <message>
-        <source>%1 affected, since %2</source>
-        <translation>影响 %1，自 %2 起</translation>
     </message>
     <message>
         <source>No alerts.</source>
@@ -13928,10 +13928,6 @@ It is kept in memory only.</source>
     <message>
         <source>No new alerts. %1 acknowledged alerts are still active.</source>
         <translation>没有新告警。%1 条已确认的告警尚未恢复。</translation>
-    </message>
-    <message>
-        <source>%1, %2 on hold</source>
-        <translation>%1，冻结 %2</translation>
     </message>
     <message>
         <source>As of %1: %2</source>

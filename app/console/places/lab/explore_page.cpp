@@ -103,7 +103,7 @@ QWidget* ExplorePage::makeBudget() {
     form->addRow(tr("&Detector"), m_detector);
     m_states = number("explore.states", tr("&State limit"), tr("State limit, in thousands"), 1, 400'000, 5'000);
     m_states->setGroupSeparatorShown(true);
-    m_states->setSuffix(tr(" thousand"));
+    m_states->setSuffix(QStringLiteral(" × 1,000"));
     m_memory = number("explore.memory", tr("&Memory limit"), tr("Memory limit, in GiB"), 1, 64, 2);
     m_memory->setSuffix(tr(" GiB"));
     const auto check = [&](const char* name, const QString& label, bool on) {

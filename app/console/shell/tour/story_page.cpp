@@ -219,7 +219,7 @@ void StoryPage::showMoney() {
         line.account = row.account;
         line.xid = m_xid;
         Cell changed = change ? amountCell(change, row.currency, true) : Cell{};
-        if (row.held_minor) changed = {tr("%1 held").arg(qs(base::decimal_text(row.held_minor, row.currency.minor_digits(), true))), Tone::Muted};
+        if (row.held_minor) changed = {tr("%1 on hold").arg(qs(base::decimal_text(row.held_minor, row.currency.minor_digits(), true))), Tone::Muted};
         line.cells = {{qs(row.holder), onlooker ? Tone::Muted : Tone::Reference}, {feed::nodeTitle(view, row.node), Tone::Muted}, amountCell(before, row.currency), changed, amountCell(row.posted_minor, row.currency)};
         lines.push_back(std::move(line));
     };
