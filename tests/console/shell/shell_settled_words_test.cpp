@@ -8,6 +8,7 @@
 #include "feed/actions/reports.h"
 #include "feed/text/cause_words.h"
 #include "places/desk/case_facts.h"
+#include "places/timeline/timeline_canvas.h"
 #include "support/test_main.h"
 #include "ui/widgets/cards.h"
 #include "xa/databases/postgres_connection.h"
@@ -147,7 +148,7 @@ class ShellSettledWordsTest : public QObject {
         QTRY_VERIFY(m_console->find<QWidget>(QStringLiteral("forgetDialog")));
         QStringList said;
         for (const auto* label : m_console->find<QWidget>(QStringLiteral("forgetDialog"))->findChildren<QLabel*>()) said << label->text();
-        QVERIFY2(said.filter(QStringLiteral("stake")).isEmpty() && said.filter(QStringLiteral("books")).isEmpty(),
+        QVERIFY2(said.filter(QStringLiteral("at risk")).isEmpty() && said.filter(QStringLiteral("entries")).isEmpty(),
                  qPrintable(said.join(u'\n')));
         QVERIFY(m_console->type(QStringLiteral("forgetReason"), QStringLiteral("row 3 updated by hand")));
         QVERIFY(m_console->press(QStringLiteral("forgetConfirm")));
@@ -159,8 +160,8 @@ class ShellSettledWordsTest : public QObject {
         // The outcome at the other server may still be in transit.
         const auto lanes = [this] {
             QStringList words;
-            if (auto* canvas = m_console->find<QWidget>(QStringLiteral("timelineCanvas")))
-                for (const auto& one : tests::paintedTexts(*canvas)) words << one.text;
+            if (auto* canvas = m_console->find<console::timeline::TimelineCanvas>(QStringLiteral("timelineCanvas")))
+                for (const auto& lane : canvas->scene().lanes) words << lane.state.word;
             return words;
         };
         QTRY_VERIFY2(lanes().contains(QStringLiteral("committed")) && !lanes().contains(QStringLiteral("prepared")),
