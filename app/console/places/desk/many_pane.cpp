@@ -166,6 +166,7 @@ QWidget* ManyPane::makeAdvice() {
     m_back = new QWidget(surface);
     theme::tight<QVBoxLayout>(m_back)->setSpacing(8);
     m_back->hide();
+    lines->addWidget(m_back);
     m_actions = new QVBoxLayout;
     m_actions->setSpacing(8);
     lines->addLayout(m_actions);
@@ -184,7 +185,6 @@ QWidget* ManyPane::makeAdvice() {
     });
     m_result = label("manyResult", Ink::Text);
     lines->addWidget(m_stop);
-    lines->addWidget(m_back);  // below the result, so that it does not appear where an action was just clicked
     m_more = widgets::secondaryButton({}, surface);
     m_more->setObjectName(QStringLiteral("manyMore"));
     connect(m_more, &QPushButton::clicked, this, &ManyPane::moreWanted);
