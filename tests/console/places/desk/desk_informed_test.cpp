@@ -26,7 +26,12 @@ class DeskInformedTest : public QObject {
         QVERIFY(m_fed.cluster().client().add_fault("drop COMMIT from T to B always", "Ana").ok());
         const auto paid = m_fed.cluster().client().submit(tests::story_payment("INV-7", 100, 10), std::nullopt, client::Wait::decided);
         QVERIFY(paid.ok());
-        QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().view().find(paid->xid), 10'000);
+        // The customer message changes until the debtor's bank has committed.
+        const auto debited = [&] {
+            const auto payment = m_fed.feed().view().find(paid->xid);
+            return payment && payment->decision == events::Outcome::commit && payment->held_minor() == 0;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(debited(), 10'000);
         m_fed.selection().selectPayment(paid->xid);
         desk::AdvicePane pane(m_fed.context(), nullptr);
         pane.resize(360, 900);
