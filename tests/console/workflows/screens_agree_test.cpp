@@ -169,7 +169,7 @@ class ScreensAgreeTest : public QObject {
         const auto* card = desk.place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + feed::keyOf(firstCause(all)));
         QVERIFY(card);
         const QString words = wordsOn(card);
-        QVERIFY2(words.contains(QStringLiteral("2 are undetermined")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("2 payments are undetermined")), qPrintable(words));
         QVERIFY2(!words.contains(QStringLiteral("No forced outcome is needed")), qPrintable(words));
     }
 

@@ -95,7 +95,7 @@ class StoryTest : public QObject {
         QCOMPARE(console.feed().newest().node(bad.coordinator)->state, view::NodeState::down);
         const auto held = console.feed().newest().find(bad)->held_minor();
         QCOMPARE(held, std::int64_t(12000));
-        QTRY_VERIFY2(onDisk(console, "PREPARED") && !onDisk(console, "COMMIT") && books(console, "2,360.00 EUR | 120.00 held | 2,360.00 EUR", "on hold"), qPrintable(tables(console)));
+        QTRY_VERIFY2(onDisk(console, "PREPARED") && !onDisk(console, "COMMIT") && books(console, "2,360.00 EUR | 120.00 on hold | 2,360.00 EUR", "on hold"), qPrintable(tables(console)));
         console.shoot(QStringLiteral("story-3-in-doubt"));
         console.go(5);
         QVERIFY(holds(console, QStringLiteral("INV-2042"), QStringLiteral("2,360.00"), QStringLiteral("2,240.00")));
