@@ -198,8 +198,7 @@ class PaymentPass {
         std::erase_if(causes,
                       [&](const CauseTotal& one) { return one.waited.count == 0 && !one.meets(m_span.from_hlc, m_span.until_hlc); });
         m_result.cause_count = causes.size();
-        for (const CauseTotal& one : causes)
-            if (one.kind != view::word(view::Cause::Kind::rule) && one.meets(m_span.until_hlc, m_span.until_hlc)) ++m_result.lasting;
+        for (const CauseTotal& one : causes) m_result.lasting += one.meets(m_span.until_hlc, m_span.until_hlc) ? 1 : 0;
         m_result.causes = weightiest(std::move(causes), causes_listed);
     }
 
