@@ -450,7 +450,7 @@ class SpanReportsTest : public QObject {
         const auto *causes = table(report, "Causes"), *alerts = table(report, "Alerts");
         QVERIFY2(causes && causes->rows.empty() && alerts && alerts->rows.size() == 1, report.title.c_str());
         QCOMPARE(alerts->rows[0][2], std::string("many refusals: it rings"));
-        QCOMPARE(report.facts.at(2).text, std::string("no ongoing problems"));
+        QCOMPARE(report.facts.at(2).text, std::string("1 ongoing problem"));
     }
 };
 
