@@ -52,3 +52,7 @@ indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary vi
 
 indoubt_library(verify/checks     ARROWS events commit base)
 indoubt_library(verify/simulation ARROWS clearing types runtime wire view checks advice)
+
+# Lessons on commit protocols, which run on the simulator.
+indoubt_library(lessons/course COMPILE_SOON ARROWS simulation view wire)
+indoubt_library(lessons/figure COMPILE_SOON ARROWS course simulation view)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A scenario file read and checked: nothing in it can surprise the run. Internal to simulation.
+// A scenario file read and checked: nothing in it can surprise the run.
 #pragma once
 #include <string>
 #include <variant>
@@ -29,7 +29,8 @@ struct NodeAct {
 };
 // One thing that happens where nothing happens by itself (Scenario.Move).
 struct PlannedMove {
-    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report } kind = Kind::sync;
+    // `step` takes the scenario's next step, such as a second payment.
+    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step } kind = Kind::sync;
     NodeId node, other;            // deliver: to, from; report: who hears it, of whom
     events::MessageKind message = events::MessageKind::inquiry;
     std::uint32_t which = 1;       // deliver
@@ -37,6 +38,9 @@ struct PlannedMove {
     bool coordinator = false, group = false;
     events::Vote vote = events::Vote::none;
     std::uint32_t kept = 0, lost = 0;
+    std::vector<NodeId> side;      // partition: these nodes are cut off from all others
+    std::string reference;         // of the payment meant; empty: the first
+    friend bool operator==(const PlannedMove&, const PlannedMove&) = default;
 };
 struct PlannedStep {
     std::int64_t at_ns = 0;

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A second run to set beside the player's, and the figures in which two runs differ.
+#pragma once
+#include "lessons/course/player.h"
+
+namespace indoubt::lessons {
+
+struct Comparison {
+    Text first_title, second_title;  // "Two-phase commit", "Three-phase commit"; "Before undo", "After undo"
+    simulation::Stepper first, second;
+};
+
+// The same payments and failures under the player's protocol and under another one. Moves belong to one protocol, so an error says when the
+// failures cannot be carried over.
+base::Result<Comparison> compare_with_protocol(const Player& player, const std::string& protocol);
+base::Result<Comparison> compare_with_undone(const Player& player);
+
+struct ComparisonRow {
+    Text name, first, second;
+};
+// Outcomes, blocked time, balances, messages and forced writes.
+std::vector<ComparisonRow> comparison_rows(const Comparison& comparison);
+
+}  // namespace indoubt::lessons

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Plays a lesson page by page, and lets the class leave it for moves of its own. The console, the HTML export and `lesson run` all use it.
+#pragma once
+#include "lessons/course/lesson.h"
+#include "verify/simulation/stepper.h"
+
+namespace indoubt::lessons {
+
+class Player {
+  public:
+    // Opens the first page. It fails, with the line in the file, if a move is impossible or a page cannot be reached.
+    static base::Result<Player> start(Lesson lesson);
+
+    const Lesson& lesson() const { return m_lesson; }
+    const simulation::Stepper& stepper() const { return m_stepper; }
+
+    // The page that is shown, or the last one that was passed.
+    std::size_t page() const;
+    // The moves are exactly those up to the end of page(). Otherwise the caption describes the last move.
+    bool at_page() const;
+    // The moves are a beginning of the lesson's own moves.
+    bool follows_lesson() const;
+    Text caption() const;
+    // The page has a question that has not been answered. Whatever would give the answer away must be hidden.
+    bool question_open() const;
+    std::optional<std::size_t> chosen_answer() const;
+
+    // One key runs a whole lesson: next() reveals an open question's answer, else goes to the next page. False: there is nothing further.
+    bool next();
+    bool back();
+    void go_to(std::size_t page);  // also returns to the lesson after moves of one's own
+    void answer(std::size_t choice);
+
+    // The lesson's next move while follows_lesson(), else the default move. False: the run is over.
+    bool step();
+    base::Result<> apply(const simulation::PlannedMove& move);
+    bool undo();
+    // The moves as they were before the latest series of undos, for a comparison. Empty: nothing was undone.
+    const std::vector<simulation::PlannedMove>& moves_before_undo() const;
+
+    // The run so far as a lesson file: the pages that were passed, and further pages for the moves after them.
+    std::string lesson_text() const;
+
+  private:
+    Player(Lesson lesson, simulation::Stepper stepper);
+
+    Lesson m_lesson;
+    simulation::Stepper m_stepper;
+};
+
+}  // namespace indoubt::lessons

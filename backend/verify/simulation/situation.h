@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The state of a simulated cluster between two moves of the stepper. Every node is described by what it knows itself.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "events/event.h"
+#include "verify/checks/cost.h"
+
+namespace indoubt::simulation {
+
+// How far one node has come with one payment. For a node that is down, this is what its disk holds.
+enum class Progress : std::uint8_t { none, active, waiting_for_lock, prepared, pre_committed, pre_aborted, committed, aborted };
+Text progress_text(Progress progress);
+
+struct PaymentAtNode {
+    std::string reference;
+    Progress progress = Progress::none;
+    bool blocked = false;
+    events::Heuristic heuristic = events::Heuristic::none;  // an operator forced the outcome here
+};
+
+struct AccountSituation {
+    std::string account, holder;
+    base::Amount balance, on_hold;
+};
+
+struct NodeSituation {
+    enum class Role : std::uint8_t { coordinator, manager, participant };
+    base::NodeId node;
+    std::string title;
+    Role role = Role::participant;
+    bool up = true;
+    bool leader = false;                     // of a replicated coordinator, in its own opinion
+    std::vector<base::NodeId> unreachable;   // on the other side of a partition
+    std::vector<PaymentAtNode> payments;     // in the order of submission
+    std::vector<AccountSituation> accounts;  // of a node that is down: as its disk holds them
+};
+
+struct CurrencyTotal {
+    base::Amount initial, balance, on_hold;  // sums over all accounts
+};
+
+struct Situation {
+    std::vector<NodeSituation> nodes;  // in a fixed order: the coordinator, further managers, the participants
+    std::vector<CurrencyTotal> totals;
+    checks::Cost cost;              // of all payments so far
+    std::size_t blocked_moves = 0;  // the number of moves after which at least one participant was blocked
+};
+
+}  // namespace indoubt::simulation

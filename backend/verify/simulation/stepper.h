@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A simulated cluster in which nothing happens until the caller makes a move. Its whole state is a scenario and a list of moves, so the same
+// list always gives the same trace, and undo replays a shorter list. One thread at a time may use it.
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "verify/simulation/scenario_plan.h"
+#include "verify/simulation/situation.h"
+
+namespace indoubt::simulation {
+
+// A move that is possible now. It belongs to the lane of `move.node`.
+struct OfferedMove {
+    PlannedMove move;
+    Text label;            // for a button in that lane: "PREPARE from T", "Time out: ask for the outcome", "Crash"
+    Text description;      // a whole sentence: "A receives PREPARE from T."
+    int sent = -1;         // a move that delivers, drops or duplicates a message: its send event in trace()
+    bool mistaken = false; // a failure report about a node that is up
+};
+
+struct MoveRecord {
+    OfferedMove offered;
+    std::size_t first_event = 0, end_event = 0;  // its range in trace(); it is empty if no node noticed the move, as with a partition
+};
+
+class Stepper {
+  public:
+    // Starts the nodes and opens the accounts. The plan's own moves are not made.
+    static base::Result<Stepper> start(ScenarioPlan plan);
+    Stepper(Stepper&& other) noexcept;
+    Stepper& operator=(Stepper&& other) noexcept;
+    ~Stepper();
+
+    const ScenarioPlan& plan() const;
+    // Every possible move except a new partition, which the caller composes. Pending work comes first, oldest first.
+    std::vector<OfferedMove> offered() const;
+    // The oldest pending vote, sync, delivery or true failure report; else the scenario's next step or the next timer. None: the run is over.
+    std::optional<PlannedMove> default_move() const;
+    // FAILED_PRECONDITION says why the move is not possible. Then nothing has changed.
+    base::Result<> apply(const PlannedMove& move);
+    // Keeps the first `moves` moves.
+    void rewind(std::size_t moves);
+
+    const std::vector<MoveRecord>& history() const;
+    const std::vector<events::Event>& trace() const;  // in the order in which the events happened; a move only appends
+    const Situation& situation() const;
+    std::vector<checks::CheckResult> invariants() const;
+    std::vector<ExpectationResult> judge(const std::vector<PlannedExpectation>& expectations) const;
+    std::vector<std::string> unfired_faults() const;  // the scenario's fault rules that have not triggered
+    // The scenario with the moves made so far, as a file that `indoubtctl simulate` runs to the same state.
+    std::string scenario_text() const;
+
+  private:
+    struct Run;
+    explicit Stepper(std::unique_ptr<Run> run);
+    std::unique_ptr<Run> m_run;
+};
+
+}  // namespace indoubt::simulation
