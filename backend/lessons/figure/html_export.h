@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lesson as one HTML file that needs no network: a diagram and a caption for each page, and questions that hide their answers until asked.
+#pragma once
+#include <string>
+
+#include "lessons/course/lesson.h"
+
+namespace indoubt::lessons {
+
+// `catalog` translates everything except the lesson's own texts. Null: English. It fails if the lesson cannot be played.
+base::Result<std::string> lesson_html(const Lesson& lesson, const base::Catalog* catalog);
+
+}  // namespace indoubt::lessons
