@@ -3,7 +3,8 @@
 file(GLOB message_protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/*.proto)
 set(service_protos ${message_protos})
 list(FILTER service_protos INCLUDE REGEX "(peer_service|operator_service)\\.proto$")
-list(REMOVE_ITEM message_protos ${service_protos})
+set(lesson_proto ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/lesson.proto)
+list(REMOVE_ITEM message_protos ${service_protos} ${lesson_proto})
 
 function(indoubt_messages target)
   add_library(${target} STATIC ${ARGN})
@@ -20,6 +21,9 @@ set(protobuf_headers message.h generated_message_bases.h generated_message_refle
                      repeated_field.h unknown_field_set.h wire_format.h)
 list(TRANSFORM protobuf_headers REPLACE "(.+)" "<google/protobuf/\\1>")
 indoubt_precompile(messages ${protobuf_headers})
+# Only the lessons' library reads these, so a change to the format rebuilds nothing else.
+indoubt_messages(lesson_messages ${lesson_proto})
+target_link_libraries(lesson_messages PUBLIC messages)
 # What reflection tells of the services. They hold no message, so nothing calls for these files, and a linker would leave them out.
 indoubt_messages(service_descriptors ${service_protos})
 target_link_libraries(service_descriptors PUBLIC messages)
