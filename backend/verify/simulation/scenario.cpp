@@ -104,6 +104,7 @@ class Play {
                 m_world.start(move.node);
                 return true;
             case PlannedMove::Kind::report: return m_world.report_down(move.node, move.other);
+            default: break;
         }
         return false;
     }

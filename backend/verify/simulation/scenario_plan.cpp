@@ -204,7 +204,7 @@ class Planner {
                 node = given.report().node();
                 other = given.report().down();
                 break;
-            case Given::WHAT_NOT_SET: return invalid_argument("is empty; specify deliver, timer, vote, sync, crash, restart or report");
+            default: return invalid_argument("is empty; specify deliver, timer, vote, sync, crash, restart or report");
         }
         for (const auto& [name, into] : {std::pair{&node, &move.node}, {&other, &move.other}}) {
             if (name->empty() && into == &move.other) continue;
@@ -332,7 +332,7 @@ class Planner {
         int number = 0;
         for (const auto& given : m_file.expect()) {
             const std::string where = "expectation " + std::to_string(++number);
-            PlannedExpectation expectation{given.reference(), given.outcome(), given.state(), given.blocked(), given.heuristic(), given.refusal(), given.account(), given.order_refused(), {}, {}, {}, {}};
+            PlannedExpectation expectation{given.reference(), given.outcome(), given.state(), given.blocked(), given.heuristic(), given.refusal(), given.account(), given.order_refused(), {}, {}, {}, {}, given.violates()};
             if (!given.reference().empty() && std::find(m_references.begin(), m_references.end(), given.reference()) == m_references.end())
                 return invalid_argument(where + ": no payment has the reference \"" + given.reference() + "\"");
             for (const auto& [field, word, words] : {std::tuple{"outcome", &given.outcome(), "committed aborted in-doubt mixed"},

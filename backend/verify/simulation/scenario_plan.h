@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A scenario file read and checked: nothing in it can surprise the run.
 #pragma once
+#include <memory>
 #include <string>
 #include <variant>
 #include <vector>
@@ -9,6 +10,10 @@
 #include "engine/runtime/faults.h"
 #include "verify/simulation/scenario.h"
 #include "verify/simulation/world.h"
+
+namespace indoubt::v1 {
+class Scenario;
+}
 
 namespace indoubt::simulation {
 
@@ -33,10 +38,10 @@ struct PlannedMove {
     enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step } kind = Kind::sync;
     NodeId node, other;            // deliver: to, from; report: who hears it, of whom
     events::MessageKind message = events::MessageKind::inquiry;
-    std::uint32_t which = 1;       // deliver
+    std::uint32_t which = 1;       // deliver, drop, duplicate
     commit::TimerKind timer = commit::TimerKind::prepare;
     bool coordinator = false, group = false;
-    events::Vote vote = events::Vote::none;
+    events::Vote vote = events::Vote::none;  // none: as the ledger decides
     std::uint32_t kept = 0, lost = 0;
     std::vector<NodeId> side;      // partition: these nodes are cut off from all others
     std::string reference;         // of the payment meant; empty: the first
@@ -52,6 +57,7 @@ struct PlannedExpectation {
     NodeId node;
     std::optional<checks::Cost> cost;
     std::optional<base::Amount> balance, on_hold;
+    std::string violates;  // the name of an invariant
 };
 
 struct ScenarioPlan {
@@ -64,6 +70,8 @@ struct ScenarioPlan {
     std::vector<PlannedMove> moves;
     std::int64_t stop_at_ns = 0;  // 0: when quiet
     std::vector<PlannedExpectation> expectations;
+    bool stepwise = false;                       // see Scenario.stepwise; the Stepper sets it for a plan without moves
+    std::shared_ptr<const v1::Scenario> source;  // what the plan was made from, with the protocol and the seed that were chosen
 };
 
 base::Result<ScenarioPlan> parse_scenario(std::string_view textproto, const std::string& name, const ScenarioOptions& options);
