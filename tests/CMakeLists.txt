@@ -85,7 +85,7 @@ add_test(NAME model.history_oracle_long_test COMMAND ${history_oracle} --seed 2 
 set_tests_properties(model.history_oracle_test PROPERTIES LABELS model TIMEOUT 900 COST 600)
 set_tests_properties(model.history_oracle_long_test PROPERTIES LABELS "model;nightly" TIMEOUT 3600)
 if(INDOUBT_CONSOLE)
-  indoubt_tests(console GUI LINK console_shell console_imports console_watch console_desk console_timeline console_log console_money console_lab console_feed
+  indoubt_tests(console GUI LINK console_shell console_imports console_watch console_desk console_timeline console_log console_money console_lab console_lessons console_feed
                 console_widgets console_plots console_theme cluster simulation import load PkgConfig::HTTPLIB)
   # The console's tests are a fifth of what the compiler has to do. They share so many headers that larger batches save a sixth of that, and
   # -Og, where they only drive what is compiled elsewhere, another sixth.
