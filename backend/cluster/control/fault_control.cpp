@@ -47,9 +47,8 @@ base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, c
     if (m_faults.full())
         return base::Error{base::ErrorCode::resource_exhausted,
                            msg("the limit of %1 fault rules is reached; remove some, then try again", runtime::fault_rules_max)};
-    for (const base::NodeId named : {rule->at, rule->from, rule->to})
-        if (!named.empty())
-            if (auto node = m_members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
+    for (const base::NodeId named : rule->nodes())
+        if (auto node = m_members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
     if (!rule->xid.empty() && rule->xid.cluster != m_members.shape().tag())
         return operators::of_another_cluster(rule->xid, m_members.shape());
     events::OperatorNote audited = note;

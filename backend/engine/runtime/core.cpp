@@ -36,7 +36,7 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
                    [&](const AuditOrder& audit) { on_audit(audit, token, outputs); },
                    [&](const RepairRecords& repair) { on_repair_records(repair, token, outputs); },
                    [&](const PeerUp& peer) { on_peer_up(peer, token, outputs); },
-                   [&](const PeerDown& peer) { on_peer_down(peer.node, token, outputs); },
+                   [&](const PeerDown& peer) { on_peer_down(peer, token, outputs); },
                    [&](const ExternalVote& vote) { on_vote(vote, token, outputs); },
                    [&](const DayBegan& began) { on_day(began.day, token, outputs); },
                    [&](const WithdrawParked& withdraw) { on_withdraw(withdraw, token, outputs); },

@@ -85,7 +85,7 @@ struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::Ope
 // Or, `found`: branches that a database server of the user's own holds prepared, and decisions that their managers have written down.
 struct RepairRecords { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
 struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
-struct PeerDown { NodeId node; };                           // a failure detector's report
+struct PeerDown { NodeId node; Xid xid = {}; };             // a failure detector's report; with an XID, only that payment hears it
 struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // branch: what a YES holds, where the ledger knows the accounts
 struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait
 // The payment that waits under this key is not to begin any more.
@@ -281,7 +281,7 @@ class Core {
     void not_agreed(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
     void make_group();
     void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
-    void on_peer_down(NodeId node, std::uint64_t token, Outputs& outputs);
+    void on_peer_down(const PeerDown& peer, std::uint64_t token, Outputs& outputs);
     void on_peer_up(const PeerUp& peer, std::uint64_t token, Outputs& outputs);
     bool order_for_manager(const OperatorOrder& order) const;
     void send(events::Message&& message, std::uint64_t after, std::uint64_t token, Outputs& outputs);

@@ -113,9 +113,14 @@ void Core::make_group() {
     m_instances[{Xid{}, true}].machine = (*protocol)->make_group(context(m_config.shape->coordinator), m_config.shape->protocol);
 }
 
-void Core::on_peer_down(NodeId node, std::uint64_t token, Outputs& outputs) {
-    m_away.insert(node);
-    for (const Key& key : sorted_keys()) run(key, commit::Suspect{node}, token, outputs);
+void Core::on_peer_down(const PeerDown& peer, std::uint64_t token, Outputs& outputs) {
+    if (!peer.xid.empty()) {
+        for (const Key& key : {Key{peer.xid, true}, Key{peer.xid, false}})
+            if (m_instances.contains(key)) run(key, commit::Suspect{peer.node}, token, outputs);
+        return;
+    }
+    m_away.insert(peer.node);
+    for (const Key& key : sorted_keys()) run(key, commit::Suspect{peer.node}, token, outputs);
 }
 
 // A peer that has lived before is back. What was sent to it meanwhile is lost, and a coordinator here that waits for its vote or its ACK

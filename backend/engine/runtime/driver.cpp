@@ -334,7 +334,12 @@ bool Driver::expire(const TimerKey& key) {
     events::Note note;
     note.text = base::term(commit::word(key.kind));
     const EventRef ref = record_note(EventKind::timer, key.xid, std::move(note));
-    return step(TimerFired{key.xid, key.coordinator, key.kind}, ref);
+    if (!step(TimerFired{key.xid, key.coordinator, key.kind}, ref)) return false;
+    if (key.xid.empty() || m_ports.faults.idle()) return true;
+    // Only the payment that timed out suspects the other side of a partition, so removing the fault leaves nothing to undo.
+    for (const NodeId peer : m_ports.faults.suspected_by(m_core.config().self, key.xid))
+        if (!step(PeerDown{peer, key.xid}, ref)) return false;
+    return true;
 }
 
 bool Driver::fire_now(const Xid& xid, bool coordinator, commit::TimerKind kind) {

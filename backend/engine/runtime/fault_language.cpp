@@ -38,7 +38,7 @@ class Words {
             const auto start = text.find_first_not_of(" \t");
             if (start == std::string_view::npos) break;
             text.remove_prefix(start);
-            const auto end = std::min(text.find_first_of(" \t"), text.size());
+            const auto end = text.front() == ',' ? 1 : std::min(text.find_first_of(" \t,"), text.size());
             m_words.emplace_back(text.substr(0, end));
             text.remove_prefix(end);
         }
@@ -153,6 +153,29 @@ base::Result<> cut(Words& words, FaultRule& rule) {
     return node(words, rule.to);
 }
 
+// "T,B" or "T, B".
+base::Result<> node_list(Words& words, std::vector<base::NodeId>& nodes) {
+    do {
+        if (auto named = node(words, nodes.emplace_back()); !named) return named;
+    } while (words.take(","));
+    return base::Ok{};
+}
+
+base::Result<> partition(Words& words, FaultRule& rule) {
+    rule.act = FaultAct::cut;
+    rule.what = "any";
+    rule.times = 0;
+    rule.both_ways = true;
+    if (auto named = node_list(words, rule.side); !named) return named;
+    if (!words.take("from")) return words.expected(base::verbatim("\"from NODE,NODE\""));
+    if (auto named = node_list(words, rule.other_side); !named) return named;
+    if (const auto both = std::ranges::find_first_of(rule.side, rule.other_side); both != rule.side.end())
+        return base::invalid_argument(msg("fault rule: %1 is on both sides of the partition", both->name()));
+    rule.from = rule.side.front();
+    rule.to = rule.other_side.front();
+    return base::Ok{};
+}
+
 }  // namespace
 
 base::Result<FaultRule> parse_fault(std::string_view text) {
@@ -165,7 +188,8 @@ base::Result<FaultRule> parse_fault(std::string_view text) {
     if (words.take("crash")) parsed = crash(words, rule);
     else if (words.take("drop") || words.take("hold") || words.take("delay") || words.take("duplicate")) parsed = message_rule(words, rule, act);
     else if (words.take("cut")) parsed = cut(words, rule);
-    else return words.expected(msg("\"crash\", \"drop\", \"hold\", \"delay\", \"duplicate\" or \"cut\""));
+    else if (words.take("partition")) parsed = partition(words, rule);
+    else return words.expected(msg("\"crash\", \"drop\", \"hold\", \"delay\", \"duplicate\", \"cut\" or \"partition\""));
     if (!parsed) return parsed.error();
     while (!words.done()) {
         if (words.take("for")) {

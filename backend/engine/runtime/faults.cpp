@@ -5,6 +5,20 @@
 
 namespace indoubt::runtime {
 
+bool FaultRule::covers(base::NodeId sender, base::NodeId recipient) const {
+    const auto fits = [](base::NodeId named, const std::vector<base::NodeId>& group, base::NodeId node) {
+        return named.empty() || named == node || std::ranges::find(group, node) != group.end();
+    };
+    return (fits(from, side, sender) && fits(to, other_side, recipient)) || (both_ways && fits(from, side, recipient) && fits(to, other_side, sender));
+}
+
+std::vector<base::NodeId> FaultRule::nodes() const {
+    std::vector<base::NodeId> named = side.empty() ? std::vector{at, from, to} : side;
+    named.insert(named.end(), other_side.begin(), other_side.end());
+    std::erase(named, base::NodeId{});
+    return named;
+}
+
 std::uint64_t FaultBox::add(FaultRule rule) {
     std::lock_guard lock(m_mutex);
     if (rule.id == 0) rule.id = m_next_id;
@@ -43,8 +57,7 @@ FaultVerdict FaultBox::match(FaultPoint point, bool after, base::NodeId node, st
             if (!message || after) continue;
             // A hold strikes at its recipient, all else where the message leaves.
             if (point != (rule.act == FaultAct::hold ? FaultPoint::receive : FaultPoint::send)) continue;
-            auto fits = [&](base::NodeId from, base::NodeId to) { return (from.empty() || from == message->from) && (to.empty() || to == message->to); };
-            if (!fits(rule.from, rule.to) && !(rule.both_ways && fits(rule.to, rule.from))) continue;
+            if (!rule.covers(message->from, message->to)) continue;
         }
         ++rule.hits;
         FaultVerdict verdict;
@@ -77,6 +90,17 @@ FaultVerdict FaultBox::at_send(base::NodeId node, bool after, const events::Mess
 FaultVerdict FaultBox::at_receive(base::NodeId node, bool after, const events::Message& message) {
     if (idle()) return {};
     return match(FaultPoint::receive, after, node, events::word(message.kind), &message, message.xid, 0);
+}
+
+std::vector<base::NodeId> FaultBox::suspected_by(base::NodeId node, const base::Xid& xid) const {
+    std::lock_guard lock(m_mutex);
+    std::vector<base::NodeId> suspects;
+    for (const FaultRule& rule : m_rules) {
+        if (rule.side.empty() || !rule.active() || (!rule.xid.empty() && rule.xid != xid)) continue;
+        for (const base::NodeId peer : rule.nodes())
+            if (rule.covers(node, peer)) suspects.push_back(peer);
+    }
+    return suspects;
 }
 
 bool FaultBox::hold(std::uint64_t rule, events::Envelope envelope) {

@@ -9,7 +9,8 @@
 //   crash {before|after} receive MESSAGE at NODE
 //   drop|hold MESSAGE [from X] [to Y]      delay 200ms MESSAGE [from X] [to Y]      duplicate MESSAGE [from X] [to Y]
 //   cut X to Y            cut X and Y      (X, Y: node names; MESSAGE may be `any`)
-//   ... [for XID] [once|times N]           crash, drop and hold are one-shot unless `times N` or `always`; cut and delay last until cleared
+//   partition X,... from Y,...             cuts every link between the two sides, and each side suspects the other at its next timeout
+//   ... [for XID] [once|times N]           crash, drop and hold are one-shot unless `times N` or `always`; cut, partition and delay last until cleared
 #pragma once
 #include <atomic>
 #include <cstdint>
@@ -43,7 +44,10 @@ struct FaultRule {
     std::uint32_t times = 1;                          // how often it strikes; 0 = until cleared
     std::uint32_t hits = 0;
     std::string text;                                 // as given
+    std::vector<base::NodeId> side, other_side;       // a partition, which is a cut; `from` and `to` are the first node of each side
     bool active() const { return times == 0 || hits < times; }
+    bool covers(base::NodeId sender, base::NodeId recipient) const;  // Whether the rule applies to messages on this link.
+    std::vector<base::NodeId> nodes() const;                         // Every node that the rule names.
 };
 // Of one rule: "add fault: RULE" is written into a log as the words of an order, which have text_bytes_max.
 inline constexpr std::size_t fault_rule_bytes_max = 120;
@@ -72,6 +76,8 @@ class FaultBox {
     FaultVerdict at_force(base::NodeId node, bool after, const events::Record& record);
     FaultVerdict at_send(base::NodeId node, bool after, const events::Message& message, std::uint32_t index);
     FaultVerdict at_receive(base::NodeId node, bool after, const events::Message& message);
+    // The nodes that a partition separates from `node`, for this payment.
+    std::vector<base::NodeId> suspected_by(base::NodeId node, const base::Xid& xid) const;
 
     // Messages held back at their recipient; they stay when it crashes. False: so many are held that this one is lost.
     bool hold(std::uint64_t rule, events::Envelope envelope);

@@ -12,13 +12,10 @@ bool Reach::carries(NodeId from, NodeId to, events::MessageKind kind, const Xid&
     if (!there(from) || !there(to)) return false;
     if (from == to) return true;
     if (!m_world->network().open(from, to) || m_world->network().loss_per_thousand >= 1000) return false;
-    const auto between = [](const FaultRule& rule, NodeId a, NodeId b) {
-        return (rule.from.empty() || rule.from == a) && (rule.to.empty() || rule.to == b);
-    };
     const auto strikes = [&](const FaultRule& rule) {
         if (rule.act == FaultAct::crash || rule.times != 0 || (!rule.xid.empty() && rule.xid != xid)) return false;
         if (rule.what != "any" && rule.what != events::word(kind)) return false;
-        return between(rule, from, to) || (rule.both_ways && between(rule, to, from));
+        return rule.covers(from, to);
     };
     // As in the FaultBox the first rule that fits decides: once where the message leaves, and once, for those that hold, where it arrives.
     const auto leaving =
