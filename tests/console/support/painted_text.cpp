@@ -3,6 +3,7 @@
 
 #include <QAbstractButton>
 #include <QAbstractScrollArea>
+#include <QFontInfo>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPaintDevice>
@@ -41,6 +42,7 @@ class Listener : public QPaintEngine {
             clip = clip.isEmpty() ? own : clip.intersected(own);
         }
         text.seen = clip.boundingRect();
+        text.pixelSize = QFontInfo(item.font()).pixelSize();
         m_heard << text;
     }
 

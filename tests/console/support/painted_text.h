@@ -16,6 +16,7 @@ struct PaintedText {
     QRectF ink;  // where it stands, in the window
     QRect seen;  // what of that place is visible
     const QWidget* by = nullptr;
+    int pixelSize = 0;  // of its font
 };
 
 QList<PaintedText> paintedTexts(QWidget& window);

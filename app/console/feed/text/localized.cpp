@@ -11,6 +11,7 @@
 
 #include "events/display_text.h"
 #include "feed/text/fault_words.h"
+#include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
@@ -58,6 +59,8 @@ class MessageCatalog : public base::Catalog {
 QString localized(const Text& text, std::initializer_list<Rewording> rewordings) {
     return qs(text.ids().empty() ? text.english() : base::render(text, MessageCatalog(rewordings)));
 }
+
+std::unique_ptr<base::Catalog> messageCatalog() { return std::make_unique<MessageCatalog>(std::span<const Rewording>()); }
 
 QString listed(const QStringList& parts) { return parts.join(QCoreApplication::translate("Said", ", ")); }
 
