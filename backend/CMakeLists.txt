@@ -54,5 +54,14 @@ indoubt_library(verify/checks     ARROWS events commit base)
 indoubt_library(verify/simulation ARROWS clearing types runtime wire view checks advice)
 
 # Lessons on commit protocols, which run on the simulator.
-indoubt_library(lessons/course COMPILE_SOON ARROWS simulation view wire)
+indoubt_library(lessons/course COMPILE_SOON ARROWS simulation files view wire PRIVATE_LIBRARIES lesson_messages lesson_files)
+# The built-in course is one small generated file, so that editing a lesson compiles nothing else.
+file(GLOB lesson_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.lesson.textproto)
+set(embed_lessons ${PROJECT_SOURCE_DIR}/packaging/cmake/embed_lessons.cmake)
+add_custom_command(OUTPUT lesson_files.cpp DEPENDS ${lesson_files} ${embed_lessons} VERBATIM
+                   COMMAND ${CMAKE_COMMAND} "-Dfiles=${lesson_files}" -Doutput=lesson_files.cpp -P ${embed_lessons})
+add_library(lesson_files STATIC ${CMAKE_CURRENT_BINARY_DIR}/lesson_files.cpp)
+set_target_properties(lesson_files PROPERTIES UNITY_BUILD OFF)
+target_compile_features(lesson_files PRIVATE cxx_std_20)
+target_include_directories(lesson_files PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 indoubt_library(lessons/figure COMPILE_SOON ARROWS course simulation view)

@@ -22,7 +22,8 @@ function(indoubt_install_made component package)
 endfunction()
 
 install(TARGETS indoubtctl indoubtd RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT server)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/scenarios ${PROJECT_SOURCE_DIR}/resources/lessons
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/proto/indoubt DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt/proto COMPONENT server FILES_MATCHING PATTERN "*.proto")
 # The manual links to ../screenshots.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/docs/ DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/indoubt-server/manual COMPONENT server)

@@ -3236,12 +3236,16 @@
         <translation>“to NODE”（单向）或“and NODE”（双向）</translation>
     </message>
     <message>
+        <source>fault rule: %1 is on both sides of the partition</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>fault rule: longer than %1 bytes</source>
         <translation>故障规则：超过 %1 个字节</translation>
     </message>
     <message>
-        <source>"crash", "drop", "hold", "delay", "duplicate" or "cut"</source>
-        <translation>“crash”、“drop”、“hold”、“delay”、“duplicate”或“cut”</translation>
+        <source>"crash", "drop", "hold", "delay", "duplicate", "cut" or "partition"</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>a count of 1 or more</source>
@@ -4858,6 +4862,194 @@
     <message>
         <source>compensate</source>
         <translation>补偿</translation>
+    </message>
+    <message>
+        <source>the runs cannot be compared, because move %1 has no counterpart under %2: %3</source>
+        <translation>无法比较这两次运行，因为第 %1 步在 %2 下没有对应的步骤：%3</translation>
+    </message>
+    <message>
+        <source>the runs cannot be compared, because the fault "%1" never fires under %2</source>
+        <translation>无法比较这两次运行，因为故障“%1”在 %2 下不会触发</translation>
+    </message>
+    <message>
+        <source>no move has been undone</source>
+        <translation>尚未撤销任何步骤</translation>
+    </message>
+    <message>
+        <source>Before undo</source>
+        <translation>撤销前</translation>
+    </message>
+    <message>
+        <source>After undo</source>
+        <translation>撤销后</translation>
+    </message>
+    <message>
+        <source>forced by an operator</source>
+        <translation>由操作员强制</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>阻塞</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>never blocked</source>
+        <translation>从未阻塞</translation>
+    </message>
+    <message>
+        <source>1 step</source>
+        <translation>1 步</translation>
+    </message>
+    <message>
+        <source>%1 steps</source>
+        <translation>%1 步</translation>
+    </message>
+    <message>
+        <source>%1, and still blocked</source>
+        <translation>%1，且仍然阻塞</translation>
+    </message>
+    <message>
+        <source>Outcome at %1</source>
+        <translation>%1 的结果</translation>
+    </message>
+    <message>
+        <source>Blocked time</source>
+        <translation>阻塞时长</translation>
+    </message>
+    <message>
+        <source>Balance of %1 at %2</source>
+        <translation>%1 在 %2 的余额</translation>
+    </message>
+    <message>
+        <source>%1, %2 on hold</source>
+        <translation>%1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Forced writes</source>
+        <translation>强制写盘</translation>
+    </message>
+    <message>
+        <source>there is no lesson or file named "%1"</source>
+        <translation>没有名为“%1”的课程或文件</translation>
+    </message>
+    <message>
+        <source>there is no lesson or file named "%1"; did you mean %2?</source>
+        <translation>没有名为“%1”的课程或文件；是否指 %2？</translation>
+    </message>
+    <message>
+        <source>"%1" is missing</source>
+        <translation>缺少“%1”</translation>
+    </message>
+    <message>
+        <source>"%1" is longer than %2 bytes</source>
+        <translation>“%1”超过 %2 字节</translation>
+    </message>
+    <message>
+        <source>"%1" contains an escape sequence that is not valid UTF-8</source>
+        <translation>“%1”含有不是有效 UTF-8 的转义序列</translation>
+    </message>
+    <message>
+        <source>a translation contains only texts; remove "%1"</source>
+        <translation>译文只能包含文本；请删除“%1”</translation>
+    </message>
+    <message>
+        <source>a question needs %1 to %2 answers</source>
+        <translation>一个问题需要 %1 到 %2 个答案</translation>
+    </message>
+    <message>
+        <source>the question has no correct answer; add "correct: true" to one</source>
+        <translation>该问题没有正确答案；请为其中一个加上“correct: true”</translation>
+    </message>
+    <message>
+        <source>invalid filter: %1</source>
+        <translation>筛选条件无效：%1</translation>
+    </message>
+    <message>
+        <source>a page can have at most %1 expectations</source>
+        <translation>一页最多可有 %1 个预期结果</translation>
+    </message>
+    <message>
+        <source>the lesson has no scenario; if this file is a translation, open the lesson that it belongs to</source>
+        <translation>该课程没有场景；如果此文件是译文，请打开它所属的课程</translation>
+    </message>
+    <message>
+        <source>in a lesson, "%1" belongs to a page</source>
+        <translation>在课程中，“%1”应写在页面里</translation>
+    </message>
+    <message>
+        <source>a lesson needs at least one page</source>
+        <translation>课程至少需要一页</translation>
+    </message>
+    <message>
+        <source>a lesson can have at most %1 pages and %1 moves</source>
+        <translation>一节课程最多可有 %1 页和 %1 步</translation>
+    </message>
+    <message>
+        <source>the page id "%1" is used twice</source>
+        <translation>页面标识“%1”重复</translation>
+    </message>
+    <message>
+        <source>the lesson has no question on page "%1"</source>
+        <translation>课程的页面“%1”没有问题</translation>
+    </message>
+    <message>
+        <source>page "%1" needs a question with %2 answers, as in the lesson</source>
+        <translation>页面“%1”需要一个有 %2 个答案的问题，与原课程一致</translation>
+    </message>
+    <message>
+        <source>the lesson has no page "%1"</source>
+        <translation>课程没有页面“%1”</translation>
+    </message>
+    <message>
+        <source>the translation of page "%1" is missing</source>
+        <translation>缺少页面“%1”的译文</translation>
+    </message>
+    <message>
+        <source>failed expectation: %1; found: %2</source>
+        <translation>与预期不符：%1；实际为：%2</translation>
+    </message>
+    <message>
+        <source>unexpected violation of %1: %2</source>
+        <translation>意外违反了 %1：%2</translation>
+    </message>
+    <message>
+        <source>the fault "%1" never fired</source>
+        <translation>故障“%1”从未触发</translation>
+    </message>
+    <message>
+        <source>the run ends before an event matches "%1"</source>
+        <translation>运行结束前没有事件匹配“%1”</translation>
+    </message>
+    <message>
+        <source>no event matches "%1" within %2 moves</source>
+        <translation>%2 步之内没有事件匹配“%1”</translation>
+    </message>
+    <message>
+        <source>impossible move: %1</source>
+        <translation>无法执行的步骤：%1</translation>
+    </message>
+    <message>
+        <source>page "%1" is never reached: %2</source>
+        <translation>无法到达页面“%1”：%2</translation>
+    </message>
+    <message>
+        <source>No move has been made yet.</source>
+        <translation>尚未执行任何步骤。</translation>
+    </message>
+    <message>
+        <source>this character is only allowed inside a text; use plain quotation marks, colons and spaces</source>
+        <translation>该字符只能出现在文本内；请使用半角的引号、冒号和空格</translation>
+    </message>
+    <message>
+        <source>the file is larger than 4 MiB</source>
+        <translation>文件超过 4 MiB</translation>
     </message>
     <message>
         <source>cannot write %1</source>
@@ -9608,20 +9800,12 @@
         <translation>存疑</translation>
     </message>
     <message>
-        <source>blocked</source>
-        <translation>阻塞</translation>
-    </message>
-    <message>
         <source>forgotten</source>
         <translation>已清除</translation>
     </message>
     <message>
         <source>up</source>
         <translation>运行中</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>宕机</translation>
     </message>
     <message>
         <source>suspended</source>
@@ -10470,6 +10654,10 @@
     <message>
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
+    </message>
+    <message>
+        <source>"crash", "drop", "hold", "delay", "duplicate" or "cut"</source>
+        <translation type="vanished">“crash”、“drop”、“hold”、“delay”、“duplicate”或“cut”</translation>
     </message>
 </context>
 </TS>

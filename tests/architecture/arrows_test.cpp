@@ -57,7 +57,7 @@ const Fence kFences[] = {
     {"qcustomplot", "^app/console/ui/plots/", "only ui/plots sees QCustomPlot, behind its facade"},
     {"\\.grpc\\.pb\\.h$|^grpc", "^(backend/(net/transport|service|client/api|cluster)/|tests/)",
      "gRPC stays in net/transport, service, client/api and cluster"},
-    {"\\.pb\\.h$", "^(backend/(wire|net/transport|service|client/api|verify/simulation)/|backend/alerts/rules/codec\\.|tests/)",
+    {"\\.pb\\.h$", "^(backend/(wire|net/transport|service|client/api|verify/simulation|lessons/course)/|backend/alerts/rules/codec\\.|tests/)",
      "generated code stays behind wire and the services"},
     {"\\.pb\\.h$", "\\.cpp$|^backend/(wire|net/transport|service|client/api)/(?!operator_client\\.h)|^backend/alerts/rules/codec\\.h$|^tests/",
      "a public header shows no generated type"},

@@ -8,15 +8,17 @@
 #include <csignal>
 
 #include "cli/common/csv_lists.h"
-#include "cli/common/event_filter.h"
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
+#include "view/filter/event_filter.h"
 
 namespace indoubt::cli {
 
 namespace {
+
+using view::EventFilter;
 
 struct EventOptions {
     std::string filter, node, from;
@@ -219,7 +221,7 @@ void add_event_commands(CLI::App& app, Context& context) {
         ->excludes(csv);
     command->callback([&context, options, from, limit] {
         auto filter = EventFilter::parse(options->filter, context.actor);
-        if (!context.take(filter)) return;
+        if (!filter) return context.fail(base::invalid_argument("--filter: " + filter.error().message));
         if (options->csv && from->count() == 0 && limit->count() == 0) {
             if (auto* client = context.client()) print_all_events_csv(context, *client, options->filter);
             return;

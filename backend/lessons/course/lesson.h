@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lesson file (proto/indoubt/v1/lesson.proto), read and checked.
 #pragma once
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,6 +10,11 @@
 #include "verify/simulation/scenario_plan.h"
 
 namespace indoubt::lessons {
+
+struct LessonSource;
+
+inline constexpr std::size_t lesson_bytes_max = std::size_t{4} << 20;
+inline constexpr std::size_t lesson_moves_max = 2000;  // also the limit of its pages
 
 struct Answer {
     std::string text, why;
@@ -21,6 +27,7 @@ struct Question {
 };
 
 // A page makes its moves, then default moves until an event matches `until`, and then shows its caption.
+// `until` may also be "quiet" or "end" (playback.h). `say` may be empty, so show Player::caption().
 struct Page {
     std::string id, say, until;
     std::vector<simulation::PlannedMove> moves;
@@ -35,11 +42,15 @@ struct Lesson {
     std::string compare_with;  // a protocol; may be empty
     unsigned minutes = 0;      // suggested time in class; 0: not given
     simulation::ScenarioPlan scenario;
-    std::vector<Page> pages;  // at least one
+    std::vector<Page> pages;                     // at least one
+    std::shared_ptr<const LessonSource> source;  // for positions in errors, and for saving
 };
 
 // Reads a lesson or a scenario. A scenario becomes a lesson that plays it to its end. Errors start with "NAME:LINE:COLUMN: ".
+// The text may be in any encoding that payment files may have.
 base::Result<Lesson> parse_lesson(std::string_view textproto, const std::string& file_name);
+// The lesson with the texts of a translation file.
+base::Result<Lesson> translated(Lesson lesson, std::string_view textproto, const std::string& file_name, const std::string& language);
 // A lesson of the built-in course, or else a lesson or scenario file. Its translation is used if there is one.
 base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::string& language = "en");
 // The built-in course, in teaching order.

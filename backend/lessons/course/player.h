@@ -44,8 +44,23 @@ class Player {
   private:
     Player(Lesson lesson, simulation::Stepper stepper);
 
+    struct PageState {
+        std::size_t end = 0;  // the number of moves up to the end of the page
+        bool revealed = false;
+        std::optional<std::size_t> choice;
+    };
+
+    base::Result<> rehearse();
+    std::size_t shared_moves() const;
+    void follow_moves();
+
     Lesson m_lesson;
     simulation::Stepper m_stepper;
+    std::vector<simulation::PlannedMove> m_script;  // the lesson's own moves, default moves included
+    std::vector<PageState> m_pages;
+    std::size_t m_page = 0;
+    std::vector<simulation::PlannedMove> m_before_undo;
+    bool m_undoing = false;
 };
 
 }  // namespace indoubt::lessons

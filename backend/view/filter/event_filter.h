@@ -8,7 +8,7 @@
 #include "view/filter/filter.h"
 #include "view/store/history.h"
 
-namespace indoubt::cli {
+namespace indoubt::view {
 
 class EventFilter {
   public:
@@ -18,9 +18,9 @@ class EventFilter {
 
   private:
     static constexpr std::size_t kEventsMost = 1'000'000;  // then it starts to remember afresh
-    view::Filter m_filter;
+    Filter m_filter;
     std::string m_actor;
-    std::unique_ptr<view::History> m_history;
+    std::unique_ptr<History> m_history;
 };
 
-}  // namespace indoubt::cli
+}  // namespace indoubt::view

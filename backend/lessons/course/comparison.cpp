@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lessons/course/comparison.h"
+
+#include <algorithm>
+
+#include "engine/commit/machine.h"
+#include "indoubt/v1/scenario.pb.h"
+#include "lessons/course/playback.h"
+#include "verify/simulation/scenario_messages.h"
+
+namespace indoubt::lessons {
+
+namespace {
+
+using simulation::PlannedMove;
+using simulation::Stepper;
+
+base::Result<Stepper> replayed(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
+    auto stepper = Stepper::start(plan);
+    if (!stepper) return stepper;
+    for (const PlannedMove& move : moves)
+        if (const auto made = stepper->apply(move); !made) return made.error();
+    return stepper;
+}
+
+// A protocol that replicates its decision gets three managers, because with one it would block like two-phase commit.
+base::Result<simulation::ScenarioPlan> plan_under(const simulation::ScenarioPlan& plan, const commit::Protocol& protocol) {
+    v1::Scenario scenario = *plan.source;
+    const std::uint32_t needed = protocol.declared.keepers == commit::Keepers::managers ? 1 : protocol.refuted.faults;
+    if (protocol.name != plan.setup.protocol.name) scenario.set_faults(std::max(scenario.faults(), needed));
+    return simulation::plan_of(scenario, plan.name, {std::string(protocol.name), {}});
+}
+
+// A move that changes the conditions of the run, so that the comparison would be false without it. Timers and failure reports are not
+// among them: a protocol that has no such timer, or no failure detector, is not affected by one.
+bool is_intervention(const PlannedMove& move) {
+    using Kind = PlannedMove::Kind;
+    if (move.kind == Kind::vote) return move.vote == events::Vote::no || move.vote == events::Vote::read_only;
+    return move.kind != Kind::deliver && move.kind != Kind::sync && move.kind != Kind::timer && move.kind != Kind::report;
+}
+
+// Whether the move ends an outage or is an operator's answer to one. `steps_taken` counts the scenario's steps after those at 0 ms.
+bool is_repair(const PlannedMove& move, const simulation::ScenarioPlan& plan, std::size_t steps_taken) {
+    if (move.kind != PlannedMove::Kind::step) return move.kind == PlannedMove::Kind::restart || move.kind == PlannedMove::Kind::heal;
+    const auto index = static_cast<std::size_t>(std::ranges::count(plan.steps, 0, &simulation::PlannedStep::at_ns)) + steps_taken;
+    if (index >= plan.steps.size()) return false;
+    const auto& act = plan.steps[index].act;
+    if (const auto* node = std::get_if<simulation::NodeAct>(&act))
+        return node->kind == simulation::NodeAct::Kind::restart || node->kind == simulation::NodeAct::Kind::resume;
+    return std::holds_alternative<simulation::Heal>(act) || std::holds_alternative<simulation::PlannedOrder>(act);
+}
+
+bool apply_if_due(Stepper& stepper, const PlannedMove& move) {
+    // A message that was already delivered must not arrive a second time.
+    if (move.kind == PlannedMove::Kind::deliver &&
+        std::ranges::none_of(stepper.offered(), [&](const auto& offer) { return offer.move == move; }))
+        return false;
+    return stepper.apply(move).ok();
+}
+
+// Makes a move of the other run, after any pending moves that this protocol needs first, such as the PRE-COMMIT round before a COMMIT.
+// If the move never becomes possible, the run stays as it was.
+bool carry_over(Stepper& stepper, const PlannedMove& move) {
+    const std::size_t before = stepper.history().size();
+    const bool can_wait = move.kind == PlannedMove::Kind::deliver || move.kind == PlannedMove::Kind::vote || is_intervention(move);
+    do {
+        if (apply_if_due(stepper, move)) return true;
+    } while (can_wait && play_pending(stepper));
+    if (stepper.history().size() > before) stepper.rewind(before);
+    return false;
+}
+
+// The number of moves up to the last one that the default order would not have made.
+base::Result<std::size_t> chosen_moves(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
+    auto stepper = Stepper::start(plan);
+    if (!stepper) return stepper.error();
+    std::size_t chosen = 0;
+    for (std::size_t i = 0; i < moves.size(); ++i) {
+        if (is_intervention(moves[i]) || stepper->default_move() != moves[i]) chosen = i + 1;
+        if (const auto made = stepper->apply(moves[i]); !made) return made.error();
+    }
+    return chosen;
+}
+
+Text title_of(const commit::Protocol& protocol) { return base::verbatim(protocol.name) + ": " + base::term(protocol.title); }
+
+}  // namespace
+
+base::Result<Comparison> compare_with_protocol(const Player& player, const std::string& protocol) {
+    const simulation::ScenarioPlan& plan = player.lesson().scenario;
+    const auto own = commit::find_protocol(plan.setup.protocol.name), other = commit::find_protocol(protocol);
+    if (!own) return own.error();
+    if (!other) return other.error();
+    const auto other_plan = plan_under(plan, **other);
+    if (!other_plan) return other_plan.error();
+    const std::vector<PlannedMove> moves = moves_of(player.stepper());
+    const auto chosen = chosen_moves(plan, moves);
+    if (!chosen) return chosen.error();
+    auto first = Stepper::start(plan), second = Stepper::start(*other_plan);
+    if (!first) return first.error();
+    if (!second) return second.error();
+
+    std::size_t steps_taken = 0;
+    for (std::size_t i = 0; i < moves.size(); ++i) {
+        const PlannedMove& move = moves[i];
+        if (i < *chosen) {
+            // Where the first run had nothing left to do, the second catches up. Before a repair, it also has time for its timers.
+            if (is_intervention(move) && is_quiet(*first)) {
+                play_until_quiet(*second);
+                if (is_repair(move, plan, steps_taken)) play_to_end(*second, Steps::leave);
+            }
+            if (!carry_over(*second, move) && is_intervention(move))
+                return base::failed_precondition(msg("the runs cannot be compared, because move %1 has no counterpart under %2: %3", i + 1,
+                                                     protocol, player.stepper().history()[i].offered.description));
+        }
+        steps_taken += move.kind == PlannedMove::Kind::step;
+        if (const auto made = first->apply(move); !made) return made.error();
+    }
+    play_to_end(*first, Steps::leave);
+    play_to_end(*second, Steps::leave);
+
+    const std::vector<std::string> unfired_in_first = first->unfired_faults();
+    for (const std::string& fault : second->unfired_faults())
+        if (std::ranges::find(unfired_in_first, fault) == unfired_in_first.end())
+            return base::failed_precondition(
+                msg("the runs cannot be compared, because the fault \"%1\" never fires under %2", fault, protocol));
+    return Comparison{title_of(**own), title_of(**other), std::move(first).value(), std::move(second).value()};
+}
+
+base::Result<Comparison> compare_with_undone(const Player& player) {
+    if (player.moves_before_undo().empty()) return base::failed_precondition(msg("no move has been undone"));
+    auto first = replayed(player.lesson().scenario, player.moves_before_undo());
+    if (!first) return first.error();
+    auto second = replayed(player.lesson().scenario, moves_of(player.stepper()));
+    if (!second) return second.error();
+    return Comparison{msg("Before undo"), msg("After undo"), std::move(first).value(), std::move(second).value()};
+}
+
+}  // namespace indoubt::lessons

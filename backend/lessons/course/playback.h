@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes a stepper's default moves up to some point. No function here takes a run beyond `lesson_moves_max` moves.
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "verify/simulation/stepper.h"
+
+namespace indoubt::lessons {
+
+// The values of a page's `until` that are not filters.
+inline constexpr std::string_view until_quiet = "quiet", until_end = "end";
+
+std::vector<simulation::PlannedMove> moves_of(const simulation::Stepper& stepper);
+
+// No vote, sync, delivery or true failure report is pending. Only timers and the scenario's later steps are left.
+bool is_quiet(const simulation::Stepper& stepper);
+// Makes one pending move. False: the run is quiet.
+bool play_pending(simulation::Stepper& stepper);
+void play_until_quiet(simulation::Stepper& stepper);
+
+enum class Steps : std::uint8_t { take, leave };
+// Plays until nothing is left to do. Timers that repeat without changing any node's state, such as the inquiries of a blocked participant,
+// count as nothing and are not kept. `steps` says whether the scenario's later steps are taken.
+void play_to_end(simulation::Stepper& stepper, Steps steps);
+
+// Plays until an event at or after `first_event` in the trace matches the filter. An error says why none does.
+base::Result<> play_until_event(simulation::Stepper& stepper, const std::string& filter, std::size_t first_event);
+
+}  // namespace indoubt::lessons

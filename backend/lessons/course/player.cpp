@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lessons/course/player.h"
+
+#include <algorithm>
+
+#include "lessons/course/lesson_source.h"
+#include "lessons/course/lesson_writer.h"
+#include "lessons/course/playback.h"
+
+namespace indoubt::lessons {
+
+Player::Player(Lesson lesson, simulation::Stepper stepper) : m_lesson(std::move(lesson)), m_stepper(std::move(stepper)) {}
+
+base::Result<Player> Player::start(Lesson lesson) {
+    if (lesson.pages.empty()) return base::invalid_argument(locate(lesson, {}, msg("a lesson needs at least one page")));
+    auto stepper = simulation::Stepper::start(lesson.scenario);
+    if (!stepper) return base::Error{stepper.error().code, locate(lesson, {{"scenario"}}, stepper.error().message)};
+    Player player(std::move(lesson), std::move(stepper).value());
+    if (const auto played = player.rehearse(); !played) return played.error();
+    player.go_to(0);
+    return player;
+}
+
+// Plays the whole lesson once to learn its moves, so that a mistake on a late page does not show up in front of the class.
+base::Result<> Player::rehearse() {
+    // The first page begins with the first payment, not with the start of the nodes.
+    const auto& started = m_stepper.trace();
+    auto first_event =
+        static_cast<std::size_t>(std::ranges::find(started, events::EventKind::submit, &events::Event::kind) - started.begin());
+    for (const Page& page : m_lesson.pages) {
+        const FieldPath path{{"pages", m_pages.size()}};
+        for (std::size_t i = 0; i < page.moves.size(); ++i)
+            if (const auto made = m_stepper.apply(page.moves[i]); !made)
+                return base::failed_precondition(
+                    locate(m_lesson, path / FieldStep{"moves", i}, msg("impossible move: %1", made.error().message)));
+        base::Result<> reached = base::Ok{};
+        if (page.until == until_quiet)
+            play_until_quiet(m_stepper);
+        else if (page.until == until_end)
+            play_to_end(m_stepper, Steps::take);
+        else if (!page.until.empty())
+            reached = play_until_event(m_stepper, page.until, first_event);
+        if (!page.until.empty() && m_stepper.history().size() >= lesson_moves_max)
+            reached = base::failed_precondition(msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max));
+        if (!reached)
+            return base::failed_precondition(
+                locate(m_lesson, path / FieldStep{"until"}, msg("page \"%1\" is never reached: %2", page.id, reached.error().message)));
+        m_pages.push_back({m_stepper.history().size(), false, {}});
+        first_event = m_stepper.trace().size();
+    }
+    m_script = moves_of(m_stepper);
+    return base::Ok{};
+}
+
+// The number of moves that the run and the lesson have in common from the start.
+std::size_t Player::shared_moves() const {
+    const auto& history = m_stepper.history();
+    std::size_t shared = 0;
+    while (shared < history.size() && shared < m_script.size() && history[shared].offered.move == m_script[shared]) ++shared;
+    return shared;
+}
+
+// Finds the page after a single move or an undo. Of several pages that end with the same move, it takes the nearest.
+void Player::follow_moves() {
+    const std::size_t shared = shared_moves();
+    while (m_page > 0 && m_pages[m_page].end > shared) --m_page;
+    while (m_page + 1 < m_pages.size() && m_pages[m_page].end < shared && m_pages[m_page + 1].end <= shared) ++m_page;
+}
+
+std::size_t Player::page() const { return m_page; }
+
+bool Player::at_page() const { return m_stepper.history().size() == m_pages[m_page].end && follows_lesson(); }
+
+bool Player::follows_lesson() const { return shared_moves() == m_stepper.history().size(); }
+
+Text Player::caption() const {
+    const auto& history = m_stepper.history();
+    const bool on_page = at_page();
+    if (on_page && !m_lesson.pages[m_page].say.empty()) return base::verbatim(m_lesson.pages[m_page].say);
+    if (history.empty()) return msg("No move has been made yet.");
+    constexpr std::size_t described_max = 3;
+    const std::size_t page_begin = m_page == 0 ? 0 : m_pages[m_page - 1].end;
+    const std::size_t count = on_page ? std::clamp<std::size_t>(history.size() - page_begin, 1, described_max) : 1;
+    Text text;
+    for (std::size_t i = history.size() - count; i < history.size(); ++i) {
+        if (!text.empty()) text += " ";
+        text += history[i].offered.description;
+    }
+    return text;
+}
+
+bool Player::question_open() const { return at_page() && m_lesson.pages[m_page].question && !m_pages[m_page].revealed; }
+
+std::optional<std::size_t> Player::chosen_answer() const { return at_page() ? m_pages[m_page].choice : std::nullopt; }
+
+bool Player::next() {
+    if (question_open()) {
+        m_pages[m_page].revealed = true;
+        return true;
+    }
+    const std::size_t target = shared_moves() < m_pages[m_page].end ? m_page : m_page + 1;
+    if (target == m_pages.size()) return false;
+    go_to(target);
+    return true;
+}
+
+bool Player::back() {
+    const bool on_page = at_page();
+    if (m_page == 0 && follows_lesson() && m_stepper.history().size() <= m_pages[0].end) return false;
+    go_to(on_page ? m_page - 1 : m_page);
+    return true;
+}
+
+void Player::go_to(std::size_t page) {
+    m_page = std::min(page, m_pages.size() - 1);
+    m_undoing = false;
+    const std::size_t end = m_pages[m_page].end, kept = std::min(end, shared_moves());
+    if (kept < m_stepper.history().size()) m_stepper.rewind(kept);
+    for (std::size_t i = kept; i < end; ++i) {
+        const bool made = m_stepper.apply(m_script[i]).ok();
+        INDOUBT_CHECK(made, "the same moves give the same run");
+    }
+    // The questions ahead are asked again.
+    for (std::size_t i = m_page + 1; i < m_pages.size(); ++i) m_pages[i] = {m_pages[i].end, false, {}};
+}
+
+void Player::answer(std::size_t choice) {
+    const auto& question = m_lesson.pages[m_page].question;
+    if (!at_page() || !question || choice >= question->answers.size()) return;
+    m_pages[m_page].revealed = true;
+    m_pages[m_page].choice = choice;
+}
+
+bool Player::step() {
+    const std::size_t made = m_stepper.history().size();
+    const auto move = follows_lesson() && made < m_script.size() ? m_script[made] : m_stepper.default_move();
+    return move && apply(*move).ok();
+}
+
+base::Result<> Player::apply(const simulation::PlannedMove& move) {
+    // With the page for its start, a saved run has one page more than it has moves.
+    if (m_stepper.history().size() + 1 >= lesson_moves_max)
+        return base::failed_precondition(msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max));
+    if (auto made = m_stepper.apply(move); !made) return made;
+    m_undoing = false;
+    follow_moves();
+    return base::Ok{};
+}
+
+bool Player::undo() {
+    if (m_stepper.history().empty()) return false;
+    if (!m_undoing) m_before_undo = moves_of(m_stepper);
+    m_undoing = true;
+    m_stepper.rewind(m_stepper.history().size() - 1);
+    follow_moves();
+    return true;
+}
+
+const std::vector<simulation::PlannedMove>& Player::moves_before_undo() const { return m_before_undo; }
+
+std::string Player::lesson_text() const {
+    const bool passed = shared_moves() >= m_pages[m_page].end;
+    const std::vector<simulation::PlannedMove> moves = moves_of(m_stepper);
+    return write_lesson(m_lesson, passed ? m_page + 1 : 0, std::span(moves).subspan(passed ? m_pages[m_page].end : 0));
+}
+
+}  // namespace indoubt::lessons
