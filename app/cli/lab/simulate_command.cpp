@@ -50,6 +50,18 @@ bool write_trace(Context& context, const std::string& path, const std::vector<ev
     return false;
 }
 
+void print_money(const simulation::Situation& situation) {
+    if (situation.totals.empty()) return;
+    Table table({{"NODE"}, {"ACCOUNT"}, {"BALANCE", Align::right}, {"ON HOLD", Align::right}});
+    for (const auto& node : situation.nodes)
+        for (const auto& account : node.accounts)
+            table.row({node.node.name(), account.account, base::text(account.balance, true), base::text(account.on_hold, true)});
+    table.print();
+    for (const auto& total : situation.totals)
+        say("total {} (at the start: {})\n", base::text(total.balance, true), base::text(total.initial, true));
+    say("\n");
+}
+
 void print_scenario(const simulation::ScenarioResult& result) {
     say("{}  {}  seed {}\n", result.scenario, result.protocol, result.seed);
     if (!result.story.empty()) say("{}\n", Lines{result.story});
@@ -73,6 +85,7 @@ void print_scenario(const simulation::ScenarioResult& result) {
     }
     table.print();
     say("\n");
+    print_money(result.situation);
     print_invariants(result.invariants);
     if (!result.expectations.empty()) say("\n");
     for (const auto& one : result.expectations)

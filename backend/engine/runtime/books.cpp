@@ -31,10 +31,8 @@ void Books::hold_again(const events::Record& prepared) {
     m_ledger.restore(prepared.xid, prepared.payment, events::day_of(prepared.text.english()).value_or(0));
 }
 
-std::vector<ledger::Touch> Books::hold(const Xid& xid, const events::PaymentPtr& branch) {
-    std::vector<ledger::Touch> touched;
-    (void)m_ledger.prepare(xid, branch, touched);
-    return touched;
+ledger::Verdict Books::hold(const Xid& xid, const events::PaymentPtr& branch, std::vector<ledger::Touch>& touched) {
+    return m_ledger.prepare(xid, branch, touched);
 }
 
 ledger::Verdict Books::give_up(const Xid& xid, std::int64_t waited_ms, Granted& granted) {

@@ -86,7 +86,7 @@ struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::Ope
 struct RepairRecords { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
 struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
 struct PeerDown { NodeId node; Xid xid = {}; };             // a failure detector's report; with an XID, only that payment hears it
-struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // branch: what a YES holds, where the ledger knows the accounts
+struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // with `branch`, the ledger checks it and may overrule a YES; vote none: as the ledger says
 struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait
 // The payment that waits under this key is not to begin any more.
 struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
@@ -291,6 +291,7 @@ class Core {
     void observe(const Xid& xid, events::EventKind kind, events::Note note, std::uint64_t after, std::uint64_t token, Outputs& outputs, std::vector<NodeId> quorum = {});
     void observe_wait(const Xid& xid, const ledger::Verdict& verdict, std::uint64_t after, std::uint64_t token, Outputs& outputs);
     void on_vote(const ExternalVote& vote, std::uint64_t token, Outputs& outputs);
+    void follow_verdict(const Xid& xid, const ledger::Verdict& verdict, const std::vector<ledger::Touch>& touched, std::uint64_t token, Outputs& outputs);
     void observe_locks(const Xid& xid, const std::vector<ledger::Touch>& touched, std::uint64_t after, std::uint64_t token, Outputs& outputs);
     base::Result<> accepts(const Submit& submit, const commit::Protocol*& protocol) const;
     void on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs);

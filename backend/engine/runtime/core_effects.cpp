@@ -251,22 +251,32 @@ void Core::ask_vote(const Key& key, const events::PaymentPtr& payment, std::uint
         outputs.push_back({OutAskVote{key.xid, payment}, after, token});
         return;
     }
-    if (verdict->vote == events::Vote::none) {
-        observe_wait(key.xid, *verdict, after, token, outputs);
-        outputs.push_back({OutTimer{key.xid, false, commit::TimerKind::lock, m_config.lock_timeout_ms, false}, after, token});
-        return;
-    }
-    observe_locks(key.xid, touched, after, token, outputs);
-    run(key, commit::LocalVote{verdict->vote, verdict->refusal, verdict->text}, token, outputs);
+    follow_verdict(key.xid, *verdict, touched, token, outputs);
 }
 
-// Somebody votes in the ledger's place. A YES holds money all the same, and the trace says so.
+void Core::follow_verdict(const Xid& xid, const ledger::Verdict& verdict, const std::vector<ledger::Touch>& touched, std::uint64_t token, Outputs& outputs) {
+    const Key key{xid, false};
+    const std::uint64_t after = m_instances.at(key).released_by;
+    if (verdict.vote == events::Vote::none) {
+        observe_wait(xid, verdict, after, token, outputs);
+        outputs.push_back({OutTimer{xid, false, commit::TimerKind::lock, m_config.lock_timeout_ms, false}, after, token});
+        return;
+    }
+    observe_locks(xid, touched, after, token, outputs);
+    run(key, commit::LocalVote{verdict.vote, verdict.refusal, verdict.text}, token, outputs);
+}
+
+// Somebody votes in the ledger's place. A YES must hold the money, so it counts only if the ledger agrees.
 void Core::on_vote(const ExternalVote& vote, std::uint64_t token, Outputs& outputs) {
     const Key key{vote.xid, false};
-    const auto found = m_instances.find(key);
-    if (vote.branch && vote.vote.vote == events::Vote::yes && found != m_instances.end())
-        observe_locks(vote.xid, m_books.hold(vote.xid, vote.branch), found->second.released_by, token, outputs);
-    run(key, vote.vote, token, outputs);
+    const bool yes = vote.vote.vote == events::Vote::yes;
+    if (!vote.branch || (!yes && vote.vote.vote != events::Vote::none)) return run(key, vote.vote, token, outputs);
+    const commit::Machine* machine = instance(vote.xid, false);
+    if (!machine || machine->phase() != commit::Phase::active || m_books.holds(vote.xid)) return;
+    std::vector<ledger::Touch> touched;
+    ledger::Verdict verdict = m_books.hold(vote.xid, vote.branch, touched);
+    if (yes && verdict.vote == events::Vote::read_only) verdict.vote = events::Vote::yes;
+    follow_verdict(vote.xid, verdict, touched, token, outputs);
 }
 
 void Core::observe_wait(const Xid& xid, const ledger::Verdict& verdict, std::uint64_t after, std::uint64_t token, Outputs& outputs) {

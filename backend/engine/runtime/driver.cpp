@@ -2,6 +2,7 @@
 #include "engine/runtime/driver.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "base/overloaded.h"
 #include "base/text.h"
@@ -351,6 +352,19 @@ bool Driver::fire_now(const Xid& xid, bool coordinator, commit::TimerKind kind) 
     return expire({xid, coordinator, kind});
 }
 
+std::vector<PendingTimer> Driver::armed_timers() const {
+    std::vector<PendingTimer> timers;
+    for (const auto& [key, armed] : m_timers)
+        if (armed.armed) timers.push_back({key.xid, key.coordinator, key.kind, armed.due_ns});
+    std::ranges::sort(timers, {}, [](const PendingTimer& timer) { return std::tie(timer.due_ns, timer.xid, timer.coordinator, timer.kind); });
+    return timers;
+}
+
+void Driver::send_delayed_now() {
+    for (const auto& [due_ns, envelope] : m_delayed) m_ports.network.send(envelope);
+    m_delayed.clear();
+}
+
 std::optional<std::int64_t> Driver::next_timer_ns() const {
     std::optional<std::int64_t> next;
     if (!m_deadlines.empty()) next = m_deadlines.top().at_ns;
@@ -371,7 +385,8 @@ void Driver::arm(const OutTimer& timer) {
     }
     armed.armed = true;
     armed.generation = ++m_generation;
-    m_deadlines.push({m_ports.clock.cluster_ns() + delay_ms * 1'000'000, armed.generation, key});
+    armed.due_ns = m_ports.clock.cluster_ns() + delay_ms * 1'000'000;
+    m_deadlines.push({armed.due_ns, armed.generation, key});
 }
 
 void Driver::ask_now(NodeId coordinator) {
@@ -383,7 +398,8 @@ void Driver::ask_now(NodeId coordinator) {
         Armed& armed = m_timers[key];
         armed.attempts = 0;
         armed.generation = ++m_generation;
-        m_deadlines.push({m_ports.clock.cluster_ns(), armed.generation, key});
+        armed.due_ns = m_ports.clock.cluster_ns();
+        m_deadlines.push({armed.due_ns, armed.generation, key});
     }
 }
 

@@ -48,6 +48,13 @@ struct DriverStats {
     std::uint64_t forced_writes = 0, messages_sent = 0, messages_received = 0, inputs = 0;
 };
 
+struct PendingTimer {
+    Xid xid;  // empty: of the node itself
+    bool coordinator = false;
+    commit::TimerKind kind = commit::TimerKind::prepare;
+    std::int64_t due_ns = 0;  // cluster time
+};
+
 class Driver {
   public:
     // Replays the log, makes restart and balance events, then behaves as after any input. No event leaves before the incarnation
@@ -69,6 +76,10 @@ class Driver {
     }
     // Fires one that is armed, whatever the clock says; false as above, or if it is not armed.
     bool fire_now(const Xid& xid, bool coordinator, commit::TimerKind kind);
+    // The armed timers, the earliest first.
+    std::vector<PendingTimer> armed_timers() const;
+    // Hands the messages that a fault delays to the network, whatever the clock says.
+    void send_delayed_now();
     // Cluster time of the next timer; none: no timer.
     std::optional<std::int64_t> next_timer_ns() const;
 
@@ -96,7 +107,7 @@ class Driver {
     struct TimerKeyHash {
         std::size_t operator()(const TimerKey& key) const { return base::hash_value(key.xid) * 8 + static_cast<std::size_t>(key.kind) * 2 + (key.coordinator ? 1 : 0); }
     };
-    struct Armed { std::uint64_t generation = 0; std::uint32_t attempts = 0; bool armed = false; };
+    struct Armed { std::uint64_t generation = 0; std::uint32_t attempts = 0; bool armed = false; std::int64_t due_ns = 0; };
     struct Deadline {
         std::int64_t at_ns;
         std::uint64_t generation;

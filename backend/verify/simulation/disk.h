@@ -33,6 +33,8 @@ class Disk final : public ports::Log {
     enum class Landed : std::uint8_t { nothing_ran, none, part, all };
     Landed crash();
     ports::Recovered recover() const;
+    const std::vector<ports::AppendPtr>& queue() const { return m_queue; }  // appended, and not yet on disk
+    std::uint64_t durable_lsn() const { return m_last_lsn; }
     std::size_t unsynced() const { return m_queue.size() + m_in_flight; }
 
     // Somebody puts an old copy in its place, which ends behind so many records of the whole log; 0: an empty one. Needs `keeps_all`.

@@ -12,6 +12,7 @@
 #include "verify/checks/check.h"
 #include "verify/checks/cost.h"
 #include "events/event.h"
+#include "verify/simulation/situation.h"
 
 namespace indoubt::simulation {
 
@@ -56,7 +57,10 @@ struct ScenarioResult {
     std::vector<std::string> fallen;              // what every protocol, or this one, takes for granted and was not so here
     std::vector<events::Event> trace;             // in the one order
 
-    bool good() const;                            // every invariant that was exercised and every expectation holds
+    Situation situation;                          // at the end of a scenario with moves; empty for the others
+    std::vector<std::string> expected_violations; // the invariants that expectations name in `violates`
+
+    bool good() const;                            // every expectation holds, and so does every invariant that is not expected to be violated
 };
 
 // Errors: INVALID_ARGUMENT with line and column for a text that does not parse, with the step for one that makes no sense.

@@ -36,10 +36,14 @@ bool forgotten(const std::vector<checks::Written>& records, NodeId node) {
     return std::any_of(records.begin(), records.end(), at) && std::none_of(records.begin(), records.end(), [&](const checks::Written& w) { return at(w) && w.gone == checks::never; });
 }
 
-// What it has decided itself, until the payment is over: then all say the same, whoever ended it.
-std::string coordinator_state(const view::Transaction& transaction, const checks::Story& story) {
+// What it has decided itself, until the payment is over: then all say the same, whoever ended it. A coordinator that is down or still
+// pre-committed has not heard of that end.
+std::string coordinator_state(const view::Transaction& transaction, const checks::Story& story, const World& world) {
+    const runtime::Core* core = world.core(transaction.xid.coordinator);
+    const commit::Machine* machine = core ? core->instance(transaction.xid, true) : nullptr;
+    const bool unaware = machine ? machine->phase() == commit::Phase::pre_committed : !core && transaction.pre_committed && !transaction.ended;
     const bool decided = transaction.decision_durable && transaction.decided_at == transaction.xid.coordinator;
-    const bool over = transaction.decision != Outcome::none && !transaction.open();
+    const bool over = transaction.decision != Outcome::none && !transaction.open() && !unaware;
     if (decided || over) return transaction.decision == Outcome::commit ? "committed" : "aborted";
     if (transaction.pre_committed) return "pre-committed";
     return forgotten(story.begins, transaction.xid.coordinator) ? "none" : "active";
@@ -71,7 +75,7 @@ TransactionResult result_of(const view::Transaction& transaction, const checks::
     result.reason = transaction.reason.english();
     BranchResult coordinator;
     coordinator.node = transaction.xid.coordinator;
-    coordinator.state = coordinator_state(transaction, story);
+    coordinator.state = coordinator_state(transaction, story, world);
     coordinator.heuristic = events::word(transaction.heuristic);
     result.nodes.push_back(std::move(coordinator));
     for (const view::Branch& branch : transaction.branches) {
@@ -113,10 +117,11 @@ std::vector<std::string> fallen_assumptions(const checks::Trace& trace, const st
 // One expectation may ask several things; each becomes a line of its own.
 class Judge {
   public:
-    Judge(const ScenarioPlan& plan, const view::View& view, const std::map<std::string, Xid>& payments, const std::map<std::string, std::string>& refused, ScenarioResult& result)
-        : m_plan(plan), m_view(view), m_payments(payments), m_refused(refused), m_result(result) {}
+    Judge(const view::View& view, const std::map<std::string, Xid>& payments, const std::map<std::string, std::string>& refused, ScenarioResult& result)
+        : m_view(view), m_payments(payments), m_refused(refused), m_result(result) {}
 
     void expect(const PlannedExpectation& e) {
+        if (!e.violates.empty()) expect_violation(e.violates);
         if (!e.account.empty()) expect_account(e);
         if (e.reference.empty()) return;
         const auto xid = m_payments.find(e.reference);
@@ -138,6 +143,18 @@ class Judge {
     void same(const std::string& head, const std::string& wanted, const std::string& found) {
         if (!wanted.empty()) tell(head + wanted, wanted == found, found);
     }
+    void expect_violation(const std::string& name) {
+        m_result.expected_violations.push_back(name);
+        const auto violated = [&](const checks::CheckResult& check) { return check.name == name && !check.holds; };
+        tell(name + " is violated", std::ranges::any_of(m_result.invariants, violated), "it holds");
+    }
+    // Results call a pre-aborted branch prepared.
+    bool pre_aborted(const Xid& xid, NodeId node) const {
+        const auto transaction = m_view.find(xid);
+        return transaction && std::ranges::any_of(transaction->branches, [&](const view::Branch& branch) {
+                   return branch.node == node && branch.phase == BranchPhase::prepared && branch.stand == view::Branch::Stand::pre_aborted;
+               });
+    }
     void expect_payment(const PlannedExpectation& e, const TransactionResult& transaction) {
         same(e.reference + " ends ", e.outcome, transaction.outcome);
         if (!e.blocked.empty()) tell(e.reference + (e.blocked == "yes" ? " is blocked" : " is not blocked"), transaction.blocked == (e.blocked == "yes"), transaction.blocked ? "blocked" : "not blocked");
@@ -153,7 +170,7 @@ class Judge {
         const auto node = std::find_if(transaction.nodes.begin(), transaction.nodes.end(), [&](const BranchResult& b) { return b.node == e.node; });
         const std::string at = e.reference + " at " + e.node.name();
         if (node == transaction.nodes.end()) return tell(at + " is a branch", false, "it is not enrolled");
-        same(at + " is ", e.state, node->state);
+        same(at + " is ", e.state, e.state == "pre-aborted" && pre_aborted(transaction.xid, e.node) ? e.state : node->state);
         if (!e.blocked.empty()) tell(at + (e.blocked == "yes" ? " is blocked" : " is not blocked"), node->blocked == (e.blocked == "yes"), node->blocked ? "blocked" : "not blocked");
         same(at + " has the heuristic outcome: ", e.heuristic, node->heuristic);
     }
@@ -165,7 +182,6 @@ class Judge {
         if (e.on_hold) tell(head + base::text(*e.on_hold, true) + " on hold", row->held_minor == e.on_hold->minor, base::text({row->held_minor, row->currency}, true));
     }
 
-    const ScenarioPlan& m_plan;
     const view::View& m_view;
     const std::map<std::string, Xid>& m_payments;
     const std::map<std::string, std::string>& m_refused;
@@ -174,7 +190,7 @@ class Judge {
 
 }  // namespace
 
-void judge(const ScenarioPlan& plan, World& world, const std::map<std::string, Xid>& payments, const std::map<std::string, std::string>& orders_refused,
+void judge(const std::vector<PlannedExpectation>& expectations, World& world, const std::map<std::string, Xid>& payments, const std::map<std::string, std::string>& orders_refused,
            ScenarioResult& result) {
     view::View view;
     for (const Event& event : result.trace) view.fold(event);
@@ -186,9 +202,9 @@ void judge(const ScenarioPlan& plan, World& world, const std::map<std::string, X
         result.transactions.back().cost = checks::cost_of(trace, story);
         result.cost += result.transactions.back().cost;
     }
-    result.fallen = fallen_assumptions(trace, plan.setup.protocol.name);
-    Judge judge(plan, view, payments, orders_refused, result);
-    for (const PlannedExpectation& expectation : plan.expectations) judge.expect(expectation);
+    result.fallen = fallen_assumptions(trace, world.protocol().name);
+    Judge judge(view, payments, orders_refused, result);
+    for (const PlannedExpectation& expectation : expectations) judge.expect(expectation);
 }
 
 }  // namespace indoubt::simulation

@@ -7,8 +7,8 @@
 
 namespace indoubt::simulation {
 
-// Fills transactions, cost and expectations.
-void judge(const ScenarioPlan& plan, World& world, const std::map<std::string, Xid>& payments, const std::map<std::string, std::string>& orders_refused,
+// Fills transactions, cost and expectations from the trace and the invariants of `result`.
+void judge(const std::vector<PlannedExpectation>& expectations, World& world, const std::map<std::string, Xid>& payments, const std::map<std::string, std::string>& orders_refused,
            ScenarioResult& result);
 
 }  // namespace indoubt::simulation

@@ -4,8 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "indoubt/v1/scenario.pb.h"
 #include "verify/simulation/scenario_plan.h"
+
+namespace indoubt::v1 {
+class Scenario_Expectation;
+class Scenario_Move;
+}  // namespace indoubt::v1
 
 namespace indoubt::simulation {
 
@@ -19,10 +23,10 @@ struct ScenarioElement {
 // To run a plan under another protocol, convert its `source` again with that protocol in `options`.
 base::Result<ScenarioPlan> plan_of(const v1::Scenario& scenario, const std::string& name, const ScenarioOptions& options, ScenarioElement* wrong = nullptr);
 // These check nodes, accounts and payment references against the plan.
-base::Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& given);
-base::Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Scenario::Expectation& given);
+base::Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario_Move& given);
+base::Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Scenario_Expectation& given);
 
-v1::Scenario::Move message_of(const PlannedMove& move);
+v1::Scenario_Move message_of(const PlannedMove& move);
 // The plan's source with these moves instead of its own. Its expectations are kept only if the moves are the same.
 v1::Scenario message_of(const ScenarioPlan& plan, const std::vector<PlannedMove>& moves);
 // The same as the text of a scenario file.

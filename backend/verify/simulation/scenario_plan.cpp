@@ -5,9 +5,11 @@
 #include <google/protobuf/text_format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "base/text.h"
 #include "indoubt/v1/scenario.pb.h"
+#include "verify/simulation/scenario_messages.h"
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/shape.h"
 
@@ -31,11 +33,63 @@ class Complaint final : public google::protobuf::io::ErrorCollector {
 base::Error invalid_argument(const std::string& message) { return base::invalid_argument(base::verbatim(message)); }
 base::Error in(const std::string& where, const base::Error& error) { return {error.code, where + ": " + error.message}; }
 
+// The kind, from 1 on, that bears this name.
+template <class Kind>
+static bool named(const std::string& name, int kinds, Kind& into) {
+    for (int kind = 1; kind <= kinds; ++kind) {
+        using events::word;
+        using commit::word;
+        if (name.empty() || word(static_cast<Kind>(kind)) != name) continue;
+        into = static_cast<Kind>(kind);
+        return true;
+    }
+    return false;
+}
+
+Result<NodeId> member_of(const ScenarioPlan& plan, const std::string& name) {
+    const auto node = NodeId::parse(name);
+    if (!node) return node.error();
+    const WorldSetup& setup = plan.setup;
+    const std::string first = plan.source && plan.source->colocated() ? "T" : setup.coordinator.name();
+    bool known = std::ranges::any_of(setup.members, [&](const auto& member) { return member.node == *node; });
+    for (std::uint32_t i = 2; i <= 2 * setup.faults + 1; ++i) known = known || name == first + std::to_string(i);
+    if (!known) return invalid_argument("unknown node \"" + name + "\" in this scenario");
+    return *node;
+}
+
+Result<> check_reference(const ScenarioPlan& plan, const std::string& reference) {
+    const auto pays = [&](const PlannedStep& step) {
+        const auto* payment = std::get_if<events::PaymentPtr>(&step.act);
+        return payment && (*payment)->refs.reference == reference;
+    };
+    if (reference.empty() || std::ranges::any_of(plan.steps, pays)) return base::Ok{};
+    return invalid_argument("no payment has the reference \"" + reference + "\"");
+}
+
+std::optional<base::Currency> currency_of_account(const ScenarioPlan& plan, NodeId node, const std::string& account) {
+    std::vector<const PlannedAccounts*> opened;
+    for (const PlannedAccounts& accounts : plan.accounts) opened.push_back(&accounts);
+    for (const PlannedStep& step : plan.steps)
+        if (const auto* accounts = std::get_if<PlannedAccounts>(&step.act)) opened.push_back(accounts);
+    for (const PlannedAccounts* accounts : opened)
+        for (const events::AccountLine& line : accounts->lines)
+            if (accounts->node == node && line.account == account) return line.currency;
+    return {};
+}
+
 class Planner {
   public:
     Planner(const v1::Scenario& file, const ScenarioOptions& options) : m_file(file), m_options(options) {}
 
+    const ScenarioElement& element() const { return m_element; }  // the one that was read last
+
     Result<ScenarioPlan> plan(const std::string& name) {
+        const auto source = std::make_shared<v1::Scenario>(m_file);
+        if (m_options.protocol) source->set_protocol(*m_options.protocol);
+        if (m_options.seed) source->set_seed(*m_options.seed);
+        m_plan.source = source;
+        m_plan.stepwise = m_file.stepwise();
+        m_plan.play_on = m_file.play_on();
         m_plan.name = m_file.name().empty() ? name : m_file.name();
         m_plan.story = m_file.story();
         for (auto step : {&Planner::cluster, &Planner::steps, &Planner::moves, &Planner::expectations})
@@ -44,15 +98,8 @@ class Planner {
     }
 
   private:
-    Result<NodeId> member(const std::string& name) const {
-        const auto node = NodeId::parse(name);
-        if (!node) return node.error();
-        const auto& members = m_plan.setup.members;
-        bool spare = false;
-        for (std::uint32_t i = 2; i <= 2 * m_plan.setup.faults + 1; ++i) spare = spare || name == (m_file.colocated() ? "T" : m_plan.setup.coordinator.name()) + std::to_string(i);
-        if (!spare && std::none_of(members.begin(), members.end(), [&](const auto& m) { return m.node == *node; })) return invalid_argument("unknown node \"" + name + "\" in this scenario");
-        return *node;
-    }
+    Result<NodeId> member(const std::string& name) const { return member_of(m_plan, name); }
+    void reading(const char* field, int index = -1) { m_element = {field, index}; }
 
     Result<> cluster() {
         WorldSetup& setup = m_plan.setup;
@@ -60,15 +107,19 @@ class Planner {
         setup.seed = m_options.seed.value_or(m_file.seed() == 0 ? 1 : m_file.seed());
         setup.protocol.name = m_options.protocol.value_or(m_file.protocol().empty() ? "2pc-pa" : m_file.protocol());
         setup.protocol.cooperative = m_file.cooperative();
+        reading("protocol");
         const auto protocol = commit::find_protocol(setup.protocol.name);
         if (!protocol) return protocol.error();
+        reading("coordinator");
         const auto coordinator = NodeId::parse(m_file.coordinator().empty() ? "T" : m_file.coordinator());
         if (!coordinator) return in("coordinator", coordinator.error());
         setup.coordinator = *coordinator;
         if (!m_file.colocated()) setup.members.push_back({*coordinator, "Coordinator", ""});  // else it is a participant
+        reading("participants", 0);
         if (m_file.participants().empty()) return invalid_argument("participants: a scenario needs at least one");
         if (m_file.participants_size() > base::limits::participants_max) return invalid_argument("participants: at most " + std::to_string(base::limits::participants_max));
         for (const auto& participant : m_file.participants()) {
+            reading("participants", static_cast<int>(setup.participants.size()));
             const auto node = NodeId::parse(participant.node());
             if (!node) return in("participants", node.error());
             if (member(participant.node())) return invalid_argument("participants: \"" + participant.node() + "\" is listed twice");
@@ -78,6 +129,7 @@ class Planner {
             if (!opened) return in("participant " + participant.node(), opened.error());
             m_plan.accounts.push_back(std::move(opened).value());
         }
+        reading("faults");
         if (m_file.faults() > 2) return invalid_argument("faults: 0 to 2");
         setup.faults = m_file.faults();
         const auto& timers = m_file.timers();
@@ -86,6 +138,7 @@ class Planner {
         set(setup.lock_timeout_ms, timers.lock_timeout_ms());
         set(setup.inquiry_first_ms, timers.inquiry_first_ms());
         set(setup.retry_first_ms, timers.retry_first_ms());
+        reading(m_file.has_network() ? "network" : "disk");
         for (const std::int64_t us : {m_file.network().latency_us(), m_file.network().jitter_us(), m_file.disk().sync_us(), m_file.disk().jitter_us()})
             if (us < 0 || us > longest_ms * 1000) return invalid_argument("network and disk: times must be between 0 and one hour");
         if (m_file.network().latency_us() > 0) m_plan.latency_ns = m_file.network().latency_us() * 1000;
@@ -96,6 +149,7 @@ class Planner {
         m_plan.duplicate = m_file.network().duplicate_per_thousand();
         m_plan.reorder = m_file.network().reorder_per_thousand();
         if (std::max({m_plan.loss, m_plan.duplicate, m_plan.reorder}) > 1000) return invalid_argument("network: a rate must be at most 1000 per thousand");
+        reading("stop_at_ms");
         if (m_file.stop_at_ms() < 0 || m_file.stop_at_ms() > longest_ms) return invalid_argument("stop_at_ms: must be between 0 and one hour");
         m_plan.stop_at_ns = m_file.stop_at_ms() * ms;
         return base::Ok{};
@@ -108,7 +162,7 @@ class Planner {
             if (!currency) return in("account " + account.account(), currency.error());
             if (account.account().empty() || account.account().size() > base::limits::text_bytes_max)
                 return invalid_argument("an account name must have 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes");
-            if (m_currencies.contains({node, account.account()})) return invalid_argument("account " + account.account() + " is listed twice");
+            if (!m_accounts.emplace(node, account.account()).second) return invalid_argument("account " + account.account() + " is listed twice");
             events::AccountLine line{account.account(), account.holder(), *currency, 0, -1};
             line.alone = account.alone();
             for (int kind = 0; kind <= events::account_kinds && !account.kind().empty(); ++kind) {
@@ -122,7 +176,6 @@ class Planner {
                 if (!amount) return in("account " + account.account(), amount.error());
                 *minor = amount->minor;
             }
-            m_currencies[{node, account.account()}] = *currency;
             lines.push_back(std::move(line));
         }
         return PlannedAccounts{node, std::move(lines)};
@@ -131,6 +184,7 @@ class Planner {
     Result<> steps() {
         int number = 0;
         for (const auto& step : m_file.steps()) {
+            reading("steps", number);
             const std::string where = "step " + std::to_string(++number);
             if (step.at_ms() < 0 || step.at_ms() > longest_ms) return invalid_argument(where + ": at_ms must be between 0 and one hour");
             auto act = act_of(step);
@@ -142,7 +196,8 @@ class Planner {
     }
 
     Result<> moves() {
-        if (m_file.moves().empty()) {
+        reading("colocated");
+        if (m_file.moves().empty() && !m_file.stepwise()) {
             if (m_file.colocated()) return invalid_argument("colocated: only valid in a scenario that consists of moves");
             return base::Ok{};
         }
@@ -151,81 +206,19 @@ class Planner {
         const auto count = static_cast<std::uint32_t>(m_file.participants_size());
         if (m_file.colocated() && count < setup.faults + 1) return invalid_argument("colocated: each of the F+1 active acceptors or "
                                                                                     "replicas needs a participant's node");
-        setup.shape = std::make_shared<const events::ClusterShape>(make_shape({setup.protocol, count, setup.faults, m_file.colocated()}));
-        for (const NodeId node : setup.participants)
-            if (!setup.shape->participates(node)) return invalid_argument("moves: the participants must be named A, B, C...");
+        if (m_file.colocated() || !m_file.stepwise()) {  // the cluster that the explorer has searched
+            reading("participants", 0);
+            setup.shape = std::make_shared<const events::ClusterShape>(make_shape({setup.protocol, count, setup.faults, m_file.colocated()}));
+            for (const NodeId node : setup.participants)
+                if (!setup.shape->participates(node)) return invalid_argument("moves: the participants must be named A, B, C...");
+        }
         for (const auto& given : m_file.moves()) {
-            auto planned = move_of(given);
+            reading("moves", static_cast<int>(m_plan.moves.size()));
+            auto planned = move_of(m_plan, given);
             if (!planned) return in("move " + std::to_string(m_plan.moves.size() + 1), planned.error());
             m_plan.moves.push_back(std::move(planned).value());
         }
         return base::Ok{};
-    }
-
-    Result<PlannedMove> move_of(const v1::Scenario::Move& given) const {
-        using Given = v1::Scenario::Move;
-        PlannedMove move;
-        std::string node, other;
-        switch (given.what_case()) {
-            case Given::kDeliver:
-                move.kind = PlannedMove::Kind::deliver;
-                node = given.deliver().to();
-                other = given.deliver().from();
-                move.which = std::max(given.deliver().which(), 1u);
-                if (!named(given.deliver().message(), events::message_kinds, move.message)) return invalid_argument("unknown message \"" + given.deliver().message() + "\"");
-                break;
-            case Given::kTimer:
-                move.kind = PlannedMove::Kind::timer;
-                node = given.timer().node();
-                move.coordinator = given.timer().coordinator();
-                move.group = given.timer().group();
-                if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("unknown timer \"" + given.timer().kind() + "\"");
-                break;
-            case Given::kVote:
-                move.kind = PlannedMove::Kind::vote;
-                node = given.vote().node();
-                if (!named(given.vote().vote(), static_cast<int>(events::Vote::read_only), move.vote)) return invalid_argument("a vote must be YES, NO or READ-ONLY, not \"" + given.vote().vote() + "\"");
-                break;
-            case Given::kSync:
-                node = given.sync();
-                break;
-            case Given::kCrash:
-                move.kind = PlannedMove::Kind::crash;
-                node = given.crash().node();
-                move.kept = given.crash().kept();
-                move.lost = given.crash().lost();
-                break;
-            case Given::kRestart:
-                move.kind = PlannedMove::Kind::restart;
-                node = given.restart();
-                break;
-            case Given::kReport:
-                move.kind = PlannedMove::Kind::report;
-                node = given.report().node();
-                other = given.report().down();
-                break;
-            default: return invalid_argument("is empty; specify deliver, timer, vote, sync, crash, restart or report");
-        }
-        for (const auto& [name, into] : {std::pair{&node, &move.node}, {&other, &move.other}}) {
-            if (name->empty() && into == &move.other) continue;
-            const auto found = member(*name);
-            if (!found) return found.error();
-            *into = *found;
-        }
-        return move;
-    }
-
-    // The kind, from 1 on, that bears this name.
-    template <class Kind>
-    static bool named(const std::string& name, int kinds, Kind& into) {
-        for (int kind = 1; kind <= kinds; ++kind) {
-            using events::word;
-            using commit::word;
-            if (name.empty() || word(static_cast<Kind>(kind)) != name) continue;
-            into = static_cast<Kind>(kind);
-            return true;
-        }
-        return false;
     }
 
     Result<decltype(PlannedStep::act)> act_of(const v1::Scenario::Step& step) {
@@ -245,8 +238,8 @@ class Planner {
             case Step::kFault: {
                 auto rule = runtime::parse_fault(step.fault());
                 if (!rule) return rule.error();
-                for (const NodeId named : {rule->at, rule->from, rule->to})
-                    if (const auto known = member(named.name()); !named.empty() && !known) return in("fault", known.error());
+                for (const NodeId node : rule->nodes())
+                    if (const auto known = member(node.name()); !known) return in("fault", known.error());
                 return Act(std::move(rule).value());
             }
             case Step::kHeal: return Act(Heal{});
@@ -305,7 +298,6 @@ class Planner {
         }
         if (payment->amount.currency.empty() && !payment->legs.empty()) payment->amount = {0, payment->legs.front().amount.currency};
         if (auto valid = events::validate(*payment); !valid) return in("pay " + pay.reference(), valid.error());
-        m_references.push_back(pay.reference());
         return events::PaymentPtr(std::move(payment));
     }
 
@@ -329,38 +321,11 @@ class Planner {
     }
 
     Result<> expectations() {
-        int number = 0;
         for (const auto& given : m_file.expect()) {
-            const std::string where = "expectation " + std::to_string(++number);
-            PlannedExpectation expectation{given.reference(), given.outcome(), given.state(), given.blocked(), given.heuristic(), given.refusal(), given.account(), given.order_refused(), {}, {}, {}, {}, given.violates()};
-            if (!given.reference().empty() && std::find(m_references.begin(), m_references.end(), given.reference()) == m_references.end())
-                return invalid_argument(where + ": no payment has the reference \"" + given.reference() + "\"");
-            for (const auto& [field, word, words] : {std::tuple{"outcome", &given.outcome(), "committed aborted in-doubt mixed"},
-                                                     {"state", &given.state(), "none active prepared pre-committed committed aborted forgotten"},
-                                                     {"blocked", &given.blocked(), "yes no"},
-                                                     {"heuristic", &given.heuristic(), "none commit rollback mixed hazard"}}) {
-                if (!word->empty() && (" " + std::string(words) + " ").find(" " + *word + " ") == std::string::npos)
-                    return invalid_argument(where + ": " + field + " must be one of: " + words + "; not \"" + *word + "\"");
-            }
-            if (!given.node().empty()) {
-                const auto node = member(given.node());
-                if (!node) return in(where, node.error());
-                expectation.node = *node;
-            }
-            if (given.has_cost()) expectation.cost = checks::Cost{given.cost().messages(), given.cost().delays(), given.cost().forced_writes()};
-            if (!given.account().empty()) {
-                const auto currency = m_currencies.find({expectation.node, given.account()});
-                if (currency == m_currencies.end()) return invalid_argument(where + ": unknown account \"" + given.account() + "\" at \"" + given.node() + "\"");
-                for (const auto& [text, amount] : {std::pair{&given.balance(), &expectation.balance}, {&given.on_hold(), &expectation.on_hold}}) {
-                    if (text->empty()) continue;
-                    const auto parsed = base::parse_amount(*text, currency->second);
-                    if (!parsed) return in(where, parsed.error());
-                    *amount = *parsed;
-                }
-            } else if (given.reference().empty()) {
-                return invalid_argument(where + ": a payment or an account is required");
-            }
-            m_plan.expectations.push_back(std::move(expectation));
+            reading("expect", static_cast<int>(m_plan.expectations.size()));
+            auto expectation = expectation_of(m_plan, given);
+            if (!expectation) return in("expectation " + std::to_string(m_plan.expectations.size() + 1), expectation.error());
+            m_plan.expectations.push_back(std::move(expectation).value());
         }
         return base::Ok{};
     }
@@ -368,11 +333,119 @@ class Planner {
     const v1::Scenario& m_file;
     const ScenarioOptions& m_options;
     ScenarioPlan m_plan;
-    std::map<std::pair<NodeId, std::string>, base::Currency> m_currencies;
-    std::vector<std::string> m_references;
+    ScenarioElement m_element;
+    std::set<std::pair<NodeId, std::string>> m_accounts;
 };
 
 }  // namespace
+
+Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& given) {
+    using Given = v1::Scenario::Move;
+    using Kind = PlannedMove::Kind;
+    PlannedMove move;
+    std::vector<std::pair<std::string, NodeId*>> nodes;
+    switch (given.what_case()) {
+        case Given::kDeliver:
+        case Given::kDrop:
+        case Given::kDuplicate: {
+            move.kind = given.has_deliver() ? Kind::deliver : given.has_drop() ? Kind::drop : Kind::duplicate;
+            const auto& delivery = given.has_deliver() ? given.deliver() : given.has_drop() ? given.drop() : given.duplicate();
+            nodes = {{delivery.to(), &move.node}, {delivery.from(), &move.other}};
+            move.which = std::max(delivery.which(), 1U);
+            if (!named(delivery.message(), events::message_kinds, move.message)) return invalid_argument("unknown message \"" + delivery.message() + "\"");
+            break;
+        }
+        case Given::kTimer:
+            move.kind = Kind::timer;
+            nodes = {{given.timer().node(), &move.node}};
+            move.coordinator = given.timer().coordinator();
+            move.group = given.timer().group();
+            if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("unknown timer \"" + given.timer().kind() + "\"");
+            break;
+        case Given::kVote:
+            move.kind = Kind::vote;
+            nodes = {{given.vote().node(), &move.node}};
+            if (!given.vote().vote().empty() && !named(given.vote().vote(), static_cast<int>(events::Vote::read_only), move.vote))
+                return invalid_argument("a vote must be YES, NO or READ-ONLY, not \"" + given.vote().vote() + "\"");
+            break;
+        case Given::kSync: nodes = {{given.sync(), &move.node}}; break;
+        case Given::kCrash:
+            move.kind = Kind::crash;
+            nodes = {{given.crash().node(), &move.node}};
+            move.kept = given.crash().kept();
+            move.lost = given.crash().lost();
+            break;
+        case Given::kRestart:
+            move.kind = Kind::restart;
+            nodes = {{given.restart(), &move.node}};
+            break;
+        case Given::kReport:
+            move.kind = Kind::report;
+            nodes = {{given.report().node(), &move.node}, {given.report().down(), &move.other}};
+            break;
+        case Given::kPartition:
+            move.kind = Kind::partition;
+            if (given.partition().side().empty()) return invalid_argument("partition: name at least one node in `side`");
+            move.side.resize(static_cast<std::size_t>(given.partition().side_size()));
+            for (const std::string& name : given.partition().side()) nodes.emplace_back(name, &move.side[nodes.size()]);
+            break;
+        case Given::kHeal: move.kind = Kind::heal; break;
+        case Given::kStep: move.kind = Kind::step; break;
+        case Given::WHAT_NOT_SET:
+            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal or step");
+    }
+    for (const auto& [name, into] : nodes) {
+        const auto found = member_of(plan, name);
+        if (!found) return found.error();
+        *into = *found;
+    }
+    if (auto known = check_reference(plan, given.reference()); !known) return known.error();
+    move.reference = given.reference();
+    return move;
+}
+
+Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Scenario::Expectation& given) {
+    PlannedExpectation expectation{given.reference(), given.outcome(), given.state(), given.blocked(), given.heuristic(), given.refusal(), given.account(), given.order_refused(), {}, {}, {}, {}, given.violates()};
+    if (auto known = check_reference(plan, given.reference()); !known) return known.error();
+    for (const auto& [field, word, words] : {std::tuple{"outcome", &given.outcome(), "committed aborted in-doubt mixed"},
+                                             {"state", &given.state(), "none active prepared pre-committed pre-aborted committed aborted forgotten"},
+                                             {"blocked", &given.blocked(), "yes no"},
+                                             {"heuristic", &given.heuristic(), "none commit rollback mixed hazard"}}) {
+        if (!word->empty() && (" " + std::string(words) + " ").find(" " + *word + " ") == std::string::npos)
+            return invalid_argument(std::string(field) + " must be one of: " + words + "; not \"" + *word + "\"");
+    }
+    if (!given.violates().empty() && checks::check_number(given.violates()) == 0) {
+        std::string names;
+        for (const std::string_view name : checks::check_names()) names += (names.empty() ? "" : ", ") + std::string(name);
+        return invalid_argument("violates must be one of: " + names + "; not \"" + given.violates() + "\"");
+    }
+    if (!given.node().empty()) {
+        const auto node = member_of(plan, given.node());
+        if (!node) return node.error();
+        expectation.node = *node;
+    }
+    if (given.has_cost()) expectation.cost = checks::Cost{given.cost().messages(), given.cost().delays(), given.cost().forced_writes()};
+    if (given.account().empty()) {
+        if (given.reference().empty() && given.violates().empty()) return invalid_argument("a payment or an account is required, or an invariant in `violates`");
+        return expectation;
+    }
+    const auto currency = currency_of_account(plan, expectation.node, given.account());
+    if (!currency) return invalid_argument("unknown account \"" + given.account() + "\" at \"" + given.node() + "\"");
+    for (const auto& [text, amount] : {std::pair{&given.balance(), &expectation.balance}, {&given.on_hold(), &expectation.on_hold}}) {
+        if (text->empty()) continue;
+        const auto parsed = base::parse_amount(*text, *currency);
+        if (!parsed) return parsed.error();
+        *amount = *parsed;
+    }
+    return expectation;
+}
+
+Result<ScenarioPlan> plan_of(const v1::Scenario& scenario, const std::string& name, const ScenarioOptions& options, ScenarioElement* wrong) {
+    Planner planner(scenario, options);
+    auto plan = planner.plan(name);
+    if (!plan && wrong) *wrong = planner.element();
+    return plan;
+}
 
 Result<ScenarioPlan> parse_scenario(std::string_view textproto, const std::string& name, const ScenarioOptions& options) {
     if (textproto.size() > 4u << 20) return invalid_argument("the scenario is larger than 4 MiB");
@@ -381,7 +454,7 @@ Result<ScenarioPlan> parse_scenario(std::string_view textproto, const std::strin
     Complaint complaint;
     parser.RecordErrorsTo(&complaint);
     if (!parser.ParseFromString(std::string(textproto), &file)) return invalid_argument(name + ": " + complaint.text);
-    auto plan = Planner(file, options).plan(name);
+    auto plan = plan_of(file, name, options);
     if (!plan) return in(name, plan.error());
     return plan;
 }

@@ -71,6 +71,7 @@ struct ScenarioPlan {
     std::int64_t stop_at_ns = 0;  // 0: when quiet
     std::vector<PlannedExpectation> expectations;
     bool stepwise = false;                       // see Scenario.stepwise; the Stepper sets it for a plan without moves
+    bool play_on = false;
     std::shared_ptr<const v1::Scenario> source;  // what the plan was made from, with the protocol and the seed that were chosen
 };
 

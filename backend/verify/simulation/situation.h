@@ -45,6 +45,7 @@ struct CurrencyTotal {
 
 struct Situation {
     std::vector<NodeSituation> nodes;  // in a fixed order: the coordinator, further managers, the participants
+    std::vector<int> in_flight;        // the send events in the trace of messages that are neither delivered nor dropped, oldest first
     std::vector<CurrencyTotal> totals;
     checks::Cost cost;              // of all payments so far
     std::size_t blocked_moves = 0;  // the number of moves after which at least one participant was blocked

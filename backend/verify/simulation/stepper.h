@@ -12,7 +12,7 @@
 
 namespace indoubt::simulation {
 
-// A move that is possible now. It belongs to the lane of `move.node`.
+// A move that is possible now. It belongs to the lane of `move.node`, which is empty for a partition, a heal and a step.
 struct OfferedMove {
     PlannedMove move;
     Text label;            // for a button in that lane: "PREPARE from T", "Time out: ask for the outcome", "Crash"
@@ -24,11 +24,13 @@ struct OfferedMove {
 struct MoveRecord {
     OfferedMove offered;
     std::size_t first_event = 0, end_event = 0;  // its range in trace(); it is empty if no node noticed the move, as with a partition
+    std::vector<NodeSituation> nodes;            // after the move, without their accounts
 };
 
 class Stepper {
   public:
-    // Starts the nodes and opens the accounts. The plan's own moves are not made.
+    // Starts the nodes, opens the accounts and takes the steps at 0 ms. The plan's own moves are not made. Everything that a Stepper returns
+    // by reference, except plan(), is valid until the next move or rewind.
     static base::Result<Stepper> start(ScenarioPlan plan);
     Stepper(Stepper&& other) noexcept;
     Stepper& operator=(Stepper&& other) noexcept;
@@ -37,7 +39,8 @@ class Stepper {
     const ScenarioPlan& plan() const;
     // Every possible move except a new partition, which the caller composes. Pending work comes first, oldest first.
     std::vector<OfferedMove> offered() const;
-    // The oldest pending vote, sync, delivery or true failure report; else the scenario's next step or the next timer. None: the run is over.
+    // The oldest pending vote, sync, delivery or true failure report; a message to a node that is down is dropped. Else whichever is due
+    // first of the scenario's next step, a delayed message and a timer. None: the run is over, or timers no longer change anything.
     std::optional<PlannedMove> default_move() const;
     // FAILED_PRECONDITION says why the move is not possible. Then nothing has changed.
     base::Result<> apply(const PlannedMove& move);
@@ -49,6 +52,8 @@ class Stepper {
     const Situation& situation() const;
     std::vector<checks::CheckResult> invariants() const;
     std::vector<ExpectationResult> judge(const std::vector<PlannedExpectation>& expectations) const;
+    // As `indoubtctl simulate` reports it. `repeated_hash` is the trace hash of a second run, for the determinism check.
+    ScenarioResult result(std::optional<std::uint64_t> repeated_hash = {}) const;
     std::vector<std::string> unfired_faults() const;  // the scenario's fault rules that have not triggered
     // The scenario with the moves made so far, as a file that `indoubtctl simulate` runs to the same state.
     std::string scenario_text() const;

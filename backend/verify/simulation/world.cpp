@@ -181,7 +181,7 @@ void World::resume(NodeId id) {
     const std::uint64_t life = node.life;
     for (runtime::DriverInput& input : inbox)
         if (node.life == life) deliver(node, std::move(input));
-    if (node.life == life && node.driver) after_step(node, node.driver->fire_timers());
+    if (node.life == life && node.driver && !m_by_hand) after_step(node, node.driver->fire_timers());
 }
 
 bool World::deliver(Node& node, runtime::DriverInput&& input) {
@@ -203,14 +203,14 @@ void World::after_step(Node& node, bool lives) {
 }
 
 void World::wake_when_due(Node& node) {
-    if (m_by_hand) return;
+    if (m_by_hand) return node.driver->send_delayed_now();
     const auto next = node.driver->next_timer_ns();
     if (!next || (node.wake_ns >= 0 && node.wake_ns <= *next)) return;
     node.wake_ns = *next;
     m_scheduler.at(*next, [this, &node, life = node.life, due = *next] {
         if (node.life != life || node.wake_ns != due) return;
         node.wake_ns = -1;
-        if (node.suspended) return;
+        if (node.suspended || m_by_hand) return;
         after_step(node, node.driver->fire_timers());
     });
 }
@@ -249,7 +249,6 @@ bool World::submit(const events::PaymentPtr& payment, std::optional<events::Prot
     runtime::Submit submit;
     submit.request = request_for(std::move(answer));
     submit.payment = payment;
-    if (m_by_hand) m_explored = payment;
     submit.protocol = std::move(protocol);
     return deliver(at(to), std::move(submit)) && led;
 }

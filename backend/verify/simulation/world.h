@@ -86,7 +86,10 @@ class World {
     bool hand_over(const events::Envelope& envelope);
     bool sync_now(NodeId node);
     bool time_out(NodeId node, const Xid& xid, bool coordinator, commit::TimerKind kind);
-    bool vote(NodeId node, const Xid& xid, events::Vote vote);
+    std::vector<runtime::PendingTimer> armed_timers(NodeId node) const;
+    bool vote(NodeId node, const Xid& xid, const events::Payment& payment, events::Vote vote);  // none: as the ledger decides
+    void lose(const events::Envelope& envelope);  // the sender records the loss, or else the recipient
+    void greet(NodeId node, NodeId to);           // tells `to` that this life of `node` is up
     bool cut_power(NodeId node, std::size_t kept, std::size_t lost);
     bool report_down(NodeId node, NodeId down);
 
@@ -153,7 +156,6 @@ class World {
     std::vector<Event> m_trace;
     std::int64_t m_last_hlc = 0;
     std::string m_problem;
-    events::PaymentPtr m_explored;      // by hand there is one payment
     bool m_by_hand = false, m_reports_failures = false, m_loses_disks = false;
 };
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A simulated cluster in which nothing happens by itself: a way that an exploration has found is taken again, step by step.
+// A simulated cluster in which nothing happens by itself: the operations that the stepper is made of.
+#include <algorithm>
+
 #include "base/text.h"
 #include "engine/commit/raft/raft.h"
 #include "verify/simulation/world.h"
@@ -30,15 +32,29 @@ bool World::sync_now(NodeId id) {
 
 bool World::time_out(NodeId id, const Xid& xid, bool coordinator, commit::TimerKind kind) {
     Node& node = at(id);
-    if (!node.driver || !node.driver->fire_now(xid, coordinator, kind)) return false;
-    after_step(node, true);
+    const auto meant = [&](const runtime::PendingTimer& timer) { return timer.xid == xid && timer.coordinator == coordinator && timer.kind == kind; };
+    if (std::ranges::none_of(armed_timers(id), meant)) return false;
+    after_step(node, node.driver->fire_now(xid, coordinator, kind));
     return true;
 }
 
-bool World::vote(NodeId id, const Xid& xid, events::Vote vote) {
+std::vector<runtime::PendingTimer> World::armed_timers(NodeId id) const {
+    return running(id) ? at(id).driver->armed_timers() : std::vector<runtime::PendingTimer>{};
+}
+
+bool World::vote(NodeId id, const Xid& xid, const events::Payment& payment, events::Vote vote) {
     commit::LocalVote local{vote};
     if (vote == events::Vote::no) local.refusal = events::Refusal::injected;
-    return deliver(at(id), runtime::ExternalVote{xid, local, m_explored ? std::make_shared<const events::Payment>(events::branch_of(*m_explored, id)) : nullptr});
+    return deliver(at(id), runtime::ExternalVote{xid, local, std::make_shared<const events::Payment>(events::branch_of(payment, id))});
+}
+
+void World::lose(const events::Envelope& envelope) {
+    const NodeId witness = running(envelope.message->from) ? envelope.message->from : envelope.message->to;
+    if (running(witness)) deliver(at(witness), runtime::Lost{envelope});
+}
+
+void World::greet(NodeId id, NodeId to) {
+    if (up(id)) deliver(at(to), runtime::PeerUp{id, at(id).incarnation});
 }
 
 bool World::cut_power(NodeId id, std::size_t kept, std::size_t lost) {

@@ -39,7 +39,8 @@ class BooksTest : public QObject {
         QVERIFY(!books.prepare(first, branch, touched));
         QVERIFY(touched.empty());
         QCOMPARE(books.ledger().find("DE1")->held_minor, std::int64_t{0});
-        QCOMPARE(books.hold(first, branch).size(), std::size_t{1});
+        QVERIFY(books.hold(first, branch, touched).vote == events::Vote::yes);
+        QCOMPARE(touched.size(), std::size_t{1});
         QCOMPARE(books.ledger().find("DE1")->held_minor, std::int64_t{400});
         Books::Granted nobody;
         books.settle(first, Outcome::commit, nobody);

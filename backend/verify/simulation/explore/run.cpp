@@ -201,7 +201,7 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
 }  // namespace
 
 Violation violation_of(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {
-    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is violated")};
+    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is violated", true)};
 }
 
 base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& progress) {

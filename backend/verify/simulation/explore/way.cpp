@@ -74,7 +74,46 @@ std::string move_text(const ClusterModel& model, const LocalState& local, const 
     return {};
 }
 
-std::string amount_text(std::int64_t minor) { return in_quotes(std::to_string(minor / 100) + (minor % 100 < 10 ? ".0" : ".") + std::to_string(minor % 100)); }
+// The model's payment stays within each participant, so no outcome changes the total. In the scenario one participant pays the others, and
+// a split outcome shows in the balances. The payer is one that votes NO, if there is one: then a wrong commit creates money.
+std::string accounts_and_payment(const ClusterModel& model, const std::vector<std::uint32_t>& way) {
+    std::vector<NodeId> updaters, readers;
+    const events::PaymentPtr modeled = model.payment();
+    for (const auto& leg : modeled->legs)
+        if (leg.kind != events::LegKind::credit) (leg.kind == events::LegKind::check ? readers : updaters).push_back(leg.node);
+    NodeId payer = updaters.empty() ? NodeId{} : updaters.front();
+    for (const std::uint32_t packed : way) {
+        const Action action = ClusterModel::unpack(packed);
+        const bool refuses = action.move == Move::vote && static_cast<events::Vote>(action.with) == events::Vote::no;
+        if (refuses && std::ranges::count(updaters, model.node(action.node)) > 0) payer = model.node(action.node);
+    }
+    const auto account = [](const std::string& name, const std::string& holder, const std::string& balance) {
+        return " accounts { account: " + in_quotes(name) + " holder: " + in_quotes(holder) + " currency: \"EUR\" balance: " + in_quotes(balance) + " }";
+    };
+    const auto leg_line = [](const std::string& kind, NodeId node, const std::string& name, std::size_t euros) {
+        return "  legs { kind: " + in_quotes(kind) + " node: " + in_quotes(node.name()) + " account: " + in_quotes(name) + " amount: \"" + std::to_string(euros) + ".00\" }\n";
+    };
+    constexpr std::size_t share = 100;
+    std::string participants, legs;
+    for (std::uint32_t index = 0; index < model.nodes(); ++index) {
+        if (!model.participates(index)) continue;
+        const NodeId node = model.node(index);
+        participants += "participants { node: " + in_quotes(node.name());
+        if (node == payer) {
+            participants += account("payer", "Payer", "500.00");
+            legs += leg_line("debit", node, "payer", share * std::max<std::size_t>(1, updaters.size() - 1));
+        }
+        if (std::ranges::count(readers, node) > 0) {
+            participants += account("guarantor", "Guarantor", "100.00");
+            legs += leg_line("check", node, "guarantor", share);
+        } else if (node != payer || updaters.size() == 1) {
+            participants += account("payee-" + node.name(), "Payee", "0.00");
+            legs += leg_line("credit", node, "payee-" + node.name(), share);
+        }
+        participants += " }\n";
+    }
+    return participants + "steps { pay { reference: \"explored\" debtor: \"Payer\" creditor: \"Payee\" currency: \"EUR\"\n" + legs + "} }\n";
+}
 
 }  // namespace
 
@@ -143,28 +182,19 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
     return words;
 }
 
-std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what) {
+std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what, bool play_on) {
     const ClusterSetup& setup = model.setup();
     std::string text = "# Written by: indoubtctl explore --protocol " + setup.protocol.name + "\n";
     text += "name: " + in_quotes(setup.protocol.name + ": " + what) + "\n";
-    text += "story: " + in_quotes("The explorer found this trace of " + std::to_string(way.size()) + " steps, after which " + what + ". Only the listed moves are executed.") + "\n";
+    text += "story: " + in_quotes("The explorer found this trace of " + std::to_string(way.size()) + " steps, after which " + what +
+                                  (play_on ? ". The run then continues to its end." : ". Only the listed moves are executed.")) + "\n";
     text += "protocol: " + in_quotes(setup.protocol.name) + "\n";
     if (setup.protocol.cooperative) text += "cooperative: true\n";
     text += "coordinator: " + in_quotes(model.node(0).name()) + "\n";
     if (setup.faults > 0) text += "faults: " + std::to_string(setup.faults) + "\n";
     if (setup.colocated) text += "colocated: true\n";
-    for (std::uint32_t node = 0; node < model.nodes(); ++node) {
-        if (!model.participates(node)) continue;
-        text += "participants { node: " + in_quotes(model.node(node).name());
-        for (const auto& line : accounts_of(model.node(node)))
-            text += " accounts { account: " + in_quotes(line.account) + " holder: " + in_quotes(line.holder) + " currency: " + in_quotes(line.currency.code()) + " balance: " + amount_text(line.posted_minor) + " }";
-        text += " }\n";
-    }
-    const events::PaymentPtr payment = model.payment();
-    text += "steps { pay { reference: \"explored\" debtor: " + in_quotes(payment->debtor.name) + " creditor: " + in_quotes(payment->creditor.name) + " currency: \"EUR\"\n";
-    for (const auto& leg : payment->legs)
-        text += "  legs { kind: " + in_quotes(events::word(leg.kind)) + " node: " + in_quotes(leg.node.name()) + " account: " + in_quotes(leg.account) + " amount: " + amount_text(leg.amount.minor) + " }\n";
-    text += "} }\n";
+    if (play_on) text += "play_on: true\n";
+    text += accounts_and_payment(model, way);
 
     State state = model.start();
     Sent sent(model);

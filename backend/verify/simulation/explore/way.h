@@ -19,7 +19,8 @@ std::vector<std::uint32_t> shortened(ClusterModel& model, std::vector<std::uint3
 // Each step in words: "A receives PREPARE from T", "T: its retry timer runs out", "B: PREPARED is on disk".
 std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t>& way);
 
-// As a text file; `what` it comes to: "Stability is broken", "B is blocked".
-std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what);
+// As a text file; `what` it comes to: "Stability is broken", "B is blocked". With `play_on`, a simulation goes on
+// after the last move until the money has moved.
+std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what, bool play_on = false);
 
 }  // namespace indoubt::simulation::explore

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The direction from a plan to messages. scenario_plan.cpp has the other one.
+#include "verify/simulation/scenario_messages.h"
+
+#include <google/protobuf/text_format.h>
+
+#include "indoubt/v1/scenario.pb.h"
+
+namespace indoubt::simulation {
+
+v1::Scenario::Move message_of(const PlannedMove& move) {
+    using Kind = PlannedMove::Kind;
+    v1::Scenario::Move message;
+    const auto describe = [&](v1::Scenario::Delivery* delivery) {
+        delivery->set_message(std::string(events::word(move.message)));
+        delivery->set_from(move.other.name());
+        delivery->set_to(move.node.name());
+        if (move.which > 1) delivery->set_which(move.which);
+    };
+    switch (move.kind) {
+        case Kind::deliver: describe(message.mutable_deliver()); break;
+        case Kind::drop: describe(message.mutable_drop()); break;
+        case Kind::duplicate: describe(message.mutable_duplicate()); break;
+        case Kind::timer:
+            message.mutable_timer()->set_node(move.node.name());
+            message.mutable_timer()->set_kind(std::string(commit::word(move.timer)));
+            message.mutable_timer()->set_coordinator(move.coordinator);
+            message.mutable_timer()->set_group(move.group);
+            break;
+        case Kind::vote:
+            message.mutable_vote()->set_node(move.node.name());
+            if (move.vote != events::Vote::none) message.mutable_vote()->set_vote(std::string(events::word(move.vote)));
+            break;
+        case Kind::sync: message.set_sync(move.node.name()); break;
+        case Kind::crash:
+            message.mutable_crash()->set_node(move.node.name());
+            message.mutable_crash()->set_kept(move.kept);
+            message.mutable_crash()->set_lost(move.lost);
+            break;
+        case Kind::restart: message.set_restart(move.node.name()); break;
+        case Kind::report:
+            message.mutable_report()->set_node(move.node.name());
+            message.mutable_report()->set_down(move.other.name());
+            break;
+        case Kind::partition:
+            for (const NodeId node : move.side) message.mutable_partition()->add_side(node.name());
+            break;
+        case Kind::heal: message.set_heal(true); break;
+        case Kind::step: message.set_step(true); break;
+    }
+    message.set_reference(move.reference);
+    return message;
+}
+
+v1::Scenario message_of(const ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
+    v1::Scenario scenario = plan.source ? *plan.source : v1::Scenario();
+    // Expectations are about the end of the run that the source describes.
+    if (moves != plan.moves || plan.play_on || (scenario.moves().empty() && !scenario.stepwise())) scenario.clear_expect();
+    scenario.set_name(plan.name);
+    scenario.set_stepwise(plan.stepwise || plan.moves.empty() || moves.empty());
+    scenario.clear_play_on();
+    scenario.clear_moves();
+    for (const PlannedMove& move : moves) *scenario.add_moves() = message_of(move);
+    return scenario;
+}
+
+// Each move and each expectation gets one line.
+std::string scenario_text(const ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
+    const v1::Scenario scenario = message_of(plan, moves);
+    v1::Scenario head = scenario;
+    head.clear_moves();
+    head.clear_expect();
+    google::protobuf::TextFormat::Printer printer;
+    printer.SetUseUtf8StringEscaping(true);
+    std::string text;
+    printer.PrintToString(head, &text);
+    printer.SetSingleLineMode(true);
+    const auto add_line = [&](const std::string& field, const google::protobuf::Message& value) {
+        std::string line;
+        printer.PrintToString(value, &line);
+        text += field + " { " + line + "}\n";
+    };
+    for (const auto& move : scenario.moves()) add_line("moves", move);
+    for (const auto& expectation : scenario.expect()) add_line("expect", expectation);
+    return text;
+}
+
+}  // namespace indoubt::simulation
