@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lessons/figure/diagram.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "events/notes.h"
+
+namespace indoubt::lessons {
+
+namespace {
+
+using events::Event;
+using events::EventKind;
+using events::MessageKind;
+using events::RecordKind;
+using simulation::NodeSituation;
+using simulation::Progress;
+using MoveKind = simulation::PlannedMove::Kind;
+
+// Distances along the order axis.
+constexpr double flight = 1.7, next_arrival = 0.45, next_mark = 0.9;
+
+Ink outcome_ink(events::Outcome outcome) {
+    return outcome == events::Outcome::commit ? Ink::commit : outcome == events::Outcome::abort ? Ink::abort : Ink::text;
+}
+
+Ink message_ink(const events::Message& message) {
+    if (message.kind == MessageKind::commit || message.knowledge == events::Knowledge::committed) return Ink::commit;
+    const bool aborts = message.kind == MessageKind::abort || message.knowledge == events::Knowledge::aborted;
+    return aborts || message.kind == MessageKind::vote_no ? Ink::abort : Ink::text;
+}
+
+Text message_name(const events::Message& message) {
+    Text name = base::verbatim(events::word(message.kind));
+    if (message.presumed) return msg("%1, presumed", name);
+    const bool tells_state = message.kind == MessageKind::peer_answer || message.kind == MessageKind::state_report;
+    return tells_state ? msg("%1: %2", name, base::term(events::word(message.knowledge))) : name;
+}
+
+// Reads the trace once, move by move.
+class DiagramBuilder {
+  public:
+    DiagramBuilder(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer)
+        : m_stepper(stepper), m_nodes(stepper.situation().nodes), m_current_from(current_from), m_hide(hide_answer), m_lanes(m_nodes.size()) {}
+
+    Diagram build() {
+        const auto& trace = m_stepper.trace();
+        const auto& history = m_stepper.history();
+        for (const Event& event : trace) {
+            if (event.kind == EventKind::durable && !event.causes.empty()) m_on_disk.insert(event.causes.front());
+            if (event.kind == EventKind::submit && event.note() && event.note()->payment)
+                m_references[event.xid] = events::best_reference(*event.note()->payment);
+        }
+        // Starting the nodes and opening the accounts are no part of the story.
+        const std::size_t first_move = history.empty() ? trace.size() : history.front().first_event;
+        std::size_t begin = 0;
+        while (begin < first_move && trace[begin].kind != EventKind::submit && trace[begin].kind != EventKind::crash) ++begin;
+        m_recency = history.empty() ? Recency::last_move : m_current_from == 0 ? Recency::current : Recency::earlier;
+        read_events(begin, first_move);
+        for (std::size_t i = 0; i < history.size(); ++i) {
+            m_recency = i + 1 == history.size() ? Recency::last_move : i >= m_current_from ? Recency::current : Recency::earlier;
+            if (i == m_current_from) m_diagram.current_begin = m_diagram.length;
+            read_move(history[i]);
+        }
+        if (m_current_from >= history.size()) m_diagram.current_begin = m_diagram.length;
+        add_undelivered();
+        return std::move(m_diagram);
+    }
+
+  private:
+    enum Track : std::uint8_t { state_track, wait_track, partition_track };
+    struct Lane {
+        double at = 0;  // of its latest event
+        std::array<std::optional<std::size_t>, 3> open_bands;
+    };
+    struct Sent {
+        std::size_t event = 0;
+        double at = 0;
+        Recency recency = Recency::earlier;
+        bool heartbeat = false, received = false, dropped = false, held = false;
+    };
+
+    std::size_t lane_of(base::NodeId node) const {
+        const auto found = std::ranges::find(m_nodes, node, &NodeSituation::node);
+        return found == m_nodes.end() ? 0 : static_cast<std::size_t>(found - m_nodes.begin());
+    }
+
+    Text of_payment(const base::Xid& xid, const Text& text) const {
+        const auto found = m_references.find(xid);
+        return m_references.size() < 2 || found == m_references.end() ? text : found->second + " " + text;
+    }
+
+    double move_to(std::size_t lane, double at) {
+        m_lanes[lane].at = m_latest = std::max(m_lanes[lane].at, at);
+        m_diagram.length = std::max(m_diagram.length, m_latest);
+        return m_latest;
+    }
+
+    void mark(std::size_t lane, double gap, Symbol symbol, Ink ink, Text label) {
+        m_diagram.marks.push_back({lane, move_to(lane, m_lanes[lane].at + gap), symbol, ink, std::move(label), m_recency});
+    }
+
+    // What comes from outside the protocol has no cause in the picture, so it stands to the right of all that happened before.
+    void outside_mark(std::size_t lane, Symbol symbol, Ink ink, Text label) {
+        const bool first = m_diagram.marks.empty() && m_diagram.arrows.empty();
+        const double gap = first ? 0 : std::max(next_mark, m_diagram.length + next_arrival - m_lanes[lane].at);
+        mark(lane, gap, symbol, ink, std::move(label));
+    }
+
+    void read_move(const simulation::MoveRecord& record) {
+        const simulation::PlannedMove& move = record.offered.move;
+        const std::size_t lane = lane_of(move.node), drawn = m_diagram.marks.size() + m_diagram.arrows.size();
+        m_latest = m_lanes[lane].at;
+        m_in_heartbeat = move.kind == MoveKind::timer && move.timer == commit::TimerKind::heartbeat;
+        Sent* dropped = move.kind == MoveKind::drop ? find_sent(record.offered.sent) : nullptr;
+        if (dropped) drop(*dropped);
+        if (move.kind == MoveKind::report) {
+            const std::string other = move.other.name();
+            outside_mark(lane, Symbol::warning, record.offered.mistaken ? Ink::fault : Ink::text,
+                         record.offered.mistaken ? msg("wrongly suspects %1", other) : msg("learns that %1 is down", other));
+        }
+        if (move.kind == MoveKind::partition || move.kind == MoveKind::heal) {
+            const double at = m_diagram.length + next_arrival;
+            for (std::size_t i = 0; i < m_lanes.size(); ++i) move_to(i, at);
+        }
+        read_events(record.first_event, record.end_event);
+        if (m_recency == Recency::last_move && !dropped && drawn == m_diagram.marks.size() + m_diagram.arrows.size())
+            mark(lane, next_arrival, Symbol::dot, Ink::text, record.offered.label);
+        read_states(record.nodes);
+    }
+
+    void read_events(std::size_t begin, std::size_t end) {
+        for (std::size_t i = begin; i < end; ++i) {
+            const Event& event = m_stepper.trace()[i];
+            if (event.message()) {
+                read_message(event, i);
+            } else if (event.record()) {
+                read_record(event);
+            } else if (event.note() && (event.kind != EventKind::decide || !decision_is_superseded(i, end))) {
+                read_note(event, *event.note());
+            }
+        }
+    }
+
+    // The record of a decision says the same, and a decision that a crash overtook was never made.
+    bool decision_is_superseded(std::size_t decide, std::size_t end) const {
+        const auto& trace = m_stepper.trace();
+        for (std::size_t i = decide + 1; i < end; ++i) {
+            if (trace[i].node != trace[decide].node) continue;
+            if (trace[i].kind == EventKind::send) return false;
+            if (trace[i].kind == EventKind::crash || (trace[i].record() && trace[i].record()->kind == RecordKind::decision)) return true;
+        }
+        return false;
+    }
+
+    bool hides_decisions_of(std::size_t lane) const { return m_hide && !m_nodes[lane].up; }
+
+    Sent* find_sent(const events::EventRef& send) {
+        const auto found = m_sent.find(send);
+        return found == m_sent.end() ? nullptr : &found->second;
+    }
+    Sent* find_sent(int event) { return event < 0 ? nullptr : find_sent(m_stepper.trace()[static_cast<std::size_t>(event)].ref()); }
+
+    void read_message(const Event& event, std::size_t index) {
+        const events::Message& message = *event.message();
+        const std::size_t lane = lane_of(event.node);
+        if (event.kind == EventKind::send) {
+            const events::Agreement* says = message.agreement.get();
+            const bool heartbeat = says && ((message.kind == MessageKind::raft_append && says->entries.empty()) ||
+                                            (message.kind == MessageKind::raft_append_reply && (m_in_heartbeat || says->attempt == 1)));
+            m_sent[event.ref()] = {index, m_lanes[lane].at, m_recency, heartbeat};
+            return;
+        }
+        Sent* sent = event.causes.empty() ? nullptr : find_sent(event.causes.front());
+        if (!sent) return;
+        if (event.kind == EventKind::drop) drop(*sent);
+        if (event.kind == EventKind::hold) sent->held = true;
+        if (event.kind != EventKind::receive) return;
+        m_in_heartbeat = sent->heartbeat;
+        if (add_arrow(*sent, sent->received ? Fate::duplicate : Fate::delivered, m_recency)) move_to(lane, m_diagram.arrows.back().arrives);
+        sent->received = true;
+    }
+
+    void drop(Sent& sent) {
+        if (!sent.dropped || m_recency == Recency::last_move) add_arrow(sent, Fate::lost, m_recency);
+        sent.dropped = true;
+    }
+
+    bool add_arrow(const Sent& sent, Fate fate, Recency recency) {
+        const Event& send = m_stepper.trace()[sent.event];
+        const events::Message& message = *send.message();
+        const std::size_t from = lane_of(message.from), to = lane_of(message.to);
+        if (from == to || (sent.heartbeat && recency != Recency::last_move)) return false;
+        Ink ink = message_ink(message);
+        Text name = sent.heartbeat ? msg("heartbeat") : message_name(message);
+        if (ink != Ink::text && !sent.received && fate != Fate::delivered && hides_decisions_of(from)) {
+            name = base::verbatim("?");
+            ink = Ink::text;
+        }
+        name = of_payment(send.xid, name);
+        if (fate == Fate::lost) name = msg("%1 lost", name);
+        if (fate == Fate::duplicate || (fate == Fate::pending && sent.received)) name = msg("%1 (duplicate)", name);
+        const double arrives = std::max(sent.at + flight, fate == Fate::lost ? 0 : m_lanes[to].at + next_arrival);
+        m_diagram.arrows.push_back({from, to, sent.at, arrives, fate, ink, std::move(name), recency});
+        return true;
+    }
+
+    void add_undelivered() {
+        std::set<std::size_t> pending;
+        for (const simulation::OfferedMove& offered : m_stepper.offered())
+            if (offered.sent >= 0 && offered.move.kind != MoveKind::duplicate) pending.insert(static_cast<std::size_t>(offered.sent));
+        for (const auto& [send, sent] : m_sent) {
+            if (pending.contains(sent.event) || (sent.held && !sent.received && !sent.dropped)) {
+                add_arrow(sent, Fate::pending, sent.recency);
+            } else if (!sent.received && !sent.dropped) {
+                add_arrow(sent, Fate::lost, sent.recency);
+            }
+        }
+        for (const DiagramArrow& arrow : m_diagram.arrows) m_diagram.length = std::max(m_diagram.length, arrow.arrives);
+    }
+
+    void read_record(const Event& event) {
+        const events::Record& record = *event.record();
+        if (record.kind == RecordKind::incarnation || record.kind == RecordKind::order || record.kind == RecordKind::account) return;
+        const std::size_t lane = lane_of(event.node);
+        const bool decision = record.kind == RecordKind::decision;
+        if (decision && hides_decisions_of(lane)) return;
+        const Text name = of_payment(event.xid, base::verbatim(events::word(record)));
+        const Ink ink = decision ? outcome_ink(record.outcome) : Ink::text;
+        if (event.kind == EventKind::durable) {
+            mark(lane, next_mark, Symbol::forced_write, ink, msg("logs %1", name));
+        } else if (event.kind == EventKind::append && event.durable && !m_on_disk.contains(event.ref())) {
+            mark(lane, next_mark, Symbol::unfinished_write, ink, msg("writing %1", name));
+        } else if (event.kind == EventKind::append && !event.durable && decision) {
+            mark(lane, next_arrival, Symbol::lazy_write, ink, msg("%1, not forced", name));
+        }
+    }
+
+    void read_note(const Event& event, const events::Note& note) {
+        const std::size_t lane = lane_of(event.node);
+        const auto about = [&](const Text& text) { return of_payment(event.xid, text); };
+        switch (event.kind) {
+            case EventKind::submit: return outside_mark(lane, Symbol::dot, Ink::text, msg("payment %1", m_references[event.xid]));
+            case EventKind::vote:
+                if (note.vote != events::Vote::no) return;
+                return mark(lane, next_arrival, Symbol::dot, Ink::abort, about(msg("votes %1", events::word(note.vote))));
+            case EventKind::decide:
+                if (hides_decisions_of(lane)) return;
+                return mark(lane, next_mark, Symbol::decision, outcome_ink(note.outcome), about(msg("decides %1", events::word(note.outcome))));
+            case EventKind::apply:
+                if (hides_decisions_of(lane)) return;
+                return mark(lane, 0, Symbol::dot, Ink::commit, base::verbatim((note.amount.minor > 0 ? "+" : "") + base::text(note.amount, true)));
+            case EventKind::timer:
+                if (m_in_heartbeat && m_recency != Recency::last_move) return;
+                return outside_mark(lane, Symbol::timeout, Ink::text, about(msg("%1 timeout", note.text)));
+            case EventKind::crash:
+                outside_mark(lane, Symbol::crash, Ink::fault, msg("crashes"));
+                set_band(lane, wait_track, {}, {});
+                return set_band(lane, state_track, BandStyle::down, msg("down"));
+            case EventKind::restart:
+                outside_mark(lane, Symbol::restart, Ink::text, msg("restarts"));
+                return set_band(lane, state_track, {}, {});
+            case EventKind::suspend: return outside_mark(lane, Symbol::warning, Ink::fault, msg("suspended"));
+            case EventKind::resume: return outside_mark(lane, Symbol::restart, Ink::text, msg("resumes"));
+            case EventKind::elect:
+                if (note.outcome == events::Outcome::commit) return;
+                return mark(lane, next_arrival, Symbol::decision, Ink::text, note.outcome == events::Outcome::abort ? msg("steps down") : msg("takes the lead"));
+            case EventKind::order:
+                if (!note.order) return;
+                return outside_mark(lane, Symbol::action, Ink::fault, about(msg("operator: %1", events::as_given(*note.order).action)));
+            case EventKind::damage:
+                if (m_hide) return;
+                return mark(lane, next_mark, Symbol::warning, Ink::blocked, about(msg("heuristic damage")));
+            case EventKind::refuse: return mark(lane, next_mark, Symbol::warning, Ink::abort, about(msg("rejected")));
+            default: return;
+        }
+    }
+
+    // Ends the band on this track and begins another, unless it is the same.
+    void set_band(std::size_t lane, Track track, std::optional<BandStyle> style, const Text& label) {
+        auto& open = m_lanes[lane].open_bands[track];
+        if (open ? m_diagram.bands[*open].style == style && m_diagram.bands[*open].label == label : !style) return;
+        const double cause = m_latest, at = move_to(lane, cause);
+        m_latest = cause;
+        if (open) {
+            m_diagram.bands[*open].end = at;
+            m_diagram.bands[*open].open = false;
+        }
+        open.reset();
+        if (!style) return;
+        open = m_diagram.bands.size();
+        m_diagram.bands.push_back({lane, at, at, *style, label});
+    }
+
+    void read_states(const std::vector<NodeSituation>& nodes) {
+        for (std::size_t lane = 0; lane < nodes.size(); ++lane) {
+            const NodeSituation& node = nodes[lane];
+            const bool cut = lane + 1 < nodes.size() && std::ranges::count(node.unreachable, nodes[lane + 1].node) > 0;
+            set_band(lane, partition_track, cut ? std::optional(BandStyle::partition) : std::nullopt, msg("partition"));
+            if (node.up && node.role == NodeSituation::Role::participant) read_payments(lane, node);
+        }
+    }
+
+    void read_payments(std::size_t lane, const NodeSituation& node) {
+        std::vector<Text> in_doubt, waiting;
+        std::optional<BandStyle> style;
+        for (const simulation::PaymentAtNode& payment : node.payments) {
+            const auto named = [&](const Text& text) { return m_references.size() < 2 ? text : payment.reference + " " + text; };
+            if (payment.progress == Progress::waiting_for_lock) waiting.push_back(named(simulation::progress_text(payment.progress)));
+            const bool undecided = payment.progress >= Progress::prepared && payment.progress <= Progress::pre_aborted;
+            if (!undecided || payment.heuristic != events::Heuristic::none) continue;
+            const bool blocked = payment.blocked && !m_hide;
+            in_doubt.push_back(named(blocked ? msg("blocked") : msg("in doubt")));
+            if (style != BandStyle::blocked) style = blocked ? BandStyle::blocked : BandStyle::in_doubt;
+        }
+        Text label = base::join(in_doubt);
+        if (!m_hide && m_references.size() == 1 && !node.payments.empty() && node.payments.front().progress >= Progress::committed) {
+            style = node.payments.front().progress == Progress::committed ? BandStyle::committed : BandStyle::aborted;
+            label = {};
+        }
+        set_band(lane, state_track, style, label);
+        set_band(lane, wait_track, waiting.empty() ? std::nullopt : std::optional(BandStyle::lock_wait), base::join(waiting));
+    }
+
+    const simulation::Stepper& m_stepper;
+    const std::vector<NodeSituation>& m_nodes;
+    std::size_t m_current_from;
+    bool m_hide;
+    Diagram m_diagram;
+    std::vector<Lane> m_lanes;
+    std::map<events::EventRef, Sent> m_sent;
+    std::set<events::EventRef> m_on_disk;  // the appends that became durable
+    std::map<base::Xid, std::string> m_references;
+    // Of the move that is being read:
+    Recency m_recency = Recency::earlier;
+    double m_latest = 0;          // the position of its latest event
+    bool m_in_heartbeat = false;  // it sends or receives a Raft heartbeat
+};
+
+}  // namespace
+
+Diagram make_diagram(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer) {
+    return DiagramBuilder(stepper, current_from, hide_answer).build();
+}
+
+}  // namespace indoubt::lessons

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a figure shows of a run, before it has a size. Positions along the order axis are in abstract units: an effect stands to the right of
+// its cause, and concurrent events may share a position.
+#pragma once
+#include <cstdint>
+#include <vector>
+
+#include "lessons/figure/figure.h"
+
+namespace indoubt::lessons {
+
+// Labels compete for room in this order.
+enum class Recency : std::uint8_t { last_move, current, earlier };
+
+enum class Symbol : std::uint8_t { dot, forced_write, unfinished_write, lazy_write, decision, crash, restart, timeout, warning, action };
+
+struct DiagramMark {
+    std::size_t lane = 0;
+    double at = 0;
+    Symbol symbol = Symbol::dot;
+    Ink ink = Ink::text;
+    Text label;
+    Recency recency = Recency::earlier;
+};
+
+enum class Fate : std::uint8_t { delivered, pending, lost, duplicate };
+
+struct DiagramArrow {
+    std::size_t from = 0, to = 0;  // lanes
+    double sent = 0, arrives = 0;
+    Fate fate = Fate::delivered;
+    Ink ink = Ink::text;
+    Text label;
+    Recency recency = Recency::earlier;
+};
+
+// A `partition` lies between its lane and the next one.
+enum class BandStyle : std::uint8_t { down, in_doubt, blocked, committed, aborted, lock_wait, partition };
+
+struct DiagramBand {
+    std::size_t lane = 0;
+    double begin = 0, end = 0;
+    BandStyle style = BandStyle::in_doubt;
+    Text label;
+    bool open = true;  // it still lasts
+};
+
+struct Diagram {
+    std::vector<DiagramMark> marks;
+    std::vector<DiagramArrow> arrows;
+    std::vector<DiagramBand> bands;
+    double length = 0;
+    double current_begin = 0;  // where the first of the current moves stands
+};
+
+// The lanes are the nodes of the stepper's situation.
+Diagram make_diagram(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer);
+
+}  // namespace indoubt::lessons

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lessons/figure/figure.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "lessons/figure/lane_heads.h"
+#include "lessons/figure/lettering.h"
+
+namespace indoubt::lessons {
+
+namespace {
+
+constexpr double axis_px = 24;
+
+// A text that looks for a place in the plot.
+struct WantedLabel {
+    Text text;
+    Ink ink = Ink::text;
+    Recency recency = Recency::earlier;
+    int rank = 0;  // lower ones choose first
+    Point target;
+    std::function<std::vector<Point>(double width)> centres;
+    const DiagramArrow* arrow = nullptr;
+    const DiagramBand* band = nullptr;
+};
+
+class Plot {
+  public:
+    Plot(Figure& figure, const Diagram& diagram, const FigureOptions& options, double left)
+        : m_figure(figure),
+          m_diagram(diagram),
+          m_lettering(options),
+          m_left(left + 6),
+          m_right(figure.width - 4),
+          m_space({m_left, 0, m_right, figure.height}) {
+        choose_scale();
+    }
+
+    void draw() {
+        draw_axis();
+        for (std::size_t lane = 0; lane < m_figure.lanes.size(); ++lane) {
+            m_figure.shapes.push_back(line_shape({m_left, y(lane)}, {m_right, y(lane)}, Ink::grid, 2));
+            m_space.avoid_line({m_left, y(lane)}, {m_right, y(lane)});
+        }
+        for (const DiagramBand& band : m_diagram.bands) draw_band(band);
+        for (const DiagramArrow& arrow : m_diagram.arrows) draw_arrow(arrow);
+        for (const DiagramMark& mark : m_diagram.marks) draw_mark(mark);
+        std::ranges::reverse(m_wanted);  // among equals, the later one chooses first
+        std::ranges::stable_sort(m_wanted, {}, [](const WantedLabel& label) { return std::pair(label.recency, label.rank); });
+        for (const WantedLabel& label : m_wanted) place(label);
+    }
+
+  private:
+    // A run is squeezed until it gets hard to read, and a little further to keep all of the current moves in view. Then it scrolls.
+    void choose_scale() {
+        constexpr double widest = 58, readable = 36, narrowest = 24, margin_left = 26, margin_right = 76;
+        const double room = m_right - m_left - margin_left - margin_right;
+        const auto fitting = [&](double length) { return room / std::max(length, 1.0); };
+        m_unit = std::min(widest, fitting(m_diagram.length));
+        if (m_unit < readable - 6) m_unit = std::clamp(fitting(m_diagram.length - m_diagram.current_begin + 1), narrowest, readable);
+        m_origin = m_left + margin_left + std::min(0.0, room - m_diagram.length * m_unit);
+    }
+
+    double x(double at) const { return m_origin + at * m_unit; }
+    double y(std::size_t lane) const { return m_figure.lanes[lane].top + m_figure.lanes[lane].height / 2; }
+
+    void draw_axis() {
+        const Text note = x(0) < m_left + symbol_radius ? msg("Earlier steps are not shown") : msg("Order of events");
+        const std::string text = m_lettering.elided(m_lettering.line(note), false, m_right - m_left - 50);
+        const double end = m_left + 4 + m_lettering.width(text, false), middle = 1 + line_px / 2;
+        m_figure.labels.push_back({text, {m_left + 4, 1 + baseline_px}, Ink::muted});
+        add_arrow_shapes(m_figure.shapes, {end + 8, middle}, {end + 44, middle}, Fate::delivered, Ink::muted, 1);
+        m_space.reserve({m_left, 0, end + 44, 1 + line_px});
+    }
+
+    void draw_band(const DiagramBand& band) {
+        const double left = std::max(m_left, x(band.begin)), right = band.open ? m_right : x(band.end);
+        if (right <= left) return;
+        const LaneBox& lane = m_figure.lanes[band.lane];
+        const bool on_lane = band.style != BandStyle::partition && band.style != BandStyle::lock_wait;
+        const double middle = on_lane ? y(band.lane) : band.style == BandStyle::partition ? lane.top + lane.height : y(band.lane) + 23;
+        add_band_shapes(m_figure.shapes, band.style, left, right, middle);
+        if (band.label.empty()) return;
+        const double radius = on_lane ? band_radius : 3;
+        m_space.avoid({left, middle - radius, right, middle + radius});
+        const auto centres = [=](double width) {
+            std::vector<Point> found;
+            const double slack = right - left - width - 8;
+            if (slack < 0 && (on_lane || !band.open)) return found;
+            for (const double part : {0.5, 0.35, 0.65, 0.2, 0.8, 0.0, 1.0}) found.push_back({left + 4 + width / 2 + slack * part, middle});
+            return found;
+        };
+        const Ink ink = on_lane && band.style != BandStyle::down ? Ink::text : band_ink(band.style);
+        m_wanted.push_back({band.label, ink, Recency::current, 0, {(left + right) / 2, middle}, centres, nullptr, &band});
+    }
+
+    void draw_arrow(const DiagramArrow& arrow) {
+        Point from{x(arrow.sent), y(arrow.from)}, to{x(arrow.arrives), y(arrow.to)};
+        // A message that has not arrived stops short of its recipient's lane.
+        const double rise = std::abs(to.y - from.y), gap = m_figure.lanes[arrow.to].height;
+        if (arrow.fate == Fate::lost) to = between(from, to, 1 - std::min(0.4 * gap, 34.0) / rise);
+        if (arrow.fate == Fate::pending) to = between(from, to, 1 - 15 / rise);
+        const bool current = arrow.recency != Recency::earlier;
+        if (to.x < m_left + symbol_radius) {
+            if (arrow.recency != Recency::last_move) return;
+            to.x = m_left + 2 * symbol_radius;
+        }
+        if (from.x < m_left) from = between(from, to, (m_left - from.x) / (to.x - from.x));
+        const Ink ink = arrow.ink != Ink::text ? arrow.ink : current ? Ink::current : Ink::muted;
+        add_arrow_shapes(m_figure.shapes, from, to, arrow.fate, ink, current ? 2.5 : 1.25);
+        m_space.avoid_line(from, to);
+        m_space.reserve({to.x - 5, to.y - 8, to.x + 3, to.y + 8});
+        const auto centres = [=](double width) {
+            std::vector<Point> found;
+            const double lean = std::min(24.0, std::abs((to.x - from.x) / (std::abs(to.y - from.y) + 1)) * line_px / 2);
+            for (const double part : {0.5, 0.35, 0.65, 0.22, 0.78}) {
+                const Point on = between(from, to, part);
+                for (const double side : {0.0, -1.0, 1.0}) found.push_back({on.x + side * (width / 2 + lean + 3), on.y});
+            }
+            return found;
+        };
+        const bool lost = arrow.fate == Fate::lost;
+        m_wanted.push_back({arrow.label, lost ? Ink::fault : ink, arrow.recency, lost ? 1 : 2, between(from, to, 0.5), centres, &arrow});
+    }
+
+    void draw_mark(const DiagramMark& mark) {
+        Point at{x(mark.at), y(mark.lane)};
+        if (at.x < m_left + symbol_radius && mark.recency != Recency::last_move) return;
+        at.x = std::max(at.x, m_left + symbol_radius);
+        const Ink ink = mark.ink != Ink::text ? mark.ink : mark.recency == Recency::earlier ? Ink::muted : Ink::text;
+        add_symbol(m_figure.shapes, mark.symbol, at, ink);
+        const bool write = mark.symbol == Symbol::forced_write || mark.symbol == Symbol::unfinished_write || mark.symbol == Symbol::lazy_write;
+        const double radius = write || mark.symbol == Symbol::dot ? 3 : symbol_radius - 2;
+        m_space.reserve({at.x - radius, at.y - symbol_radius, at.x + radius, at.y + symbol_radius});
+        const auto centres = [=](double width) {
+            std::vector<Point> found;
+            for (const double side : {0.0, 0.5, -0.5, 1.0, -1.0})
+                for (const double dy : {-24.0, 24.0}) found.push_back({at.x + side * (width / 2 - 6), at.y + dy});
+            return found;
+        };
+        const bool routine = write || mark.symbol == Symbol::dot;
+        m_wanted.push_back({mark.label, ink, mark.recency, routine ? 3 : 1, at, centres});
+    }
+
+    // Messages of one kind that leave or arrive together share a label.
+    bool shares_label(const DiagramArrow& arrow) const {
+        return std::ranges::any_of(m_labelled, [&](const DiagramArrow* other) {
+            if (other->label != arrow.label) return false;
+            return (other->from == arrow.from && other->sent == arrow.sent) || (other->to == arrow.to && std::abs(other->arrives - arrow.arrives) < 1);
+        });
+    }
+
+    void place(const WantedLabel& wanted) {
+        if (wanted.arrow && shares_label(*wanted.arrow)) return;
+        const bool bold = wanted.recency == Recency::last_move;
+        const std::string text = m_lettering.elided(m_lettering.line(wanted.text), bold, m_right - m_left);
+        const double width = m_lettering.width(text, bold);
+        auto box = m_space.take(wanted.centres(width), width);
+        if (!box && !wanted.band && wanted.recency != Recency::earlier) {
+            box = m_space.take_nearest(wanted.target, width, bold ? m_figure.height : 48);
+            if (box) {
+                const Point end{std::clamp(wanted.target.x, box->left, box->right), std::clamp(wanted.target.y, box->top, box->bottom)};
+                m_figure.shapes.push_back(line_shape(wanted.target, end, Ink::muted, 1, true));
+            }
+        }
+        if (!box) return;
+        if (wanted.arrow) m_labelled.push_back(wanted.arrow);
+        const Box patch{box->left - 2, box->top + 1.5, box->right + 2, box->bottom - 1.5};
+        const bool in_band = wanted.band && wanted.band->style <= BandStyle::blocked;
+        if (!in_band) m_figure.shapes.push_back(box_shape(patch, Ink::background, wanted.band ? 1 : 0.82));
+        m_figure.labels.push_back({text, {box->left, box->top + baseline_px}, wanted.ink, bold});
+    }
+
+    Figure& m_figure;
+    const Diagram& m_diagram;
+    Lettering m_lettering;
+    double m_left, m_right, m_unit = 0, m_origin = 0;
+    LabelSpace m_space;
+    std::vector<WantedLabel> m_wanted;
+    std::vector<const DiagramArrow*> m_labelled;
+};
+
+}  // namespace
+
+Figure draw_figure(const simulation::Stepper& stepper, const FigureOptions& options) {
+    constexpr double plot_min_px = 240;
+    Figure figure;
+    const double heads = add_lane_heads(figure, stepper.situation(), options, axis_px);
+    figure.width = std::max(options.width, heads + plot_min_px);
+    const Diagram diagram = make_diagram(stepper, options.current_from, options.hide_answer);
+    Plot(figure, diagram, options, heads).draw();
+    if (!stepper.history().empty() && !options.hide_answer) figure.description += Lettering(options).line(stepper.history().back().offered.description);
+    return figure;
+}
+
+}  // namespace indoubt::lessons
