@@ -7,7 +7,7 @@
 
 namespace indoubt::lessons {
 
-// `catalog` translates everything except the lesson's own texts. Null: English. It fails if the lesson cannot be played.
+// `catalog` translates everything except the lesson's own texts. Null: English (see built_in_catalog.h). It fails if the lesson cannot be played.
 base::Result<std::string> lesson_html(const Lesson& lesson, const base::Catalog* catalog);
 
 }  // namespace indoubt::lessons

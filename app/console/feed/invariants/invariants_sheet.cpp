@@ -12,6 +12,7 @@
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
+#include "verify/checks/invariant_names.h"
 
 namespace indoubt::console::feed {
 
@@ -19,41 +20,36 @@ namespace {
 
 struct Words {
     const char* name;   // as the checkers call it
-    const char* shown;
     const char* rule;
 };
 
 constexpr Words invariant_words[] = {
-    {"TCConsistent", QT_TRANSLATE_NOOP("Invariants", "Consistency"), QT_TRANSLATE_NOOP("Invariants", "No branch commits if another aborts")},
-    {"Stability", QT_TRANSLATE_NOOP("Invariants", "Stability"), QT_TRANSLATE_NOOP("Invariants", "A node never changes its decision")},
-    {"Commit validity", QT_TRANSLATE_NOOP("Invariants", "Commit validity"), QT_TRANSLATE_NOOP("Invariants", "Every updating participant logs PREPARED before a COMMIT")},
-    {"Abort validity", QT_TRANSLATE_NOOP("Invariants", "Abort validity"), QT_TRANSLATE_NOOP("Invariants", "An ABORT requires a NO vote, timeout, crash or operator action")},
-    {"Non-triviality", QT_TRANSLATE_NOOP("Invariants", "Non-triviality"), QT_TRANSLATE_NOOP("Invariants", "All YES and no faults lead to COMMIT at the expected cost")},
-    {"Log before send", QT_TRANSLATE_NOOP("Invariants", "Log before send"), QT_TRANSLATE_NOOP("Invariants", "A record is on disk before the message that depends on it is sent")},
-    {"No unilateral exit", QT_TRANSLATE_NOOP("Invariants", "No unilateral exit"), QT_TRANSLATE_NOOP("Invariants", "Only the decision or an operator can resolve a prepared branch")},
-    {"PA forgetting", QT_TRANSLATE_NOOP("Invariants", "Forgetting a commit"), QT_TRANSLATE_NOOP("Invariants", "END follows a COMMIT only after every updater's ACK")},
-    {"PC forgetting", QT_TRANSLATE_NOOP("Invariants", "Forgetting an abort"), QT_TRANSLATE_NOOP("Invariants", "END follows an ABORT only after every YES voter's ACK")},
-    {"Locks", QT_TRANSLATE_NOOP("Invariants", "Locks"), QT_TRANSLATE_NOOP("Invariants", "Locks are held from PREPARED until the decision")},
-    {"Exactly once", QT_TRANSLATE_NOOP("Invariants", "Exactly once"), QT_TRANSLATE_NOOP("Invariants", "No leg is posted twice and no payment is executed twice")},
-    {"Conservation", QT_TRANSLATE_NOOP("Invariants", "Conservation"), QT_TRANSLATE_NOOP("Invariants", "Money is neither created nor lost")},
-    {"Skeen", QT_TRANSLATE_NOOP("Invariants", "Non-blocking"), QT_TRANSLATE_NOOP("Invariants", "3PC: once a node commits, no running node is uncertain")},
-    {"Quorum 3PC", QT_TRANSLATE_NOOP("Invariants", "3PC quorums"), QT_TRANSLATE_NOOP("Invariants", "Quorum 3PC and E3PC: every outcome requires a quorum")},
-    {"Paxos", QT_TRANSLATE_NOOP("Invariants", "Paxos"), QT_TRANSLATE_NOOP("Invariants", "Each instance chooses one value; COMMIT "
-                                                                                        "requires all prepared")},
-    {"Raft", QT_TRANSLATE_NOOP("Invariants", "Raft"), QT_TRANSLATE_NOOP("Invariants", "Replica logs agree; a decision is sent only once "
-                                                                                      "committed")},
-    {"Blocked label", QT_TRANSLATE_NOOP("Invariants", "Blocked label"), QT_TRANSLATE_NOOP("Invariants", "Shown only if no reachable node can decide (simulation only)")},
-    {"Heuristic accounting", QT_TRANSLATE_NOOP("Invariants", "Heuristic accounting"), QT_TRANSLATE_NOOP("Invariants", "A forced outcome is logged first, and any damage is recorded")},
-    {"Liveness", QT_TRANSLATE_NOOP("Invariants", "Liveness"), QT_TRANSLATE_NOOP("Invariants", "After recovery, all nodes decide in "
-                                                                                              "bounded time (simulation only)")},
-    {"Determinism", QT_TRANSLATE_NOOP("Invariants", "Determinism"), QT_TRANSLATE_NOOP("Invariants", "The same seed gives the same trace (simulation only)")},
-    {"Parked payments", QT_TRANSLATE_NOOP("Invariants", "Scheduled payments"), QT_TRANSLATE_NOOP("Invariants", "A scheduled payment never starts early and is never lost")},
-    {"Account bounds", QT_TRANSLATE_NOOP("Invariants", "Account bounds"), QT_TRANSLATE_NOOP("Invariants", "No YES exceeds an account limit; closed accounts never change")},
-    {"Positions", QT_TRANSLATE_NOOP("Invariants", "Positions"), QT_TRANSLATE_NOOP("Invariants", "Every interbank payment is included in the banks' positions")},
-    {"Windows", QT_TRANSLATE_NOOP("Invariants", "Settlement windows"), QT_TRANSLATE_NOOP("Invariants", "Each payment is in one window; settlement "
-                                                                                            "clears all that is due")},
-    {"Money at the agent", QT_TRANSLATE_NOOP("Invariants", "Agent balances"), QT_TRANSLATE_NOOP("Invariants", "A bank's record of its balance at the agent matches the agent's")},
-    {"Follow-ups", QT_TRANSLATE_NOOP("Invariants", "Follow-ups"), QT_TRANSLATE_NOOP("Invariants", "Captures, refunds and returns never exceed the original amount")},
+    {"TCConsistent", QT_TRANSLATE_NOOP("Invariants", "No branch commits if another aborts")},
+    {"Stability", QT_TRANSLATE_NOOP("Invariants", "A node never changes its decision")},
+    {"Commit validity", QT_TRANSLATE_NOOP("Invariants", "Every updating participant logs PREPARED before a COMMIT")},
+    {"Abort validity", QT_TRANSLATE_NOOP("Invariants", "An ABORT requires a NO vote, timeout, crash or operator action")},
+    {"Non-triviality", QT_TRANSLATE_NOOP("Invariants", "All YES and no faults lead to COMMIT at the expected cost")},
+    {"Log before send", QT_TRANSLATE_NOOP("Invariants", "A record is on disk before the message that depends on it is sent")},
+    {"No unilateral exit", QT_TRANSLATE_NOOP("Invariants", "Only the decision or an operator can resolve a prepared branch")},
+    {"PA forgetting", QT_TRANSLATE_NOOP("Invariants", "END follows a COMMIT only after every updater's ACK")},
+    {"PC forgetting", QT_TRANSLATE_NOOP("Invariants", "END follows an ABORT only after every YES voter's ACK")},
+    {"Locks", QT_TRANSLATE_NOOP("Invariants", "Locks are held from PREPARED until the decision")},
+    {"Exactly once", QT_TRANSLATE_NOOP("Invariants", "No leg is posted twice and no payment is executed twice")},
+    {"Conservation", QT_TRANSLATE_NOOP("Invariants", "Money is neither created nor lost")},
+    {"Skeen", QT_TRANSLATE_NOOP("Invariants", "3PC: once a node commits, no running node is uncertain")},
+    {"Quorum 3PC", QT_TRANSLATE_NOOP("Invariants", "Quorum 3PC and E3PC: every outcome requires a quorum")},
+    {"Paxos", QT_TRANSLATE_NOOP("Invariants", "Each instance chooses one value; COMMIT requires all prepared")},
+    {"Raft", QT_TRANSLATE_NOOP("Invariants", "Replica logs agree; a decision is sent only once committed")},
+    {"Blocked label", QT_TRANSLATE_NOOP("Invariants", "Shown only if no reachable node can decide (simulation only)")},
+    {"Heuristic accounting", QT_TRANSLATE_NOOP("Invariants", "A forced outcome is logged first, and any damage is recorded")},
+    {"Liveness", QT_TRANSLATE_NOOP("Invariants", "After recovery, all nodes decide in bounded time (simulation only)")},
+    {"Determinism", QT_TRANSLATE_NOOP("Invariants", "The same seed gives the same trace (simulation only)")},
+    {"Parked payments", QT_TRANSLATE_NOOP("Invariants", "A scheduled payment never starts early and is never lost")},
+    {"Account bounds", QT_TRANSLATE_NOOP("Invariants", "No YES exceeds an account limit; closed accounts never change")},
+    {"Positions", QT_TRANSLATE_NOOP("Invariants", "Every interbank payment is included in the banks' positions")},
+    {"Windows", QT_TRANSLATE_NOOP("Invariants", "Each payment is in one window; settlement clears all that is due")},
+    {"Money at the agent", QT_TRANSLATE_NOOP("Invariants", "A bank's record of its balance at the agent matches the agent's")},
+    {"Follow-ups", QT_TRANSLATE_NOOP("Invariants", "Captures, refunds and returns never exceed the original amount")},
 };
 
 const Words* wordsOf(const std::string& name) {
@@ -68,7 +64,7 @@ QString told(const char* text) { return QCoreApplication::translate("Invariants"
 
 QString invariantName(const std::string& name) {
     const Words* found = wordsOf(name);
-    return found ? told(found->shown) : qs(name);
+    return found ? localized(checks::invariant_title(found->name)) : qs(name);
 }
 
 QString invariantRule(const std::string& name) {
