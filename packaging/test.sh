@@ -5,7 +5,7 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 mkdir -p "$root/build"
 
-packages+=(clang-format clang-tidy-22 mypy poppler-utils postgresql mariadb-server-core mariadb-client-core)
+packages+=(chromium fonts-liberation clang-format clang-tidy-22 mypy poppler-utils postgresql mariadb-server-core mariadb-client-core)
 install_packages
 configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
 build_targets "the programs and the tests" 60 all

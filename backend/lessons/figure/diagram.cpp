@@ -81,7 +81,7 @@ class DiagramBuilder {
         std::size_t event = 0;
         double at = 0;
         Recency recency = Recency::earlier;
-        bool heartbeat = false, received = false, dropped = false, held = false;
+        bool heartbeat = false, received = false, dropped = false;
     };
 
     std::size_t lane_of(base::NodeId node) const {
@@ -178,7 +178,6 @@ class DiagramBuilder {
         Sent* sent = event.causes.empty() ? nullptr : find_sent(event.causes.front());
         if (!sent) return;
         if (event.kind == EventKind::drop) drop(*sent);
-        if (event.kind == EventKind::hold) sent->held = true;
         if (event.kind != EventKind::receive) return;
         m_in_heartbeat = sent->heartbeat;
         if (add_arrow(*sent, sent->received ? Fate::duplicate : Fate::delivered, m_recency)) move_to(lane, m_diagram.arrows.back().arrives);
@@ -212,14 +211,9 @@ class DiagramBuilder {
     void add_undelivered() {
         std::set<std::size_t> pending;
         for (const simulation::OfferedMove& offered : m_stepper.offered())
-            if (offered.sent >= 0 && offered.move.kind != MoveKind::duplicate) pending.insert(static_cast<std::size_t>(offered.sent));
-        for (const auto& [send, sent] : m_sent) {
-            if (pending.contains(sent.event) || (sent.held && !sent.received && !sent.dropped)) {
-                add_arrow(sent, Fate::pending, sent.recency);
-            } else if (!sent.received && !sent.dropped) {
-                add_arrow(sent, Fate::lost, sent.recency);
-            }
-        }
+            if (offered.move.kind == MoveKind::drop) pending.insert(static_cast<std::size_t>(offered.sent));
+        for (const auto& [send, sent] : m_sent)
+            if (pending.contains(sent.event) || (!sent.received && !sent.dropped)) add_arrow(sent, Fate::pending, sent.recency);
         for (const DiagramArrow& arrow : m_diagram.arrows) m_diagram.length = std::max(m_diagram.length, arrow.arrives);
     }
 
