@@ -1590,42 +1590,6 @@
 <context>
     <name>Invariants</name>
     <message>
-        <source>Consistency</source>
-        <translation>一致性</translation>
-    </message>
-    <message>
-        <source>Stability</source>
-        <translation>稳定性</translation>
-    </message>
-    <message>
-        <source>Commit validity</source>
-        <translation>提交有效性</translation>
-    </message>
-    <message>
-        <source>Abort validity</source>
-        <translation>中止有效性</translation>
-    </message>
-    <message>
-        <source>Non-triviality</source>
-        <translation>非平凡性</translation>
-    </message>
-    <message>
-        <source>Log before send</source>
-        <translation>先写日志再发送</translation>
-    </message>
-    <message>
-        <source>No unilateral exit</source>
-        <translation>不得单方退出</translation>
-    </message>
-    <message>
-        <source>Forgetting a commit</source>
-        <translation>提交后清除</translation>
-    </message>
-    <message>
-        <source>Forgetting an abort</source>
-        <translation>中止后清除</translation>
-    </message>
-    <message>
         <source>No branch commits if another aborts</source>
         <translation>不会出现部分分支提交、部分分支中止</translation>
     </message>
@@ -1662,16 +1626,8 @@
         <translation>ABORT 后，收到所有投 YES 方的 ACK 才写 END</translation>
     </message>
     <message>
-        <source>Locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
         <source>Locks are held from PREPARED until the decision</source>
         <translation>从 PREPARED 起持有锁，直到得知决定</translation>
-    </message>
-    <message>
-        <source>Exactly once</source>
-        <translation>恰好一次</translation>
     </message>
     <message>
         <source>No leg is posted twice and no payment is executed twice</source>
@@ -1684,10 +1640,6 @@
     <message>
         <source>3PC: once a node commits, no running node is uncertain</source>
         <translation>3PC：任一节点提交后，运行中的节点都不处于不确定状态</translation>
-    </message>
-    <message>
-        <source>3PC quorums</source>
-        <translation>3PC 多数派</translation>
     </message>
     <message>
         <source>Quorum 3PC and E3PC: every outcome requires a quorum</source>
@@ -1718,10 +1670,6 @@
         <translation>相同种子产生相同轨迹（仅在模拟中检查）</translation>
     </message>
     <message>
-        <source>Scheduled payments</source>
-        <translation>预约支付</translation>
-    </message>
-    <message>
         <source>A scheduled payment never starts early and is never lost</source>
         <translation>预约支付不会提前执行，也不会丢失</translation>
     </message>
@@ -1734,16 +1682,8 @@
         <translation>每笔跨行支付都计入银行间头寸</translation>
     </message>
     <message>
-        <source>Settlement windows</source>
-        <translation>结算场次</translation>
-    </message>
-    <message>
         <source>Each payment is in one window; settlement clears all that is due</source>
         <translation>每笔支付只属于一个结算场次；结算后没有应付余额</translation>
-    </message>
-    <message>
-        <source>Agent balances</source>
-        <translation>代理行余额</translation>
     </message>
     <message>
         <source>A bank&apos;s record of its balance at the agent matches the agent&apos;s</source>
@@ -1752,50 +1692,6 @@
     <message>
         <source>Captures, refunds and returns never exceed the original amount</source>
         <translation>请款、退款和退回的总额不超过原金额</translation>
-    </message>
-    <message>
-        <source>Conservation</source>
-        <translation>守恒</translation>
-    </message>
-    <message>
-        <source>Non-blocking</source>
-        <translation>非阻塞</translation>
-    </message>
-    <message>
-        <source>Paxos</source>
-        <translation>Paxos</translation>
-    </message>
-    <message>
-        <source>Raft</source>
-        <translation>Raft</translation>
-    </message>
-    <message>
-        <source>Blocked label</source>
-        <translation>阻塞标记</translation>
-    </message>
-    <message>
-        <source>Heuristic accounting</source>
-        <translation>启发式结果记录</translation>
-    </message>
-    <message>
-        <source>Liveness</source>
-        <translation>活性</translation>
-    </message>
-    <message>
-        <source>Determinism</source>
-        <translation>确定性</translation>
-    </message>
-    <message>
-        <source>Positions</source>
-        <translation>头寸</translation>
-    </message>
-    <message>
-        <source>Follow-ups</source>
-        <translation>后续交易</translation>
-    </message>
-    <message>
-        <source>Account bounds</source>
-        <translation>账户限额</translation>
     </message>
 </context>
 <context>
@@ -2416,7 +2312,7 @@
     </message>
     <message>
         <source>Next</source>
-        <translation>下一步</translation>
+        <translation>下一页</translation>
     </message>
     <message>
         <source>Restart T</source>

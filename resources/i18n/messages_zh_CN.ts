@@ -5052,6 +5052,230 @@
         <translation>文件超过 4 MiB</translation>
     </message>
     <message>
+        <source>wrongly suspects %1</source>
+        <translation>误判 %1 宕机</translation>
+    </message>
+    <message>
+        <source>learns that %1 is down</source>
+        <translation>得知 %1 宕机</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>%1 丢失</translation>
+    </message>
+    <message>
+        <source>%1 (duplicate)</source>
+        <translation>%1（重复）</translation>
+    </message>
+    <message>
+        <source>logs %1</source>
+        <translation>%1 落盘</translation>
+    </message>
+    <message>
+        <source>writing %1</source>
+        <translation>正在写 %1</translation>
+    </message>
+    <message>
+        <source>%1, not forced</source>
+        <translation>%1，延迟写</translation>
+    </message>
+    <message>
+        <source>payment %1</source>
+        <translation>支付 %1</translation>
+    </message>
+    <message>
+        <source>votes %1</source>
+        <translation>投票 %1</translation>
+    </message>
+    <message>
+        <source>decides %1</source>
+        <translation>决定 %1</translation>
+    </message>
+    <message>
+        <source>%1 timeout</source>
+        <translation>%1超时</translation>
+    </message>
+    <message>
+        <source>crashes</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>restarts</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>suspended</source>
+        <translation>已挂起</translation>
+    </message>
+    <message>
+        <source>resumes</source>
+        <translation>恢复运行</translation>
+    </message>
+    <message>
+        <source>steps down</source>
+        <translation>卸任</translation>
+    </message>
+    <message>
+        <source>takes the lead</source>
+        <translation>成为领导者</translation>
+    </message>
+    <message>
+        <source>operator: %1</source>
+        <translation>操作员：%1</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>Earlier steps are not shown</source>
+        <translation>更早的步骤未显示</translation>
+    </message>
+    <message>
+        <source>Order of events</source>
+        <translation>事件顺序</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Scroll the diagram sideways to see all of it.</source>
+        <translation>左右滑动可查看完整的图。</translation>
+    </message>
+    <message>
+        <source>Total of all accounts: %1</source>
+        <translation>所有账户合计：%1</translation>
+    </message>
+    <message>
+        <source>%1 (at the start: %2)</source>
+        <translation>%1（开始时：%2）</translation>
+    </message>
+    <message>
+        <source>%1 on hold</source>
+        <translation>冻结 %1</translation>
+    </message>
+    <message>
+        <source>Violated invariants: %1</source>
+        <translation>被违反的不变量：%1</translation>
+    </message>
+    <message>
+        <source>Correct.</source>
+        <translation>正确。</translation>
+    </message>
+    <message>
+        <source>Incorrect.</source>
+        <translation>不正确。</translation>
+    </message>
+    <message>
+        <source>(your answer)</source>
+        <translation>（你的回答）</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>The same payments and failures under another protocol</source>
+        <translation>相同的支付和故障，换一种协议</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Show the answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Message, delivered</source>
+        <translation>消息：已送达</translation>
+    </message>
+    <message>
+        <source>Message, still in flight</source>
+        <translation>消息：仍在途中</translation>
+    </message>
+    <message>
+        <source>Message, lost</source>
+        <translation>消息：已丢失</translation>
+    </message>
+    <message>
+        <source>Message, delivered again</source>
+        <translation>消息：重复送达</translation>
+    </message>
+    <message>
+        <source>Forced write: the record is on disk</source>
+        <translation>强制写盘：记录已落盘</translation>
+    </message>
+    <message>
+        <source>Forced write that has not finished</source>
+        <translation>尚未完成的强制写盘</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>超时</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>In doubt: voted YES, outcome unknown</source>
+        <translation>存疑：已投 YES，结果未知</translation>
+    </message>
+    <message>
+        <source>Blocked: no reachable node can decide</source>
+        <translation>阻塞：可达的节点都无法作出决定</translation>
+    </message>
+    <message>
+        <source>Network partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>The participant has committed</source>
+        <translation>参与者已提交</translation>
+    </message>
+    <message>
+        <source>The participant has aborted</source>
+        <translation>参与者已中止</translation>
+    </message>
+    <message>
+        <source>Waiting for a lock</source>
+        <translation>等待锁</translation>
+    </message>
+    <message>
+        <source>Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.</source>
+        <translation>每一行是一个节点，左侧是它当前的状态和余额。事件从左到右发生，距离不代表时长。本页的步骤突出显示。冻结的资金是为尚未结束的支付预留的。</translation>
+    </message>
+    <message>
+        <source>How to read the diagram</source>
+        <translation>如何看图</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>%1 earlier payments</source>
+        <translation>更早的 %1 笔支付</translation>
+    </message>
+    <message>
+        <source>forced by operator</source>
+        <translation>操作员强制</translation>
+    </message>
+    <message>
         <source>cannot write %1</source>
         <translation>无法写入 %1</translation>
     </message>
@@ -7912,6 +8136,110 @@
         <translation>记录了启发式不一致，但没有与决定相反的强制结果</translation>
     </message>
     <message>
+        <source>Consistency</source>
+        <translation>一致性</translation>
+    </message>
+    <message>
+        <source>Stability</source>
+        <translation>稳定性</translation>
+    </message>
+    <message>
+        <source>Commit validity</source>
+        <translation>提交有效性</translation>
+    </message>
+    <message>
+        <source>Abort validity</source>
+        <translation>中止有效性</translation>
+    </message>
+    <message>
+        <source>Non-triviality</source>
+        <translation>非平凡性</translation>
+    </message>
+    <message>
+        <source>Log before send</source>
+        <translation>先写日志再发送</translation>
+    </message>
+    <message>
+        <source>No unilateral exit</source>
+        <translation>不得单方退出</translation>
+    </message>
+    <message>
+        <source>Forgetting a commit</source>
+        <translation>提交后清除</translation>
+    </message>
+    <message>
+        <source>Forgetting an abort</source>
+        <translation>中止后清除</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>Exactly once</source>
+        <translation>恰好一次</translation>
+    </message>
+    <message>
+        <source>Conservation</source>
+        <translation>守恒</translation>
+    </message>
+    <message>
+        <source>Non-blocking</source>
+        <translation>非阻塞</translation>
+    </message>
+    <message>
+        <source>3PC quorums</source>
+        <translation>3PC 多数派</translation>
+    </message>
+    <message>
+        <source>Paxos</source>
+        <translation>Paxos</translation>
+    </message>
+    <message>
+        <source>Raft</source>
+        <translation>Raft</translation>
+    </message>
+    <message>
+        <source>Blocked label</source>
+        <translation>阻塞标记</translation>
+    </message>
+    <message>
+        <source>Heuristic accounting</source>
+        <translation>启发式结果记录</translation>
+    </message>
+    <message>
+        <source>Liveness</source>
+        <translation>活性</translation>
+    </message>
+    <message>
+        <source>Determinism</source>
+        <translation>确定性</translation>
+    </message>
+    <message>
+        <source>Scheduled payments</source>
+        <translation>预约支付</translation>
+    </message>
+    <message>
+        <source>Account bounds</source>
+        <translation>账户限额</translation>
+    </message>
+    <message>
+        <source>Positions</source>
+        <translation>头寸</translation>
+    </message>
+    <message>
+        <source>Settlement windows</source>
+        <translation>结算场次</translation>
+    </message>
+    <message>
+        <source>Agent balances</source>
+        <translation>代理行余额</translation>
+    </message>
+    <message>
+        <source>Follow-ups</source>
+        <translation>后续交易</translation>
+    </message>
+    <message>
         <source>%1 prepares %2 without its locks</source>
         <translation>%1 未获得锁就准备了 %2</translation>
     </message>
@@ -9808,10 +10136,6 @@
         <translation>运行中</translation>
     </message>
     <message>
-        <source>suspended</source>
-        <translation>已挂起</translation>
-    </message>
-    <message>
         <source>%1 not yet delivered</source>
         <translation>%1 尚未送达</translation>
     </message>
@@ -10000,10 +10324,6 @@
         <translation>分支结果不一致</translation>
     </message>
     <message>
-        <source>in doubt</source>
-        <translation>存疑</translation>
-    </message>
-    <message>
         <source>heuristic damage compensated</source>
         <translation>启发式不一致已补偿</translation>
     </message>
@@ -10064,10 +10384,6 @@
         <translation>故障</translation>
     </message>
     <message>
-        <source>decides %1</source>
-        <translation>决定 %1</translation>
-    </message>
-    <message>
         <source>about to decide %1</source>
         <translation>即将决定 %1</translation>
     </message>
@@ -10094,10 +10410,6 @@
     <message>
         <source>restart, no record found</source>
         <translation>重启，未找到记录</translation>
-    </message>
-    <message>
-        <source>resumes</source>
-        <translation>恢复运行</translation>
     </message>
     <message>
         <source>asks %1</source>

@@ -45,7 +45,11 @@ Text message_name(const events::Message& message) {
 class DiagramBuilder {
   public:
     DiagramBuilder(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer)
-        : m_stepper(stepper), m_nodes(stepper.situation().nodes), m_current_from(current_from), m_hide(hide_answer), m_lanes(m_nodes.size()) {}
+        : m_stepper(stepper),
+          m_nodes(stepper.situation().nodes),
+          m_current_from(current_from),
+          m_hide(hide_answer),
+          m_lanes(m_nodes.size()) {}
 
     Diagram build() {
         const auto& trace = m_stepper.trace();
@@ -238,16 +242,19 @@ class DiagramBuilder {
         const std::size_t lane = lane_of(event.node);
         const auto about = [&](const Text& text) { return of_payment(event.xid, text); };
         switch (event.kind) {
-            case EventKind::submit: return outside_mark(lane, Symbol::dot, Ink::text, msg("payment %1", m_references[event.xid]));
+            case EventKind::submit:
+                return outside_mark(lane, Symbol::dot, Ink::text, msg("payment %1", m_references[event.xid]));
             case EventKind::vote:
                 if (note.vote != events::Vote::no) return;
                 return mark(lane, next_arrival, Symbol::dot, Ink::abort, about(msg("votes %1", events::word(note.vote))));
             case EventKind::decide:
                 if (hides_decisions_of(lane)) return;
-                return mark(lane, next_mark, Symbol::decision, outcome_ink(note.outcome), about(msg("decides %1", events::word(note.outcome))));
+                return mark(lane, next_mark, Symbol::decision, outcome_ink(note.outcome),
+                            about(msg("decides %1", events::word(note.outcome))));
             case EventKind::apply:
                 if (hides_decisions_of(lane)) return;
-                return mark(lane, 0, Symbol::dot, Ink::commit, base::verbatim((note.amount.minor > 0 ? "+" : "") + base::text(note.amount, true)));
+                return mark(lane, 0, Symbol::dot, Ink::commit,
+                            base::verbatim((note.amount.minor > 0 ? "+" : "") + base::text(note.amount, true)));
             case EventKind::timer:
                 if (m_in_heartbeat && m_recency != Recency::last_move) return;
                 return outside_mark(lane, Symbol::timeout, Ink::text, about(msg("%1 timeout", note.text)));
@@ -258,19 +265,24 @@ class DiagramBuilder {
             case EventKind::restart:
                 outside_mark(lane, Symbol::restart, Ink::text, msg("restarts"));
                 return set_band(lane, state_track, {}, {});
-            case EventKind::suspend: return outside_mark(lane, Symbol::warning, Ink::fault, msg("suspended"));
-            case EventKind::resume: return outside_mark(lane, Symbol::restart, Ink::text, msg("resumes"));
+            case EventKind::suspend:
+                return outside_mark(lane, Symbol::warning, Ink::fault, msg("suspended"));
+            case EventKind::resume:
+                return outside_mark(lane, Symbol::restart, Ink::text, msg("resumes"));
             case EventKind::elect:
                 if (note.outcome == events::Outcome::commit) return;
-                return mark(lane, next_arrival, Symbol::decision, Ink::text, note.outcome == events::Outcome::abort ? msg("steps down") : msg("takes the lead"));
+                return mark(lane, next_arrival, Symbol::decision, Ink::text,
+                            note.outcome == events::Outcome::abort ? msg("steps down") : msg("takes the lead"));
             case EventKind::order:
                 if (!note.order) return;
                 return outside_mark(lane, Symbol::action, Ink::fault, about(msg("operator: %1", events::as_given(*note.order).action)));
             case EventKind::damage:
                 if (m_hide) return;
                 return mark(lane, next_mark, Symbol::warning, Ink::blocked, about(msg("heuristic damage")));
-            case EventKind::refuse: return mark(lane, next_mark, Symbol::warning, Ink::abort, about(msg("rejected")));
-            default: return;
+            case EventKind::refuse:
+                return mark(lane, next_mark, Symbol::warning, Ink::abort, about(msg("rejected")));
+            default:
+                return;
         }
     }
 

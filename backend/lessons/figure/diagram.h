@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a figure shows of a run, before it has a size. Positions along the order axis are in abstract units: an effect stands to the right of
-// its cause, and concurrent events may share a position.
+// What a figure shows of a run, before it has a size. Positions along the order axis are in abstract units: an effect stands to the right
+// of its cause, and concurrent events may share a position.
 #pragma once
 #include <cstdint>
 #include <vector>

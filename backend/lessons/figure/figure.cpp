@@ -130,7 +130,8 @@ class Plot {
         at.x = std::max(at.x, m_left + symbol_radius);
         const Ink ink = mark.ink != Ink::text ? mark.ink : mark.recency == Recency::earlier ? Ink::muted : Ink::text;
         add_symbol(m_figure.shapes, mark.symbol, at, ink);
-        const bool write = mark.symbol == Symbol::forced_write || mark.symbol == Symbol::unfinished_write || mark.symbol == Symbol::lazy_write;
+        const bool write =
+            mark.symbol == Symbol::forced_write || mark.symbol == Symbol::unfinished_write || mark.symbol == Symbol::lazy_write;
         const double radius = write || mark.symbol == Symbol::dot ? 3 : symbol_radius - 2;
         m_space.reserve({at.x - radius, at.y - symbol_radius, at.x + radius, at.y + symbol_radius});
         const auto centres = [=](double width) {
@@ -147,7 +148,8 @@ class Plot {
     bool shares_label(const DiagramArrow& arrow) const {
         return std::ranges::any_of(m_labelled, [&](const DiagramArrow* other) {
             if (other->label != arrow.label) return false;
-            return (other->from == arrow.from && other->sent == arrow.sent) || (other->to == arrow.to && std::abs(other->arrives - arrow.arrives) < 1);
+            return (other->from == arrow.from && other->sent == arrow.sent) ||
+                   (other->to == arrow.to && std::abs(other->arrives - arrow.arrives) < 1);
         });
     }
 
@@ -190,7 +192,8 @@ Figure draw_figure(const simulation::Stepper& stepper, const FigureOptions& opti
     figure.width = std::max(options.width, heads + plot_min_px);
     const Diagram diagram = make_diagram(stepper, options.current_from, options.hide_answer);
     Plot(figure, diagram, options, heads).draw();
-    if (!stepper.history().empty() && !options.hide_answer) figure.description += Lettering(options).line(stepper.history().back().offered.description);
+    if (!stepper.history().empty() && !options.hide_answer)
+        figure.description += Lettering(options).line(stepper.history().back().offered.description);
     return figure;
 }
 

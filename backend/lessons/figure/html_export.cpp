@@ -64,7 +64,8 @@ class HtmlWriter {
         options.hide_answer = hide_answer;
         options.catalog = m_catalog;
         const std::string least_width = std::to_string(static_cast<int>(options.width * 0.75));
-        return element("div", "figure", "<div style=\"min-width:" + least_width + "px\">" + svg_element(draw_figure(stepper, options)) + "</div>") +
+        return element("div", "figure",
+                       "<div style=\"min-width:" + least_width + "px\">" + svg_element(draw_figure(stepper, options)) + "</div>") +
                element("p", "hint", html_of(msg("Scroll the diagram sideways to see all of it.")));
     }
 
@@ -91,7 +92,8 @@ class HtmlWriter {
             reasons += element("li", answer.correct ? "correct" : "", head + element("p", "", verdict + escaped(answer.why)));
         }
         const std::string answer = element("summary", "", html_of(msg("Answer"))) + element("ol", "", reasons);
-        return element("div", "question", element("h3", "", escaped(question.ask)) + element("ol", "before", choices) + element("details", "", answer));
+        return element("div", "question",
+                       element("h3", "", escaped(question.ask)) + element("ol", "before", choices) + element("details", "", answer));
     }
 
     std::string comparison(const Player& player) const {
@@ -101,18 +103,20 @@ class HtmlWriter {
         const std::string first = html_of(runs->first_title), second = html_of(runs->second_title);
         std::string rows = element("tr", "", element("td", "", "") + element("th", "", first) + element("th", "", second));
         for (const ComparisonRow& row : comparison_rows(*runs)) {
-            const std::string cells = element("th", "", html_of(row.name)) + element("td", "", html_of(row.first)) + element("td", "", html_of(row.second));
+            const std::string cells =
+                element("th", "", html_of(row.name)) + element("td", "", html_of(row.first)) + element("td", "", html_of(row.second));
             rows += element("tr", row.first == row.second ? "" : "differs", cells);
         }
         return element("section", "page",
-                       heading + element("table", "", rows) + element("h3", "", first) + figure(runs->first, 0, false) + element("h3", "", second) +
-                           figure(runs->second, 0, false));
+                       heading + element("table", "", rows) + element("h3", "", first) + figure(runs->first, 0, false) +
+                           element("h3", "", second) + figure(runs->second, 0, false));
     }
 
     std::string navigation() const {
         const std::string next = html_of(msg("Next"));
-        return "<nav hidden><button id=\"back\">" + html_of(msg("Back")) + "</button><progress></progress><button id=\"next\" data-next=\"" + next +
-               "\" data-reveal=\"" + html_of(msg("Show the answer")) + "\">" + next + "</button></nav>\n";
+        return "<nav hidden><button id=\"back\">" + html_of(msg("Back")) +
+               "</button><progress></progress><button id=\"next\" data-next=\"" + next + "\" data-reveal=\"" +
+               html_of(msg("Show the answer")) + "\">" + next + "</button></nav>\n";
     }
 
     std::string legend() const {
@@ -151,10 +155,12 @@ class HtmlWriter {
         band(BandStyle::committed, msg("The participant has committed"));
         band(BandStyle::aborted, msg("The participant has aborted"));
         band(BandStyle::lock_wait, msg("Waiting for a lock"));
-        const Text reading =
-            msg("Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not "
-                "durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.");
-        return element("aside", "legend", element("h2", "", html_of(msg("How to read the diagram"))) + element("p", "", html_of(reading)) + element("ul", "", items));
+        const Text reading = msg(
+            "Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not "
+            "durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.");
+        return element(
+            "aside", "legend",
+            element("h2", "", html_of(msg("How to read the diagram"))) + element("p", "", html_of(reading)) + element("ul", "", items));
     }
 
     const base::Catalog* m_catalog;

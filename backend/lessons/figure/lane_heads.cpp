@@ -22,7 +22,10 @@ struct Phrase {
 class HeadWriter {
   public:
     HeadWriter(const simulation::Situation& situation, const FigureOptions& options)
-        : m_situation(situation), m_options(options), m_lettering(options), m_room(std::clamp(options.width * 0.27, 200.0, 280.0) - 2 * head_margin) {
+        : m_situation(situation),
+          m_options(options),
+          m_lettering(options),
+          m_room(std::clamp(options.width * 0.27, 200.0, 280.0) - 2 * head_margin) {
         for (const auto& node : situation.nodes)
             for (const auto& account : node.accounts)  // an amount is never shortened
                 m_room = std::max({m_room, m_lettering.width(amount(account.balance), false), m_lettering.width(hold(account), false)});
@@ -54,9 +57,12 @@ class HeadWriter {
 
   private:
     std::string amount(const base::Amount& money) const {
-        return m_situation.totals.size() > 1 ? base::text(money, true) : base::decimal_text(money.minor, money.currency.minor_digits(), true);
+        return m_situation.totals.size() > 1 ? base::text(money, true)
+                                             : base::decimal_text(money.minor, money.currency.minor_digits(), true);
     }
-    std::string hold(const simulation::AccountSituation& account) const { return m_lettering.line(msg("%1 on hold", amount(account.on_hold))); }
+    std::string hold(const simulation::AccountSituation& account) const {
+        return m_lettering.line(msg("%1 on hold", amount(account.on_hold)));
+    }
 
     void add_account(std::vector<Phrase>& phrases, const simulation::AccountSituation& account, bool named) const {
         if (named) {
@@ -79,7 +85,8 @@ class HeadWriter {
             });
         });
         constexpr std::size_t payments_max = 4;
-        std::size_t left = static_cast<std::size_t>(std::ranges::count_if(node.payments, [](const auto& one) { return one.progress != Progress::none; }));
+        std::size_t left =
+            static_cast<std::size_t>(std::ranges::count_if(node.payments, [](const auto& one) { return one.progress != Progress::none; }));
         if (left > payments_max) phrases.push_back({m_lettering.line(msg("%1 earlier payments", left - payments_max + 1))});
         const std::size_t shown = left > payments_max ? payments_max - 1 : left;
         for (const simulation::PaymentAtNode& payment : node.payments) {
@@ -90,10 +97,12 @@ class HeadWriter {
                                                                     : Ink::doubt;
             std::string state = m_lettering.line(simulation::progress_text(payment.progress));
             const double reference_room = std::max(40.0, m_room - m_lettering.width(" " + state, true));
-            if (several) state = m_lettering.elided(m_lettering.line(base::verbatim(payment.reference)), true, reference_room) + " " + state;
+            if (several)
+                state = m_lettering.elided(m_lettering.line(base::verbatim(payment.reference)), true, reference_room) + " " + state;
             phrases.push_back({state, ink, true, several});
             if (payment.blocked) phrases.push_back({m_lettering.line(msg("blocked")), Ink::blocked, true});
-            if (payment.heuristic != events::Heuristic::none) phrases.push_back({m_lettering.line(msg("forced by operator")), Ink::fault, true});
+            if (payment.heuristic != events::Heuristic::none)
+                phrases.push_back({m_lettering.line(msg("forced by operator")), Ink::fault, true});
         }
         return phrases;
     }
@@ -147,7 +156,8 @@ double add_lane_heads(Figure& figure, const simulation::Situation& situation, co
         const double text_height = head_text_height(heads[i]);
         const double shift = top + std::clamp(heights[i] / 2 - 1.5 * line_px, 1.0, heights[i] - text_height - 1);
         const double badge_right = head_margin + lettering.width(heads[i].front().text, true) + 10;
-        figure.shapes.push_back(box_shape({head_margin, shift + 1, badge_right, shift + line_px - 1}, situation.nodes[i].up ? Ink::text : Ink::muted));
+        figure.shapes.push_back(
+            box_shape({head_margin, shift + 1, badge_right, shift + line_px - 1}, situation.nodes[i].up ? Ink::text : Ink::muted));
         if (i > 0) figure.shapes.push_back(line_shape({0, top}, {writer.width(), top}, Ink::grid, 1));
         for (Label& label : heads[i]) {
             figure.description += label.text + (&label == &heads[i].back() ? ". " : " ");

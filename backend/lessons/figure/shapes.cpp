@@ -20,7 +20,8 @@ Shape circle_shape(Point centre, double radius, Ink stroke, Ink fill) {
 }
 
 void add_cross(std::vector<Shape>& shapes, Point at, double radius, Ink ink, double width) {
-    for (const double dy : {-radius, radius}) shapes.push_back(line_shape({at.x - radius, at.y - dy}, {at.x + radius, at.y + dy}, ink, width));
+    for (const double dy : {-radius, radius})
+        shapes.push_back(line_shape({at.x - radius, at.y - dy}, {at.x + radius, at.y + dy}, ink, width));
 }
 
 }  // namespace
@@ -39,15 +40,21 @@ void add_symbol(std::vector<Shape>& shapes, Symbol symbol, Point at, Ink ink) {
         shapes.push_back({std::move(points), stroke, fill, 2});
     };
     switch (symbol) {
-        case Symbol::dot: return shapes.push_back(circle_shape(at, 4, ink, ink));
-        case Symbol::forced_write: return add({{-3, -12}, {3, -12}, {3, 12}, {-3, 12}}, ink, ink);
-        case Symbol::unfinished_write: return add({{-4, -12}, {4, -12}, {4, 12}, {-4, 12}}, ink, Ink::background);
-        case Symbol::lazy_write: return add({{-4, -5}, {4, -5}, {4, 5}, {-4, 5}}, ink, Ink::background);
-        case Symbol::decision: return add({{0, -8}, {8, 0}, {0, 8}, {-8, 0}}, ink, ink);
+        case Symbol::dot:
+            return shapes.push_back(circle_shape(at, 4, ink, ink));
+        case Symbol::forced_write:
+            return add({{-3, -12}, {3, -12}, {3, 12}, {-3, 12}}, ink, ink);
+        case Symbol::unfinished_write:
+            return add({{-4, -12}, {4, -12}, {4, 12}, {-4, 12}}, ink, Ink::background);
+        case Symbol::lazy_write:
+            return add({{-4, -5}, {4, -5}, {4, 5}, {-4, 5}}, ink, Ink::background);
+        case Symbol::decision:
+            return add({{0, -8}, {8, 0}, {0, 8}, {-8, 0}}, ink, ink);
         case Symbol::crash:
             add_cross(shapes, at, 9, Ink::background, 8);
             return add_cross(shapes, at, 9, ink, 4);
-        case Symbol::restart: return add({{-6, -9}, {9, 0}, {-6, 9}}, ink, ink);
+        case Symbol::restart:
+            return add({{-6, -9}, {9, 0}, {-6, 9}}, ink, ink);
         case Symbol::timeout:
             shapes.push_back(circle_shape(at, 10, ink, Ink::background));
             return add({{0, -6}, {0, 1}, {5, 3}}, ink, Ink::none);
@@ -79,18 +86,25 @@ void add_arrow_shapes(std::vector<Shape>& shapes, Point from, Point to, Fate fat
     } else {
         shapes.push_back(line_shape(from, neck, ink, width, fate == Fate::pending));
     }
-    shapes.push_back({{to, offset(neck, 0, head * 0.38), offset(neck, 0, -head * 0.38)}, ink, fate == Fate::pending ? Ink::background : ink, 1.5});
+    shapes.push_back(
+        {{to, offset(neck, 0, head * 0.38), offset(neck, 0, -head * 0.38)}, ink, fate == Fate::pending ? Ink::background : ink, 1.5});
 }
 
 Ink band_ink(BandStyle style) {
     switch (style) {
-        case BandStyle::down: return Ink::muted;
+        case BandStyle::down:
+            return Ink::muted;
         case BandStyle::in_doubt:
-        case BandStyle::lock_wait: return Ink::doubt;
-        case BandStyle::blocked: return Ink::blocked;
-        case BandStyle::committed: return Ink::commit;
-        case BandStyle::aborted: return Ink::abort;
-        case BandStyle::partition: return Ink::fault;
+        case BandStyle::lock_wait:
+            return Ink::doubt;
+        case BandStyle::blocked:
+            return Ink::blocked;
+        case BandStyle::committed:
+            return Ink::commit;
+        case BandStyle::aborted:
+            return Ink::abort;
+        case BandStyle::partition:
+            return Ink::fault;
     }
     return Ink::text;
 }
@@ -109,7 +123,8 @@ void add_band_shapes(std::vector<Shape>& shapes, BandStyle style, double left, d
     shapes.push_back(box_shape(box, Ink::background));
     shapes.push_back(box_shape(box, ink, style == BandStyle::down ? 0.12 : 0.22));
     const double edge = style == BandStyle::blocked ? 3 : 1.5;
-    for (const double side : {box.top, box.bottom}) shapes.push_back(line_shape({left, side}, {right, side}, ink, edge, style == BandStyle::down));
+    for (const double side : {box.top, box.bottom})
+        shapes.push_back(line_shape({left, side}, {right, side}, ink, edge, style == BandStyle::down));
 }
 
 }  // namespace indoubt::lessons

@@ -19,17 +19,28 @@ std::string svg_number(double value) {
 
 std::string svg_colour(Ink ink) {
     switch (ink) {
-        case Ink::none: break;
-        case Ink::background: return "var(--background)";
-        case Ink::text: return "var(--text)";
-        case Ink::muted: return "var(--muted)";
-        case Ink::grid: return "var(--grid)";
-        case Ink::current: return "var(--current)";
-        case Ink::commit: return "var(--commit)";
-        case Ink::abort: return "var(--abort)";
-        case Ink::doubt: return "var(--doubt)";
-        case Ink::blocked: return "var(--blocked)";
-        case Ink::fault: return "var(--fault)";
+        case Ink::none:
+            break;
+        case Ink::background:
+            return "var(--background)";
+        case Ink::text:
+            return "var(--text)";
+        case Ink::muted:
+            return "var(--muted)";
+        case Ink::grid:
+            return "var(--grid)";
+        case Ink::current:
+            return "var(--current)";
+        case Ink::commit:
+            return "var(--commit)";
+        case Ink::abort:
+            return "var(--abort)";
+        case Ink::doubt:
+            return "var(--doubt)";
+        case Ink::blocked:
+            return "var(--blocked)";
+        case Ink::fault:
+            return "var(--fault)";
     }
     return "none";
 }
@@ -53,7 +64,8 @@ std::string escaped(std::string_view text) {
 }
 
 std::string svg_element(const Figure& figure) {
-    std::string svg = "<svg viewBox=\"0 0 " + svg_number(figure.width) + " " + svg_number(figure.height) + "\" font-size=\"" + svg_number(figure_text_px) + "\" ";
+    std::string svg = "<svg viewBox=\"0 0 " + svg_number(figure.width) + " " + svg_number(figure.height) + "\" font-size=\"" +
+                      svg_number(figure_text_px) + "\" ";
     svg += figure.description.empty() ? "aria-hidden=\"true\">\n" : "role=\"img\" aria-label=\"" + escaped(figure.description) + "\">\n";
     for (const Shape& shape : figure.shapes) svg += svg_shape(shape);
     for (const Label& label : figure.labels) {

@@ -57,10 +57,13 @@ bool labels_last_move(const Figure& figure) {
 Stepper transfer(const std::string& protocol, int participants, int faults = 0) {
     std::string text = "protocol: \"" + protocol + "\" faults: " + std::to_string(faults) + " stepwise: true\n", legs;
     for (int i = 0; i < participants; ++i) {
-        const std::string node = "node: \"" + std::string(1, static_cast<char>('A' + i)) + "\" ", account = "account: \"n" + std::to_string(i) + "\" ";
+        const std::string node = "node: \"" + std::string(1, static_cast<char>('A' + i)) + "\" ",
+                          account = "account: \"n" + std::to_string(i) + "\" ";
         text += "participants { " + node + "title: \"A bank with a very long name indeed\" accounts { " + account +
                 "holder: \"Mara Lindholm\" currency: \"EUR\" balance: \"500.00\" } }\n";
-        legs += "legs { " + node + account + (i == 0 ? "kind: \"debit\" amount: \"" + std::to_string(30 * (participants - 1)) + "\" }" : "kind: \"credit\" amount: \"30\" }");
+        legs += "legs { " + node + account +
+                (i == 0 ? "kind: \"debit\" amount: \"" + std::to_string(30 * (participants - 1)) + "\" }"
+                        : "kind: \"credit\" amount: \"30\" }");
     }
     text += "steps { pay { reference: \"P1\" currency: \"EUR\" " + legs + " } }";
     return Stepper::start(simulation::parse_scenario(text, "transfer", {}).value()).value();
@@ -91,7 +94,8 @@ class FigureTest : public QObject {
                 FigureOptions options = projector(language);
                 const auto check = [&] {
                     const Figure figure = draw_figure(player.stepper(), options);
-                    const std::string where = lesson.name + " " + language + ", move " + std::to_string(player.stepper().history().size()) + ": ";
+                    const std::string where =
+                        lesson.name + " " + language + ", move " + std::to_string(player.stepper().history().size()) + ": ";
                     QVERIFY2(layout_defect(figure).empty(), (where + layout_defect(figure)).c_str());
                     QVERIFY2(figure.width == 900 && figure.height == 400, (where + "too large").c_str());
                     QVERIFY2(labels_last_move(figure) || player.stepper().history().empty(), (where + "no label").c_str());
@@ -109,7 +113,7 @@ class FigureTest : public QObject {
     }
 
     void random_runs_with_six_lanes_stay_readable() {
-        const std::vector<std::pair<std::string, int>> clusters{{"2pc-pa", 0}, {"3pc", 0}, {"paxos", 1}, {"raft", 1}};
+        const std::vector<std::pair<std::string, int>> clusters{{"2pc-pa", 0}, {"3pc", 0}, {"paxos-commit", 1}, {"raft-2pc", 1}};
         for (std::uint64_t seed = 0; seed < 16; ++seed) {
             const auto& [protocol, faults] = clusters[seed % clusters.size()];
             Stepper stepper = transfer(protocol, 5 - 2 * faults, faults);
@@ -177,7 +181,7 @@ class FigureTest : public QObject {
     }
 
     void heartbeats_are_drawn_only_as_the_last_move() {
-        Stepper stepper = transfer("raft", 2, 1);
+        Stepper stepper = transfer("raft-2pc", 2, 1);
         while (const auto move = stepper.default_move()) QVERIFY(stepper.apply(*move).ok());
         QVERIFY(make(stepper, Kind::crash, "B"));
         const auto heartbeats = std::ranges::count_if(stepper.trace(), [&](const events::Event& event) {
@@ -191,10 +195,15 @@ class FigureTest : public QObject {
     }
 
     void the_course_shows_what_its_lessons_are_about() {
-        const std::vector<std::pair<std::string, std::string>> topics{
-            {"no-vote", "votes NO"},         {"coordinator-crash", "blocked"},          {"3pc-splits", "wrongly suspects"},
-            {"3pc-splits", "partition"},     {"raft-failover", "leader"},               {"deadlock", "waiting for a lock"},
-            {"deadlock", "lock timeout"},    {"heuristic-decision", "forced by operator"}, {"heuristic-decision", "heuristic damage"}};
+        const std::vector<std::pair<std::string, std::string>> topics{{"no-vote", "votes NO"},
+                                                                      {"coordinator-crash", "blocked"},
+                                                                      {"3pc-splits", "wrongly suspects"},
+                                                                      {"3pc-splits", "partition"},
+                                                                      {"raft-failover", "leader"},
+                                                                      {"deadlock", "waiting for a lock"},
+                                                                      {"deadlock", "lock timeout"},
+                                                                      {"heuristic-decision", "forced by operator"},
+                                                                      {"heuristic-decision", "heuristic damage"}};
         for (const auto& [name, topic] : topics) {
             Player player = Player::start(open_lesson(name).value()).value();
             FigureOptions options = projector();
