@@ -213,9 +213,8 @@ class DiagramBuilder {
     }
 
     void add_undelivered() {
-        std::set<std::size_t> pending;
-        for (const simulation::OfferedMove& offered : m_stepper.offered())
-            if (offered.move.kind == MoveKind::drop) pending.insert(static_cast<std::size_t>(offered.sent));
+        const std::set<std::size_t> pending(m_stepper.situation().in_flight.begin(), m_stepper.situation().in_flight.end());
+        // A message that a fault holds back is not in flight, but it may still arrive.
         for (const auto& [send, sent] : m_sent)
             if (pending.contains(sent.event) || (!sent.received && !sent.dropped)) add_arrow(sent, Fate::pending, sent.recency);
         for (const DiagramArrow& arrow : m_diagram.arrows) m_diagram.length = std::max(m_diagram.length, arrow.arrives);
