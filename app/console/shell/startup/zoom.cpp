@@ -4,9 +4,11 @@
 #include <dlfcn.h>
 
 #include <QApplication>
+#include <QResizeEvent>
 #include <QScreen>
 #include <QSettings>
 #include <QWidget>
+#include <QWindow>
 #include <algorithm>
 #include <iterator>
 
@@ -46,7 +48,13 @@ void draw(int percent) {
     drawn().percent = percent;
     for (QWidget* window : QApplication::topLevelWidgets()) {
         if (!window->isVisible() || window->windowType() == Qt::ToolTip || window->windowType() == Qt::Popup) continue;
-        window->resize((QSizeF(window->size()) * before / now).toSize());
+        if (window->isFullScreen() || window->isMaximized()) {
+            // resize() would end that state. The window only has to notice that its pixels now amount to another size.
+            QResizeEvent resized(window->windowHandle()->size(), window->size());
+            QCoreApplication::sendEvent(window->windowHandle(), &resized);
+        } else {
+            window->resize((QSizeF(window->size()) * before / now).toSize());
+        }
         window->update();
         for (auto* part : window->findChildren<QWidget*>()) part->update();
     }
