@@ -22,7 +22,7 @@ indoubt_console_library(places/imports  ARROWS feed widgets theme BACKEND import
 indoubt_console_library(places/watch    ARROWS imports feed widgets plots theme BACKEND types client rules view)
 indoubt_console_library(places/desk     ARROWS timeline feed widgets theme BACKEND advice view commit)
 indoubt_console_library(places/money    ARROWS imports feed widgets theme BACKEND clearing client view)
-indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation)
+indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation commit)
 indoubt_console_library(places/lab      ARROWS lessons timeline feed widgets theme BACKEND commit simulation)
 
 add_executable(indoubt shell/main.cpp)

@@ -589,7 +589,7 @@
     </message>
     <message>
         <source>Compare</source>
-        <translation>核对</translation>
+        <translation>对比</translation>
     </message>
     <message>
         <source>Heuristic damage since %1</source>
@@ -14205,6 +14205,215 @@ It is kept in memory only.</source>
     <message>
         <source>Events of this payment in causal order</source>
         <translation>该支付的事件（按因果顺序）</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::ComparisonView</name>
+    <message>
+        <source>Results of both runs</source>
+        <translation>两次运行的结果</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::FigureView</name>
+    <message>
+        <source>Diagram of the run</source>
+        <translation>运行图</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::LessonWindow</name>
+    <message>
+        <source>SIMULATED: %1</source>
+        <translation>模拟：%1</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Close comparison</source>
+        <translation>关闭对比</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Save as a lesson…</source>
+        <translation>保存为课程…</translation>
+    </message>
+    <message>
+        <source>Save as a scenario…</source>
+        <translation>保存为场景…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Export the lesson as HTML</source>
+        <translation>将课程导出为 HTML</translation>
+    </message>
+    <message>
+        <source>Full screen</source>
+        <translation>全屏</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Show answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>Total %1, %2 on hold</source>
+        <translation>总额 %1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>The total has changed from %1 to %2.</source>
+        <translation>总额从 %1 变成了 %2。</translation>
+    </message>
+    <message>
+        <source>Violated: %1.</source>
+        <translation>违反的不变量：%1。</translation>
+    </message>
+    <message>
+        <source>With %1 (%2)</source>
+        <translation>与%1对比（%2）</translation>
+    </message>
+    <message>
+        <source>Before and after undo</source>
+        <translation>撤销前后</translation>
+    </message>
+    <message>
+        <source>Save as a lesson</source>
+        <translation>保存为课程</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Save as a scenario</source>
+        <translation>保存为场景</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Web page</source>
+        <translation>网页</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::MoveRow</name>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Drop or duplicate %1</source>
+        <translation>丢弃或复制 %1</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>%1 (mistaken)</source>
+        <translation>%1（误判）</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::PartitionDialog</name>
+    <message>
+        <source>Partition the network</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Select the nodes to cut off from the others.</source>
+        <translation>请选择要与其他节点断开的节点。</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>断开</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::QuestionPanel</name>
+    <message>
+        <source>Correct: %1</source>
+        <translation>正确：%1</translation>
+    </message>
+    <message>
+        <source>Wrong: %1</source>
+        <translation>错误：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::Stage</name>
+    <message>
+        <source>Nodes and their possible moves</source>
+        <translation>节点及其可选动作</translation>
+    </message>
+    <message>
+        <source>The possible moves appear with the answer.</source>
+        <translation>可选动作将与答案一起显示。</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>分区…</translation>
+    </message>
+    <message>
+        <source>Moves of the whole cluster</source>
+        <translation>整个集群的动作</translation>
+    </message>
+    <message>
+        <source>Moves of %1</source>
+        <translation>%1 的动作</translation>
     </message>
 </context>
 </TS>

@@ -1,13 +1,333 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/lessons/lesson_window.h"
 
+#include <QApplication>
+#include <QDir>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QSaveFile>
+#include <QScreen>
+#include <QShortcut>
+#include <QVBoxLayout>
+#include <algorithm>
 #include <utility>
+
+#include "engine/commit/machine.h"
+#include "feed/invariants/invariants_badge.h"
+#include "feed/text/localized.h"
+#include "feed/text/message_catalog.h"
+#include "feed/text/wording.h"
+#include "lessons/figure/html_export.h"
+#include "places/lessons/comparison_view.h"
+#include "places/lessons/partition_dialog.h"
+#include "places/lessons/projector.h"
+#include "places/lessons/question_panel.h"
+#include "places/lessons/stage.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/export_dialog.h"
 
 namespace indoubt::console::teaching {
 
+namespace {
+
+constexpr int textsHeight = 100;  // is kept free for captions, so that the figure does not jump from page to page
+
+QString moneyText(const base::Amount& amount) { return feed::amountText(amount.minor, amount.currency); }
+
+// Until then, one bank may have posted its leg and another not, so that the total differs for a good reason.
+bool allBranchesFinished(const simulation::Situation& situation) {
+    using enum simulation::Progress;
+    for (const simulation::NodeSituation& node : situation.nodes)
+        for (const simulation::PaymentAtNode& payment : node.payments)
+            if (!node.accounts.empty() && payment.progress != none && payment.progress != committed && payment.progress != aborted)
+                return false;
+    return true;
+}
+
+// The focus would otherwise pass to a neighbour, which the next Enter presses by accident.
+void releaseFocus(const QWidget* going, QWidget* to) {
+    if (going->isAncestorOf(QApplication::focusWidget())) to->setFocus();
+}
+
+}  // namespace
+
 LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(parent, Qt::Window), m_player(std::move(player)) {
+    setObjectName(QStringLiteral("lessonWindow"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(QString::fromStdString(m_player.lesson().title));
+    setWindowTitle(widgets::titleText(feed::qs(m_player.lesson().title)));
+
+    // At a high zoom the contents scroll. A minimum size would push the window out of full screen.
+    auto* contents = new QWidget;
+    theme::tight<QVBoxLayout>(this)->addWidget(scrolling(contents, this));
+    m_body = theme::padded<QVBoxLayout>(contents, {12, 8, 12, 8}, 6);
+    m_body->addLayout(makeHeader());
+    m_notice = new Banner("lesson.notice", contents);
+    m_body->addWidget(m_notice);
+    m_lessonPage = makeLessonPage();
+    m_body->addWidget(m_lessonPage, 1);
+    addShortcuts();
+    resize(QSize(1280, 720).boundedTo(screen()->availableSize()));
+    refresh();
+    m_stage->setFocus();
+}
+
+QBoxLayout* LessonWindow::makeHeader() {
+    auto* title = projectorLabel("lesson.title", projectorFont(titlePx, true), this);
+    title->setText(feed::qs(m_player.lesson().title));
+    auto* tag = new Banner("lesson.simulated", this);
+    tag->setWordWrap(false);
+    tag->announce(tr("SIMULATED: %1").arg(feed::qs(m_player.stepper().plan().setup.protocol.name)), false);
+
+    m_compare = projectorButton("lesson.compare", tr("Compare"), this);
+    m_compare->setMenu(projectorMenu(m_compare));
+    connect(m_compare->menu(), &QMenu::aboutToShow, this, [this] { fillCompareMenu(m_compare->menu()); });
+    m_closeComparison = projectorButton("lesson.closeComparison", tr("Close comparison"), this);
+    m_closeComparison->hide();
+    connect(m_closeComparison, &QPushButton::clicked, this, &LessonWindow::closeComparison);
+    auto* save = projectorButton("lesson.save", tr("Save"), this);
+    save->setMenu(projectorMenu(save));
+    save->menu()->addAction(tr("Save as a lesson…"), this, &LessonWindow::saveLesson);
+    save->menu()->addAction(tr("Save as a scenario…"), this, &LessonWindow::saveScenario);
+    auto* html = projectorButton("lesson.export", tr("Export…"), this);
+    html->setAccessibleName(tr("Export the lesson as HTML"));
+    connect(html, &QPushButton::clicked, this, &LessonWindow::exportHtml);
+    auto* full = projectorButton("lesson.fullScreen", tr("Full screen"), this);
+    connect(full, &QPushButton::clicked, this, [this] { setFullScreen(!isFullScreen()); });
+
+    auto* header = theme::tight<QHBoxLayout>(nullptr, 8);
+    header->addWidget(title, 1);
+    header->addWidget(tag, 0, Qt::AlignVCenter);
+    for (QPushButton* button : {m_compare, m_closeComparison, save, html, full}) header->addWidget(button);
+    return header;
+}
+
+QWidget* LessonWindow::makeLessonPage() {
+    auto* page = new QWidget(this);
+    m_stage = new Stage(m_player, page);
+    connect(m_stage, &Stage::chosen, this, &LessonWindow::apply);
+    connect(m_stage, &Stage::partitionRequested, this, [this] {
+        auto* dialog = new PartitionDialog(m_player.stepper().situation(), this);
+        connect(dialog, &PartitionDialog::chosen, this, &LessonWindow::apply);
+        dialog->open();
+    });
+    m_warning = new Banner("lesson.warning", page);
+    m_caption = projectorLabel("lesson.caption", projectorFont(captionPx, false), page);
+    m_texts = theme::tight<QVBoxLayout>(nullptr, 6);
+    m_texts->addWidget(m_warning);
+    m_texts->addWidget(m_caption);
+    m_texts->addStretch();
+    auto* reserved = theme::tight<QHBoxLayout>();
+    reserved->addLayout(m_texts);
+    reserved->addStrut(textsHeight);
+
+    auto* layout = theme::tight<QVBoxLayout>(page, 6);
+    layout->addWidget(m_stage, 1);
+    layout->addLayout(reserved);
+    layout->addLayout(makeFooter());
+    return page;
+}
+
+QBoxLayout* LessonWindow::makeFooter() {
+    auto* footer = theme::tight<QHBoxLayout>(nullptr, 8);
+    const auto addButton = [&](const char* name, const QString& text, const std::function<void()>& change) {
+        auto* button = projectorButton(name, text, this);
+        button->setFixedHeight(32);
+        connect(button, &QPushButton::clicked, this, [this, change] { play(change); });
+        footer->addWidget(button);
+        return button;
+    };
+    m_back = addButton("lesson.back", tr("Back"), [this] { m_player.back(); });
+    m_next = addButton("lesson.next", tr("Show answer"), [this] { m_player.next(); });
+    m_next->setMinimumWidth(m_next->sizeHint().width());
+    theme::setButtonKind(m_next, theme::ButtonKind::Primary);
+    m_pageNumber = projectorLabel("lesson.page", projectorFont(), this);
+    m_pageNumber->setWordWrap(false);
+    m_pageNumber->setMinimumWidth(130);
+    footer->addWidget(m_pageNumber);
+    m_undo = addButton("lesson.undo", tr("Undo"), [this] { m_player.undo(); });
+    m_step = addButton("lesson.step", tr("Step"), [this] { m_player.step(); });
+    m_return = addButton("lesson.return", tr("Back to the lesson"), [this] { m_player.go_to(m_player.page()); });
+    m_totals = projectorLabel("lesson.totals", projectorFont(), this);
+    m_totals->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    footer->addWidget(m_totals, 1);
+    return footer;
+}
+
+// Shortcuts come before the focused widget, so a remote control works whatever was clicked last.
+void LessonWindow::addShortcuts() {
+    const auto bind = [this](std::initializer_list<QKeySequence> keys, const std::function<void()>& action) {
+        for (const QKeySequence& key : keys) connect(new QShortcut(key, this), &QShortcut::activated, this, action);
+    };
+    const auto pressing = [this](QPushButton* button) {
+        return [this, button] {
+            if (!closeComparison()) button->click();
+        };
+    };
+    bind({Qt::Key_PageDown, Qt::Key_Right, Qt::Key_Down, Qt::Key_Space}, pressing(m_next));
+    bind({Qt::Key_PageUp, Qt::Key_Left, Qt::Key_Up}, pressing(m_back));
+    bind({Qt::Key_S}, pressing(m_step));
+    bind({Qt::Key_U, Qt::CTRL | Qt::Key_Z}, pressing(m_undo));
+    bind({Qt::Key_L}, pressing(m_return));
+    bind({Qt::Key_C}, [this] { compareByDefault(); });
+    for (int i = 0; i < 9; ++i) bind({Qt::Key_1 + i}, [this, i] { answer(static_cast<std::size_t>(i)); });
+    bind({Qt::Key_F5, Qt::SHIFT | Qt::Key_F5}, [this] { setFullScreen(true); });
+    bind({Qt::Key_Escape}, [this] {
+        if (!closeComparison()) setFullScreen(false);
+    });
+    bind({Qt::CTRL | Qt::Key_S}, [this] { saveLesson(); });
+    bind({Qt::CTRL | Qt::Key_W}, [this] { close(); });
+}
+
+// The main window has application-wide shortcuts for F11 and for zooming. A second shortcut for the same key would disable both.
+void LessonWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_F11)
+        setFullScreen(!isFullScreen());
+    else
+        QWidget::keyPressEvent(event);
+}
+
+void LessonWindow::setFullScreen(bool full) { setWindowState(windowState().setFlag(Qt::WindowFullScreen, full)); }
+
+void LessonWindow::play(const std::function<void()>& change) {
+    const std::size_t before = m_player.stepper().history().size();
+    m_notice->announce({}, false);
+    change();
+    const std::size_t after = m_player.stepper().history().size();
+    if (after != before) m_currentFrom = std::min(before, after > 0 ? after - 1 : 0);
+    refresh();
+}
+
+void LessonWindow::apply(const simulation::PlannedMove& move) {
+    play([&] {
+        if (const auto applied = m_player.apply(move); !applied) m_notice->announce(feed::errorText(applied.error()), true);
+    });
+}
+
+void LessonWindow::answer(std::size_t choice) {
+    if (m_comparison || !m_player.question_open() || choice >= m_player.lesson().pages[m_player.page()].question->answers.size()) return;
+    play([&] { m_player.answer(choice); });
+}
+
+void LessonWindow::refresh() {
+    const std::size_t page = m_player.page(), pages = m_player.lesson().pages.size();
+    m_caption->setText(feed::localized(m_player.caption()));
+    showQuestion();
+    showMoney();
+    m_pageNumber->setText(tr("Page %1 of %2").arg(page + 1).arg(pages));
+    m_next->setText(m_player.question_open() ? tr("Show answer") : tr("Next"));
+    const auto enable = [this](QPushButton* button, bool enabled) {
+        if (!enabled) releaseFocus(button, m_stage);
+        button->setEnabled(enabled);
+    };
+    enable(m_back, page > 0 || !m_player.at_page());
+    enable(m_next, page + 1 < pages || m_player.question_open() || !m_player.at_page());
+    enable(m_undo, !m_player.stepper().history().empty());
+    enable(m_step, m_player.stepper().default_move().has_value() || (m_player.follows_lesson() && page + 1 < pages));
+    enable(m_return, !m_player.follows_lesson());
+    m_return->setVisible(m_return->isEnabled());
+    m_stage->refresh(m_currentFrom);
+}
+
+void LessonWindow::showQuestion() {
+    if (QWidget* previous = std::exchange(m_question, nullptr)) {
+        releaseFocus(previous, m_stage);
+        previous->hide();
+        previous->deleteLater();  // One of its buttons may be sending a signal.
+    }
+    if (!m_player.at_page() || !m_player.lesson().pages[m_player.page()].question) return;
+    auto* panel = new QuestionPanel(m_player, m_lessonPage);
+    connect(panel, &QuestionPanel::answered, this, &LessonWindow::answer);
+    m_texts->insertWidget(m_texts->indexOf(m_caption) + 1, panel);
+    panel->show();
+    m_question = panel;
+}
+
+void LessonWindow::showMoney() {
+    const simulation::Situation& situation = m_player.stepper().situation();
+    QStringList totals, warnings;
+    for (const simulation::CurrencyTotal& total : situation.totals) {
+        totals << tr("Total %1, %2 on hold").arg(moneyText(total.balance), moneyText(total.on_hold));
+        if (total.balance != total.initial && allBranchesFinished(situation))
+            warnings << tr("The total has changed from %1 to %2.").arg(moneyText(total.initial), moneyText(total.balance));
+    }
+    QStringList violated;
+    for (const checks::CheckResult& result : m_player.stepper().invariants())
+        if (!result.holds) violated << feed::invariantName(result.name);
+    if (!violated.isEmpty()) warnings << tr("Violated: %1.").arg(feed::listed(violated));
+    m_totals->setText(totals.join(u'\n'));
+    m_warning->announce(m_player.question_open() ? QString() : warnings.join(u' '), true);
+}
+
+void LessonWindow::fillCompareMenu(QMenu* menu) {
+    menu->clear();
+    const auto addProtocol = [&](const commit::Protocol& protocol) {
+        const std::string name(protocol.name);
+        const QString text = tr("With %1 (%2)").arg(feed::localized(base::term(protocol.title)), feed::qs(name));
+        menu->addAction(text, this, [this, name] { showComparison(lessons::compare_with_protocol(m_player, name)); });
+    };
+    const std::string& suggested = m_player.lesson().compare_with;
+    if (const auto protocol = commit::find_protocol(suggested)) addProtocol(**protocol);
+    menu->addAction(tr("Before and after undo"), this, [this] { showComparison(lessons::compare_with_undone(m_player)); })
+        ->setEnabled(!m_player.moves_before_undo().empty());
+    menu->addSeparator();
+    for (const commit::Protocol& protocol : commit::protocols())
+        if (protocol.name != suggested && protocol.name != m_player.stepper().plan().setup.protocol.name) addProtocol(protocol);
+}
+
+void LessonWindow::compareByDefault() {
+    if (closeComparison()) return;
+    if (const std::string& suggested = m_player.lesson().compare_with; !suggested.empty())
+        showComparison(lessons::compare_with_protocol(m_player, suggested));
+    else
+        m_compare->showMenu();
+}
+
+void LessonWindow::showComparison(base::Result<lessons::Comparison> comparison) {
+    m_notice->announce(comparison ? QString() : feed::errorText(comparison.error()), true);
+    if (!comparison) return;
+    m_comparison = new ComparisonView(std::move(comparison).value(), this);
+    m_body->addWidget(m_comparison, 1);
+    m_closeComparison->show();
+    m_closeComparison->setFocus();
+    m_compare->hide();
+    m_lessonPage->hide();
+}
+
+bool LessonWindow::closeComparison() {
+    if (!m_comparison) return false;
+    delete std::exchange(m_comparison, nullptr);
+    m_lessonPage->show();
+    m_stage->setFocus();
+    m_closeComparison->hide();
+    m_compare->show();
+    return true;
+}
+
+void LessonWindow::saveLesson() {
+    askToSave(tr("Save as a lesson"), tr("Lesson"), QStringLiteral("lesson.textproto"), m_player.lesson_text());
+}
+
+void LessonWindow::saveScenario() {
+    askToSave(tr("Save as a scenario"), tr("Scenario"), QStringLiteral("scenario.textproto"), m_player.stepper().scenario_text());
+}
+
+void LessonWindow::exportHtml() {
+    const auto html = lessons::lesson_html(m_player.lesson(), feed::messageCatalog().get());
+    if (!html) return m_notice->announce(feed::errorText(html.error()), true);
+    askToSave(tr("Export the lesson as HTML"), tr("Web page"), QStringLiteral("html"), *html);
+}
+
+void LessonWindow::askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents) {
+    auto* dialog = new widgets::ExportDialog(title, feed::exact(m_player.lesson().name), {{kind, ending}}, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &widgets::ExportDialog::chosen, this, [this, bytes = QByteArray::fromStdString(contents)](const QString& path) {
+        QSaveFile file(path);
+        const bool saved = file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit();
+        const QString name = QDir::toNativeSeparators(path);
+        m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, file.errorString()), !saved);
+    });
+    dialog->open();
 }
 
 }  // namespace indoubt::console::teaching

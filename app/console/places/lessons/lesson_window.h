@@ -2,10 +2,20 @@
 // A window in which a class follows a lesson on a projector and tries moves of its own. It deletes itself when it is closed.
 #pragma once
 #include <QWidget>
+#include <functional>
 
+#include "lessons/course/comparison.h"
 #include "lessons/course/player.h"
+#include "ui/widgets/whole_text.h"
+
+class QBoxLayout;
+class QMenu;
+class QPushButton;
 
 namespace indoubt::console::teaching {
+
+class Banner;
+class Stage;
 
 class LessonWindow : public QWidget {
     Q_OBJECT
@@ -14,8 +24,43 @@ class LessonWindow : public QWidget {
 
     const lessons::Player& player() const { return m_player; }
 
+  protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
   private:
+    QBoxLayout* makeHeader();
+    QWidget* makeLessonPage();
+    QBoxLayout* makeFooter();
+    void addShortcuts();
+
+    // Changes the player and shows the result.
+    void play(const std::function<void()>& change);
+    void apply(const simulation::PlannedMove& move);
+    void answer(std::size_t choice);
+    void refresh();
+    void showQuestion();
+    void showMoney();
+
+    void fillCompareMenu(QMenu* menu);
+    void compareByDefault();
+    void showComparison(base::Result<lessons::Comparison> comparison);
+    bool closeComparison();  // false: none was open
+
+    void saveLesson();
+    void saveScenario();
+    void exportHtml();
+    void askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents);
+    void setFullScreen(bool full);
+
     lessons::Player m_player;
+    std::size_t m_currentFrom = 0;  // the first of the moves that the figure emphasises
+    QWidget *m_lessonPage = nullptr, *m_question = nullptr, *m_comparison = nullptr;
+    QBoxLayout *m_body = nullptr, *m_texts = nullptr;
+    Stage* m_stage = nullptr;
+    Banner *m_notice = nullptr, *m_warning = nullptr;
+    widgets::WholeText *m_caption = nullptr, *m_pageNumber = nullptr, *m_totals = nullptr;
+    QPushButton *m_back = nullptr, *m_next = nullptr, *m_undo = nullptr, *m_step = nullptr, *m_return = nullptr;
+    QPushButton *m_compare = nullptr, *m_closeComparison = nullptr;
 };
 
 }  // namespace indoubt::console::teaching
