@@ -35,10 +35,12 @@ CostBox::CostBox(QWidget* parent) : QWidget(parent) {
 
 QList<CostBox::Cell> CostBox::cells(bool remarks) const {
     const Cost& c = m_cost;
-    QList<Cell> list{{c.messages.met(), tr("messages"), c.messages.text(), remarks && c.messages.extra ? tr("from faults") : QString()},
-                     {c.forced.met(), tr("forced"), c.forced.text(), {}}};
+    const auto cell = [&](bool met, const QString& name, const CostLine& line) {
+        return Cell{met, name, QString::number(line.seen + line.extra), remarks && !met ? tr("(normally %1)").arg(line.expected) : QString()};
+    };
+    QList<Cell> list{cell(c.messages.met(), tr("messages"), c.messages), cell(c.forced.met(), tr("forced writes"), c.forced)};
     // How many delays it takes is a matter of a calm run, and messages that overtake each other may save one.
-    if (c.messages.extra == 0) list << Cell{c.delays.seen <= c.delays.expected, tr("delays"), c.delays.text(), {}};
+    if (c.messages.extra == 0) list << cell(c.delays.seen <= c.delays.expected, tr("delays"), c.delays);
     return list;
 }
 
@@ -51,8 +53,8 @@ void CostBox::setCost(const Cost& cost) {
     m_cost = cost;
     QStringList words;
     for (const Cell& cell : cells(true)) words << QStringLiteral("%1 %2 %3").arg(cell.name, cell.number, cell.remark).trimmed();
-    setAccessibleName(tr("Cost: %1").arg(words.join(QStringLiteral(", "))));
-    setToolTip(tr("Actual / expected without faults. Counts messages between nodes, forced writes and message delays.") +
+    setAccessibleName(tr("Cost: %1").arg(feed::listed(words)));
+    setToolTip(tr("Messages between nodes, forced writes and message delays. A check mark means that the count is normal for this protocol.") +
                (cost.beyond.isEmpty() ? QString() : QStringLiteral("\n") + tr("Extra: %1").arg(feed::listed(cost.beyond))));
     updateGeometry();
     update();
@@ -256,7 +258,7 @@ void PaymentHead::paintEvent(QPaintEvent*) {
     const QString dot = QStringLiteral("  ·  ");
     const QFont small = theme::font(TextRole::Small);
     if (!m_text.legs.isEmpty()) put(small, t.muted, m_text.legs + dot, 36, 20, until);
-    put(small, t.muted, tr("xid "), 36, 20, until);
+    put(small, t.muted, tr("XID "), 36, 20, until);
     put(theme::font(TextRole::Mono), t.text, m_text.xid, 36, 20, until);
     if (!m_text.protocol.isEmpty()) put(small, t.muted, dot + m_text.protocol, 36, 20, until);
 }

@@ -18,8 +18,6 @@ struct CostLine {
     int seen = 0, expected = 0;
     int extra = 0;  // beyond it: repeats, inquiries, takeovers
     bool met() const { return seen == expected && extra == 0; }
-    // "12/12", "11/11 +20": what was spent beside the formula always stands with it.
-    QString text() const { return QStringLiteral("%1/%2").arg(seen).arg(expected) + (extra ? QStringLiteral(" +%1").arg(extra) : QString()); }
 };
 struct Cost {
     bool known = false;  // false: not traced, or no row for this protocol and outcome

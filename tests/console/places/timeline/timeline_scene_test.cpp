@@ -380,7 +380,7 @@ void TimelineSceneTest::the_legs_are_an_equation_only_where_they_add_up() {
     QCOMPARE(headTextOf(tx, {}, 0).legs, QString());
 }
 
-// "messages 11/11" alone would say that it went as it should.
+// The count includes the messages of the takeover, which the formula does not.
 void TimelineSceneTest::what_a_takeover_cost_stands_beside_what_was_due() {
     const auto made = tests::protocol_case(R"(protocol: "paxos-commit" faults: 1
         participants { node: "A" accounts { account: "mara" currency: "EUR" balance: "2480.00" } }
@@ -397,7 +397,7 @@ void TimelineSceneTest::what_a_takeover_cost_stands_beside_what_was_due() {
     QVERIFY(cost.known && cost.messages.extra > 0);
     CostBox box;
     box.setCost(cost);
-    const QString reported = QStringLiteral("Cost: messages %1/%2 +%3 from faults").arg(cost.messages.seen).arg(cost.messages.expected).arg(cost.messages.extra);
+    const QString reported = QStringLiteral("Cost: messages %1 (normally %2)").arg(cost.messages.seen + cost.messages.extra).arg(cost.messages.expected);
     QVERIFY2(box.accessibleName().startsWith(reported), qPrintable(box.accessibleName()));
 }
 
