@@ -614,7 +614,7 @@
     <message>
         <source>%1, at %2</source>
         <comment>what an alert rule read, and when</comment>
-        <translation>%1（%2 时）</translation>
+        <translation>%1，时间 %2</translation>
     </message>
     <message>
         <source>in doubt &gt; 2 s</source>
@@ -634,6 +634,10 @@
         <source>%1 or earlier</source>
         <comment>a time</comment>
         <translation>%1 或更早</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -868,10 +872,6 @@
     <message>
         <source>causes</source>
         <translation>起因</translation>
-    </message>
-    <message>
-        <source>xid</source>
-        <translation>xid</translation>
     </message>
     <message>
         <source>%1, branch of %2</source>
@@ -1248,6 +1248,10 @@
     <message>
         <source>%1 nodes</source>
         <translation>%1 个节点</translation>
+    </message>
+    <message>
+        <source>XID</source>
+        <translation>XID</translation>
     </message>
 </context>
 <context>
@@ -2803,10 +2807,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 持续询问 %2</translation>
     </message>
     <message>
-        <source>asked %1, most recently</source>
-        <translation>已询问 %1，最近一次</translation>
-    </message>
-    <message>
         <source>%1 delivers the decision on recovery</source>
         <translation>%1 恢复后送达决定</translation>
     </message>
@@ -2905,14 +2905,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Forget the forced branch at %1</source>
         <translation>清除 %1 上的强制分支</translation>
-    </message>
-    <message>
-        <source>once</source>
-        <translation>1 次</translation>
-    </message>
-    <message>
-        <source>%1 times</source>
-        <translation>%1 次</translation>
     </message>
     <message>
         <source>now</source>
@@ -3151,10 +3143,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>xid</source>
-        <translation>xid</translation>
-    </message>
-    <message>
         <source>debtor</source>
         <translation>付款方</translation>
     </message>
@@ -3185,10 +3173,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>check %1</source>
         <translation>核查 %1</translation>
-    </message>
-    <message>
-        <source>xid %1</source>
-        <translation>xid %1</translation>
     </message>
     <message>
         <source>e2e %1</source>
@@ -3722,6 +3706,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The transaction is no longer prepared on any server. Its outcome on %1 was entered by an operator, with the reason above.</source>
         <translation>该事务在所有服务器上都不再处于已准备状态。它在 %1 上的结果由操作员录入，理由见上。</translation>
     </message>
+    <message>
+        <source>last inquiry</source>
+        <translation>最近一次询问</translation>
+    </message>
+    <message>
+        <source>XID</source>
+        <translation>XID</translation>
+    </message>
+    <message>
+        <source>XID %1</source>
+        <translation>XID %1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -4047,10 +4043,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>本笔支付</translation>
     </message>
     <message>
-        <source>booked</source>
-        <translation>已入账</translation>
-    </message>
-    <message>
         <source>on hold</source>
         <translation>冻结</translation>
     </message>
@@ -4308,10 +4300,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>历史</translation>
     </message>
     <message>
-        <source>booked balance</source>
-        <translation>账面余额</translation>
-    </message>
-    <message>
         <source>now</source>
         <comment>a balance</comment>
         <translation>现在</translation>
@@ -4345,10 +4333,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>冻结 %1</translation>
     </message>
     <message>
-        <source>xid %1</source>
-        <translation>xid %1</translation>
-    </message>
-    <message>
         <source>claimed by you</source>
         <translation>由您认领</translation>
     </message>
@@ -4375,10 +4359,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>COMMIT at %1</source>
         <translation>在 %1 提交</translation>
-    </message>
-    <message>
-        <source>booked balance, %1</source>
-        <translation>账面余额，%1</translation>
     </message>
     <message>
         <source>then</source>
@@ -4435,6 +4415,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 has claimed it</source>
         <translation>%1 已认领</translation>
+    </message>
+    <message>
+        <source>posted balance</source>
+        <translation>已入账余额</translation>
+    </message>
+    <message>
+        <source>XID %1</source>
+        <translation>XID %1</translation>
+    </message>
+    <message>
+        <source>posted balance, %1</source>
+        <translation>已入账余额（%1）</translation>
+    </message>
+    <message>
+        <source>posted</source>
+        <translation>已入账</translation>
     </message>
 </context>
 <context>
@@ -4753,14 +4749,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>强制 ROLLBACK</translation>
     </message>
     <message>
-        <source>booked balance</source>
-        <translation>账面余额</translation>
-    </message>
-    <message>
-        <source>booked balance, %1</source>
-        <translation>账面余额，%1</translation>
-    </message>
-    <message>
         <source>now</source>
         <comment>a balance</comment>
         <translation>现在</translation>
@@ -4804,6 +4792,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Balances after each decision</source>
         <translation>各种决定之后的余额</translation>
+    </message>
+    <message>
+        <source>posted balance</source>
+        <translation>已入账余额</translation>
+    </message>
+    <message>
+        <source>posted balance, %1</source>
+        <translation>已入账余额（%1）</translation>
     </message>
 </context>
 <context>
@@ -7752,16 +7748,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>参考号</translation>
     </message>
     <message>
-        <source>xid</source>
-        <translation>xid</translation>
-    </message>
-    <message>
         <source>detail</source>
         <translation>详情</translation>
     </message>
     <message>
         <source>bytes</source>
         <translation>字节</translation>
+    </message>
+    <message>
+        <source>XID</source>
+        <translation>XID</translation>
     </message>
 </context>
 <context>
@@ -8316,10 +8312,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>冻结与锁</translation>
     </message>
     <message>
-        <source>booked</source>
-        <translation>入账时间</translation>
-    </message>
-    <message>
         <source>reference</source>
         <translation>参考号</translation>
     </message>
@@ -8563,6 +8555,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>too large to show</source>
         <translation>数额过大，无法显示</translation>
+    </message>
+    <message>
+        <source>posted at</source>
+        <translation>入账时间</translation>
     </message>
 </context>
 <context>
@@ -10046,6 +10042,19 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 are down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1: %2 down</source>
+        <comment>a time, then nodes</comment>
+        <translation>%1：%2 宕机</translation>
     </message>
 </context>
 <context>
@@ -11865,14 +11874,6 @@ It is kept in memory only.</source>
         <translation>消息</translation>
     </message>
     <message>
-        <source>from faults</source>
-        <translation>因故障产生</translation>
-    </message>
-    <message>
-        <source>forced</source>
-        <translation>强制写盘</translation>
-    </message>
-    <message>
         <source>delays</source>
         <translation>消息延迟</translation>
     </message>
@@ -11881,16 +11882,24 @@ It is kept in memory only.</source>
         <translation>开销：%1</translation>
     </message>
     <message>
-        <source>Actual / expected without faults. Counts messages between nodes, forced writes and message delays.</source>
-        <translation>实际值 / 无故障时的预期值。统计节点间消息、强制写盘和消息延迟的次数。</translation>
-    </message>
-    <message>
         <source>Extra: %1</source>
         <translation>额外开销：%1</translation>
     </message>
     <message>
         <source>COST</source>
         <translation>开销</translation>
+    </message>
+    <message>
+        <source>(normally %1)</source>
+        <translation>（通常为 %1）</translation>
+    </message>
+    <message>
+        <source>forced writes</source>
+        <translation>强制写盘</translation>
+    </message>
+    <message>
+        <source>Messages between nodes, forced writes and message delays. A check mark means that the count is normal for this protocol.</source>
+        <translation>节点间的消息数、强制写盘次数和消息延迟数。对勾表示该数目对此协议属于正常。</translation>
     </message>
 </context>
 <context>
@@ -12126,8 +12135,8 @@ It is kept in memory only.</source>
         <translation>已触发 %1 次</translation>
     </message>
     <message>
-        <source>xid </source>
-        <translation>xid </translation>
+        <source>XID </source>
+        <translation>XID </translation>
     </message>
 </context>
 <context>
@@ -12471,10 +12480,6 @@ It is kept in memory only.</source>
         <translation>已复制图片</translation>
     </message>
     <message>
-        <source>   xid %1</source>
-        <translation>   xid %1</translation>
-    </message>
-    <message>
         <source>Saved %1</source>
         <translation>已保存 %1</translation>
     </message>
@@ -12482,6 +12487,10 @@ It is kept in memory only.</source>
         <source>axis</source>
         <comment>what the key changes</comment>
         <translation>坐标轴</translation>
+    </message>
+    <message>
+        <source>   XID %1</source>
+        <translation>   XID %1</translation>
     </message>
 </context>
 <context>
@@ -13004,10 +13013,6 @@ It is kept in memory only.</source>
         <translation>参考号</translation>
     </message>
     <message>
-        <source>xid</source>
-        <translation>xid</translation>
-    </message>
-    <message>
         <source>debtor → creditor</source>
         <translation>付款方 → 收款方</translation>
     </message>
@@ -13088,6 +13093,10 @@ It is kept in memory only.</source>
         <source>Sorts by currency, then by amount</source>
         <translation>先按币种排序，再按金额排序</translation>
     </message>
+    <message>
+        <source>XID</source>
+        <translation>XID</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::PaymentsPane</name>
@@ -13158,10 +13167,6 @@ It is kept in memory only.</source>
     <message>
         <source>Copy row</source>
         <translation>复制行</translation>
-    </message>
-    <message>
-        <source>Copy xid</source>
-        <translation>复制 xid</translation>
     </message>
     <message>
         <source>Copy ticket text</source>
@@ -13399,6 +13404,10 @@ It is kept in memory only.</source>
     <message>
         <source>by currency, then %1</source>
         <translation>先按币种，再按%1</translation>
+    </message>
+    <message>
+        <source>Copy XID</source>
+        <translation>复制 XID</translation>
     </message>
 </context>
 <context>
@@ -13902,10 +13911,6 @@ It is kept in memory only.</source>
         <translation>搜索与命令</translation>
     </message>
     <message>
-        <source>reference, IBAN tail, amount, xid, command</source>
-        <translation>参考号、IBAN 末几位、金额、xid、命令</translation>
-    </message>
-    <message>
         <source>Results</source>
         <translation>搜索结果</translation>
     </message>
@@ -13916,6 +13921,10 @@ It is kept in memory only.</source>
     <message>
         <source>No results</source>
         <translation>无结果</translation>
+    </message>
+    <message>
+        <source>reference, IBAN tail, amount, XID, command</source>
+        <translation>参考号、IBAN 末几位、金额、XID、命令</translation>
     </message>
 </context>
 <context>
@@ -14097,16 +14106,16 @@ It is kept in memory only.</source>
 <context>
     <name>indoubt::console::widgets::SearchButton</name>
     <message>
-        <source>reference, IBAN tail, amount, xid, command</source>
-        <translation>参考号、IBAN 末几位、金额、xid、命令</translation>
-    </message>
-    <message>
         <source>Search and commands</source>
         <translation>搜索与命令</translation>
     </message>
     <message>
         <source>Ctrl K</source>
         <translation>Ctrl K</translation>
+    </message>
+    <message>
+        <source>reference, IBAN tail, amount, XID, command</source>
+        <translation>参考号、IBAN 末几位、金额、XID、命令</translation>
     </message>
 </context>
 <context>
@@ -14414,6 +14423,13 @@ It is kept in memory only.</source>
     <message>
         <source>Moves of %1</source>
         <translation>%1 的动作</translation>
+    </message>
+</context>
+<context>
+    <name>Diagram</name>
+    <message>
+        <source>FAULT</source>
+        <translation>故障</translation>
     </message>
 </context>
 </TS>

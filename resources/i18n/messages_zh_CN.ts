@@ -8760,6 +8760,382 @@
         <translation>%1：已落盘：%2</translation>
     </message>
     <message>
+        <source>this scenario has no node "%1"</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已宕机</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no such timer is running at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has nothing to write to disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is already running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a node cannot suspect itself</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a partition needs at least one node on each side</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>there is no partition or fault to heal</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the scenario has no further step</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no such %1 is in transit from %2 to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>a partition separates %1 from %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot vote READ-ONLY because the payment changes its accounts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no vote to cast</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>participant %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Acceptor %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>acceptor %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>coordinator %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: stop waiting for votes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 times out while waiting for the votes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: send again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 times out while waiting for an answer and sends its message again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: ask for the outcome</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 times out and asks for the outcome.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: stop waiting for the lock</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 times out while waiting for a lock and votes NO.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Send a heartbeat</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat to its followers.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: accept the votes so far</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 times out and accepts the votes that it has received.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: take over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 times out and tries to finish the payment itself.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: step down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not heard from a majority and steps down as leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Time out: look for a leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not heard from a leader and times out.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operator: force a commit</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator forces %1 to commit payment %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operator: force a rollback</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator forces %1 to roll back payment %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operator: compensate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator tells %1 to compensate payment %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operator: forget</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator tells %1 to forget payment %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operator: retry</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator tells %1 to retry payment %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Operator: abort</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An operator tells %1 to abort payment %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Crash %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 crashes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 restarts and reads its log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Pause %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 pauses and stops responding.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 resumes where it paused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Heal the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The network is healed, and all faults are removed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Submit payment %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A client submits payment %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Add the next fault</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault is added: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Open accounts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 opens new accounts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Duplicate %1 from %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 receives %2 from %3, and a copy is still in transit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Drop %1 from %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is lost.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 from %2 is lost because %3 is down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 receives %2 from %3 again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 receives %2 from %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the accounts and vote</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 checks its accounts and votes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Vote %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 votes %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write the log to disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 writes its log to disk.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write %1 to disk</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 writes %2 to disk.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 crashes, and its disk loses records that were already written.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wrongly suspect %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 wrongly concludes that %2 is down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Detect that %1 is down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 detects that %2 is down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Partition the network</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A network partition separates %1 from the other nodes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Payment %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 cannot vote yet and waits for a lock.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 votes NO: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 Then %2 crashes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A fault holds back %1 before it reaches %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting for a lock</source>
+        <translation>正在等待锁</translation>
+    </message>
+    <message>
+        <source>idle</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
         <source>stopped: a message from %1 contradicts its own log</source>
         <translation>已停止：来自 %1 的消息与其自身日志矛盾</translation>
     </message>
@@ -9468,10 +9844,6 @@
         <translation>启发式不一致已补偿</translation>
     </message>
     <message>
-        <source>waiting for a lock</source>
-        <translation>正在等待锁</translation>
-    </message>
-    <message>
         <source>not finished</source>
         <translation>尚未结束</translation>
     </message>
@@ -9836,10 +10208,6 @@
         <translation>%1 已恢复；等待中的支付尚未重试</translation>
     </message>
     <message>
-        <source>%1 is not responding</source>
-        <translation>%1 无响应</translation>
-    </message>
-    <message>
         <source>%1 has resumed; waiting payments have not been retried yet</source>
         <translation>%1 已恢复运行；等待中的支付尚未重试</translation>
     </message>
@@ -10158,10 +10526,6 @@
     <message>
         <source>no vote from %1</source>
         <translation>没有收到 %1 的投票</translation>
-    </message>
-    <message>
-        <source>%1 is down</source>
-        <translation>%1 已宕机</translation>
     </message>
     <message>
         <source>%1 is unreachable</source>

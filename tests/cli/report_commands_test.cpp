@@ -118,7 +118,7 @@ class ReportCommandsTest : public QObject {
         const Answer report = daemon.json({"report", "incident", "--since", begin});
         QVERIFY2(report.code == 0, report.text());
         const QJsonArray causes = rows(report, "Causes");
-        QCOMPARE(column(causes, 2), QStringList{"Coordinator T is not responding; new payments are rejected"});
+        QCOMPARE(column(causes, 2), QStringList{"Coordinator T is down; new payments are rejected"});
         QCOMPARE(column(causes, 3), QStringList{"1"});
         QCOMPARE(column(causes, 4), QStringList{"120.00 EUR"});
         QVERIFY2(column(causes, 1) != QStringList{"ongoing"}, report.text());
@@ -157,7 +157,7 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(incidents.size() == 1, listed.text());
         const QJsonObject outage = report.json().value("causes").toArray().at(0).toObject();
         QCOMPARE(incidents.at(0).toObject().value("until"), outage.value("until"));
-        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("Coordinator T is not responding"), listed.text());
+        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("Coordinator T is down"), listed.text());
 
         const Answer wrong = daemon.ctl({"report", "incident", "--since", "2020-01-02", "--until", "2020-01-01"});
         QVERIFY2(wrong.code == 2 && wrong.err.contains("--since must be earlier than --until"), wrong.text());

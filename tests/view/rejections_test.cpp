@@ -20,7 +20,7 @@ class RejectionsTest : public QObject {
     void a_coordinator_that_is_away_turns_payments_away() {
         Script s;
         s.crash(s.T);
-        QCOMPARE(says(s), std::string("Coordinator T is not responding; new payments are rejected"));
+        QCOMPARE(says(s), std::string("Coordinator T is down; new payments are rejected"));
         s.restart(s.T);
         QVERIFY2(says(s).find("are rejected") == std::string::npos, says(s).c_str());
         s.suspend(s.T);

@@ -66,7 +66,7 @@ Text text(const View& view, const Cause& cause) {
         return msg("the outcome of a transaction at %1 contradicts the decision", name);
     switch (cause.kind) {
         case Kind::node_down:
-            return repaired ? msg("%1 is up again; waiting payments have not been retried yet", name) : msg("%1 is not responding", name);
+            return repaired ? msg("%1 is up again; waiting payments have not been retried yet", name) : msg("%1 is down", name);
         case Kind::node_suspended:
             return repaired ? msg("%1 has resumed; waiting payments have not been retried yet", name) : msg("%1 is suspended", name);
         case Kind::no_answer:

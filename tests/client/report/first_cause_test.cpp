@@ -129,16 +129,16 @@ class FirstCauseTest : public QObject {
         QCOMPARE(wrong_then(between(50, 200)),
                  (QStringList{QStringLiteral("12:00:56 a decision has not reached Hafenbank: 222"),
                               QStringLiteral("12:01:09 Banque du Lac is suspended: 60"),
-                              QStringLiteral("12:02:00 Coordinator T is not responding; new payments are rejected: 128")}));
+                              QStringLiteral("12:02:00 Coordinator T is down; new payments are rejected: 128")}));
     }
 
     // The first crash had all that it had touched, and the later ones next to none.
     void each_of_several_crashes_counts_those_that_waited_for_it() {
         const report::Report report = between<FourCrashes>(0, 100);
-        QCOMPARE(wrong_then(report), (QStringList{QStringLiteral("12:00:10 Banque du Lac is not responding: 8"),
-                                                  QStringLiteral("12:00:21 Coordinator T is not responding; new payments are rejected: 6"),
-                                                  QStringLiteral("12:00:35 Banque du Lac is not responding: 6"),
-                                                  QStringLiteral("12:00:44 Kestrel Pay is not responding: 0")}));
+        QCOMPARE(wrong_then(report),
+                 (QStringList{QStringLiteral("12:00:10 Banque du Lac is down: 8"),
+                              QStringLiteral("12:00:21 Coordinator T is down; new payments are rejected: 6"),
+                              QStringLiteral("12:00:35 Banque du Lac is down: 6"), QStringLiteral("12:00:44 Kestrel Pay is down: 0")}));
         QCOMPARE(report.summary.at(0), std::string("11 payments totalling 11.00 EUR took more than two seconds or were forced."));
         QCOMPARE(report.tables.at(0).remarks, std::vector<Text>{"6 payments were affected by several causes and are counted for each."});
     }

@@ -361,7 +361,7 @@ class SpanReportsTest : public QObject {
                              .arg(QString::fromStdString(report::causes_text(one)));
             return lines;
         };
-        const QStringList all{"10-50 Banque du Lac is not responding; fault: drop COMMIT always", "66-70 the daemon was stopped",
+        const QStringList all{"10-50 Banque du Lac is down; fault: drop COMMIT always", "66-70 the daemon was stopped",
                               "300--1 Kestrel Pay is suspended"};
         QCOMPARE(listed(0), all);
         QCOMPARE(listed(45), all);

@@ -218,7 +218,7 @@ class FeedCauseWordsTest : public QObject {
         rule.said = "7 payments took longer than 10 s";
         Cause lost_vote = causeOf(Kind::not_delivered), missed_vote = causeOf(Kind::not_delivered, "T");
         lost_vote.payments = missed_vote.payments = {s.xid(1)};
-        std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "is not responding"},
+        std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "is down"},
                                     {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
                                     {causeOf(Kind::no_answer), "B not responding", "is up but not responding"},
                                     {late, "B slow", "is responding slowly"},

@@ -28,7 +28,7 @@ class ShellPastTest : public QObject {
         const auto cut = console.client().add_fault("cut T to B", "ana");
         QVERIFY(cut.ok() && console.client().node(A, client::NodeAction::crash, "ana").ok());
         QTRY_VERIFY(feed.newest().node(A)->state == view::NodeState::down && !feed.newest().cuts().empty());
-        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("A is not responding"), 3000);
+        QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("A is down"), 3000);
         const auto then = feed.totalEvents();
         QVERIFY(console.client().node(A, client::NodeAction::restart, "ana").ok() &&
                 console.client().clear_faults(std::nullopt, "ana").ok());
@@ -38,8 +38,7 @@ class ShellPastTest : public QObject {
         console.go(1);
         feed.scrubTo(then);
         QTRY_COMPARE(feed.shownEvents(), then);
-        QTRY_VERIFY2(band->accessibleDescription().endsWith(QStringLiteral(": A not responding")),
-                     qPrintable(band->accessibleDescription()));
+        QTRY_VERIFY2(band->accessibleDescription().endsWith(QStringLiteral(": A down")), qPrintable(band->accessibleDescription()));
         QCOMPARE(rail->accessibleDescription(), QStringLiteral("paused 3 of 4"));
         QVERIFY2(console.window().windowTitle().contains(QStringLiteral(", as of ")), qPrintable(console.window().windowTitle()));
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));

@@ -152,7 +152,7 @@ class ShellReportTest : public QObject {
         ReportWindow* window = made(console);
         QVERIFY(window);
         const QString text = textOf(*window->report());
-        QVERIFY2(text.contains(QStringLiteral("T is not responding")) && text.contains(QStringLiteral("INV-8")) &&
+        QVERIFY2(text.contains(QStringLiteral("T is down")) && text.contains(QStringLiteral("INV-8")) &&
                      text.contains(QStringLiteral("Payments by outcome")),
                  qPrintable(text));
         keep(*window, QStringLiteral("report-incident"));

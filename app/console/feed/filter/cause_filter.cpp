@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "feed/text/cause_words.h"
+#include "feed/text/localized.h"
 #include "view/fold/cause_text.h"
 
 namespace indoubt::console::feed {
@@ -72,7 +73,7 @@ QString listedElsewhere(const Context& context, const QString& filter) {
     for (const std::string& place : also.listed) causes << term + qs(place);
     return counted(also.payments, CauseFilter::tr("1 payment is also waiting for it, and is listed under another cause: %1."),
                    CauseFilter::tr("%1 payments are also waiting for it, and are listed under other causes: %2."))
-        .arg(causes.join(QStringLiteral(", ")));
+        .arg(listed(causes));
 }
 
 CauseAsked askedCause(const Context& context, const QString& filter) {

@@ -9,6 +9,7 @@
 #include "client/batch/summary.h"
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
+#include "feed/text/sentences.h"
 #include "view/advice/evidence.h"
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"
@@ -278,7 +279,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     if (cause.first_due_ns) words.due = Causes::tr("earliest due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
     // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
     const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(localized(cause.said), since);
-    QString sentence = cause.kind == Kind::rule ? ruleTitle(cause.rule) + QStringLiteral(": ") + read : localized(view::text(view, cause));
+    QString sentence = cause.kind == Kind::rule ? Causes::tr("%1: %2").arg(ruleTitle(cause.rule), read) : localized(view::text(view, cause));
     if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
     words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("start time unknown") : words.age);
     words.detail = prospectsText(prospects);
@@ -432,7 +433,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         words.setRemark(usual ? too : words.remark + u' ' + too);
     }
     if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.repaired_hlc ? Causes::tr("List") : Causes::tr("List payments"), {}};  // three have to fit
-    words.remark.replace(QStringLiteral("。 "), QStringLiteral("。"));  // Chinese has no space between sentences.
+    words.remark = withSentenceSpacing(words.remark);
     words.spare = !fault && others.payments == 0 && (words.nothingToForce() || (cause.kind != Kind::node_down && words.remarkKind == CauseDraft::Remark::Specific));
     return words;
 }

@@ -3,6 +3,7 @@
 
 #include <QStringList>
 
+#include "feed/text/sentences.h"
 #include "view/advice/customer.h"
 #include "feed/text/localized.h"
 
@@ -15,7 +16,7 @@ QString customerWords(const view::View& view, const view::Transaction& transacti
 QString saidToCustomer(const std::vector<Text>& sentences) {
     QStringList all;
     for (const Text& sentence : sentences) all << localized(sentence);
-    return all.join(u' ').replace(QStringLiteral("。 "), QStringLiteral("。"));
+    return withSentenceSpacing(all.join(u' '));
 }
 
 }  // namespace indoubt::console::feed

@@ -221,10 +221,10 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
         add(tr("global transaction ID"), qs(t.payment->refs.reference), Tone::Reference);
         add(tr("created by"), feed::localized(advice::made_by(t)));
         add(tr("decision log"), feed::localized(advice::kept_where(t)));
-        add(tr("xid"), qs(t.xid.text()), Tone::Mono);
+        add(tr("XID"), qs(t.xid.text()), Tone::Mono);
         return rows;
     }
-    add(tr("xid"), qs(t.xid.text()), Tone::Mono);
+    add(tr("XID"), qs(t.xid.text()), Tone::Mono);
     if (!t.payment) return rows;
     const auto& p = *t.payment;
     add(tr("pain.002 status"), qs(view::iso_text(t)));
@@ -330,7 +330,7 @@ QString accountsLine(const view::View& view, const view::Transaction& t, bool ba
         for (const auto& branch : t.branches) servers << qs(branch.node.name());
         parts = {tr("prepared at %1").arg(feed::listed(servers))};
     }
-    parts << tr("xid %1").arg(qs(t.xid.short_text()));
+    parts << tr("XID %1").arg(qs(t.xid.short_text()));
     if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));
     return parts.join(QStringLiteral("  ·  "));
 }

@@ -180,7 +180,7 @@ QWidget* CasePane::makeHead() {
 QWidget* CasePane::makeWhatIf() {
     auto* body = new QWidget(m_case);
     auto* lines = theme::tight<QVBoxLayout>(body);
-    m_whatIfModel = new widgets::CellsModel({{"account", tr("booked balance"), -1},
+    m_whatIfModel = new widgets::CellsModel({{"account", tr("posted balance"), -1},
                                              {"now", tr("now", "a balance"), 96, Qt::AlignRight},
                                              {"if_commit", {}, 184, Qt::AlignRight},
                                              {"if_abort", {}, 184, Qt::AlignRight}},
@@ -338,7 +338,7 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_parties->setVisible(!m_narrow);
     // The banks stand in the lanes and the accounts under Money: they go before a reference is cut.
     const QString lead = m_narrow ? feed::partiesText(t) + QStringLiteral("  ·  ") : QString();
-    QStringList lines{lead + accountsLine(m_context.feed->view(), t, false), lead + tr("xid %1").arg(qs(t.xid.short_text()))};
+    QStringList lines{lead + accountsLine(m_context.feed->view(), t, false), lead + tr("XID %1").arg(qs(t.xid.short_text()))};
     if (!m_narrow) lines.prepend(accountsLine(m_context.feed->view(), t, true));
     const QFontMetricsF metrics(theme::font(TextRole::Small));
     while (lines.size() > 1 && theme::tabularWidth(metrics, lines.first()) + 2 > m_accounts->width()) lines.removeFirst();
@@ -413,7 +413,7 @@ void CasePane::showWhatIf(const view::Transaction& t) {
     m_whatIf->setColumnHidden(3, commits);
     setWhatIfColumns();
     const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
-    m_whatIfModel->setHeads({mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), !m_context.feed->actable() ? tr("then") : tr("now", "a balance"), known ? tr("after COMMIT") : tr("if %1 decided COMMIT").arg(T), known ? tr("after ROLLBACK") : tr("if %1 decided ABORT").arg(T)});
+    m_whatIfModel->setHeads({mixed ? tr("posted balance") : tr("posted balance, %1").arg(qs(what.currency.code())), !m_context.feed->actable() ? tr("then") : tr("now", "a balance"), known ? tr("after COMMIT") : tr("if %1 decided COMMIT").arg(T), known ? tr("after ROLLBACK") : tr("if %1 decided ABORT").arg(T)});
     m_whatIf->setFixedHeight(tableHeight(static_cast<int>(rows.size())) + 1);
     QString words;
     if (!what.known) words = tr("The preview is incomplete: some accounts of this payment are unknown.");
@@ -488,7 +488,7 @@ QWidget* CasePane::makeEvidence() {
                                 {{"account", tr("account"), -1},
                                  {"leg", tr("leg"), 72},
                                  {"amount", tr("this payment"), 128, right},
-                                 {"booked", tr("booked"), 144, right},
+                                 {"booked", tr("posted"), 144, right},
                                  {"held", tr("on hold"), 128, right}},
                                 {2, 3, 4}));
     if (m_context.session->databases()) {  // nobody pays there

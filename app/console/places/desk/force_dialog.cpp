@@ -192,7 +192,7 @@ void ForceDialog::showApproval(bool changed) {
 // Every account with what it would hold after either decision.
 void ForceDialog::addBooks(const WhatIf& what, const QString& coordinator) {
     const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
-    auto* model = new widgets::CellsModel({{"account", mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), -1},
+    auto* model = new widgets::CellsModel({{"account", mixed ? tr("posted balance") : tr("posted balance, %1").arg(qs(what.currency.code())), -1},
                                            {"now", tr("now", "a balance"), 96, Qt::AlignRight},
                                            {"if_commit", tr("if %1 decided COMMIT").arg(coordinator), 184, Qt::AlignRight},  // a verdict is never cut
                                            {"if_abort", tr("if %1 decided ABORT").arg(coordinator), 184, Qt::AlignRight}},

@@ -120,7 +120,7 @@ class Lines {
                 .link = e.causes[i];
         if (!e.xid.empty()) {
             const bool branch = e.node != e.xid.coordinator;
-            row(Words::tr("xid"),
+            row(Words::tr("XID"),
                 branch ? Words::tr("%1, branch of %2").arg(qs(e.xid.short_text()), id(e.node))
                        : Words::tr("%1, at its coordinator").arg(qs(e.xid.short_text())),
                 QStringLiteral("xid"), QStringLiteral("xid:") + qs(e.xid.text()));

@@ -246,7 +246,7 @@ QWidget* MoneyPlace::makeHolds() {
 }
 
 QWidget* MoneyPlace::makeHistory() {
-    m_historyModel = new ListModel({{"booked", tr("booked"), 102},
+    m_historyModel = new ListModel({{"booked", tr("posted at"), 102},
                                      {"reference", tr("reference"), -1},
                                      {"with", tr("counterparty"), 92},
                                      {"amount", tr("amount"), 108, Qt::AlignRight},
@@ -299,7 +299,7 @@ void MoneyPlace::showSettingsColumn() { m_accountsTable->setColumnHidden(Account
 void MoneyPlace::nameZone() {
     constexpr int roomy = 100;
     const QString zone = feed::offsetText(feed().nowHlc(), context().session->zone());
-    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? tr("time") : tr("booked") + u' ' + zone);
+    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? tr("time") : tr("posted at") + u' ' + zone);
 }
 
 void MoneyPlace::activate() {
@@ -366,7 +366,7 @@ void MoneyPlace::showSums() {
     QStringList absent;  // nobody has seen their accounts: what is left agrees with nothing
     for (const auto& node : feed().view().nodes())
         if (!node.coordinator && node.state == view::NodeState::down && node.incarnation == 0) absent << qs(node.node.name());
-    const QString without = tr("excluding %1, which did not start").arg(absent.join(QStringLiteral(", ")));
+    const QString without = tr("excluding %1, which did not start").arg(feed::listed(absent));
     std::vector<Line> lines;
     bool agree = true;
     for (const auto& [currency, posted] : sums.posted) {

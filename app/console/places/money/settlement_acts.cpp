@@ -281,7 +281,7 @@ void SettlementActs::tell(const client::SettleOrder& wanted, const client::Settl
             for (const auto& bank : payment.lacking) who << title(bank.bank);
             m_context.navigator->say(who.isEmpty() || payment.covers
                                          ? tr("No money was moved: %1").arg(feed::ended(feed::localized(payment.text)))
-                                         : tr("No money was moved, because %1 cannot pay.").arg(who.join(QStringLiteral(", "))),
+                                         : tr("No money was moved, because %1 cannot pay.").arg(feed::listed(who)),
                                      true);
         } else if (payment.covers) {
             continue;  // the settlement follows, and the page says who owes the fund

@@ -107,7 +107,7 @@ QString EventsModel::onDisk(int row) const {
                 if (const int at = m_model->index_of(cause); at >= 0 && !m_model->events[static_cast<std::size_t>(at)].peer.empty())
                     quorum << qs(m_model->events[static_cast<std::size_t>(at)].peer.name());
             quorum.sort();
-            return quorum.isEmpty() ? QString() : (m_short ? QStringLiteral("%1") : tr("quorum: %1")).arg(quorum.join(QStringLiteral(", ")));
+            return quorum.isEmpty() ? QString() : (m_short ? QStringLiteral("%1") : tr("quorum: %1")).arg(feed::listed(quorum));
         }
         case EventKind::restart:
             return e.note() && e.note()->count ? feed::counted(e.note()->count, tr("1 record replayed"), tr("%1 records replayed")) : QString();

@@ -266,7 +266,7 @@ void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens)
     QString first = exportName(), second = session->cluster();
     if (model.payment) first += QStringLiteral("   ") + feed::amountText(model.payment->amount.minor, model.payment->amount.currency);
     if (t) first += QStringLiteral("   ") + feed::partiesText(*t) + QStringLiteral("   ") + feed::stateWord(*t) + (t->open() ? QString() : u' ' + feed::endText(*t, m_context.feed->nowHlc()));
-    second += tr("   xid %1").arg(feed::qs(m_payment->xid().text()));
+    second += tr("   XID %1").arg(feed::qs(m_payment->xid().text()));
     if (model.begin_hlc) {
         const auto offset = feed::offsetMinutes(model.begin_hlc, session->zone());
         const QString began = QDateTime::fromMSecsSinceEpoch(model.begin_hlc / 1'000'000, Qt::OffsetFromUTC, offset * 60).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));

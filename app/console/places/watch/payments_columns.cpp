@@ -100,7 +100,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
                    {{"state", tr("state"), 108}, state},
                    {{"age", tr("duration"), 100, right}, age},
                    {{"reference", tr("reference"), 132, left, Tone::Reference}, reference},
-                   {{"xid", tr("xid"), 92, left, Tone::MonoMuted}, xid},
+                   {{"xid", tr("XID"), 92, left, Tone::MonoMuted}, xid},
                    {{"parties", tr("debtor → creditor"), -1}, parties},
                    {{"amount", tr("amount"), 124, right}, amount},
                    {{"votes", tr("votes"), 0}, votesText},  // as wide as there are participants

@@ -414,7 +414,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
             menu.addSeparator();
         }
         menu.addAction(tr("Copy row"), this, [this, row = index.row()] { widgets::copyText(m_table->rowText(row)); });
-        menu.addAction(tr("Copy xid"), this, [xid] { widgets::copyText(feed::qs(xid.text())); });
+        menu.addAction(tr("Copy XID"), this, [xid] { widgets::copyText(feed::qs(xid.text())); });
         menu.addAction(tr("Copy ticket text"), this, [this] { m_context.navigator->run(QStringLiteral("copy.ticket")); });
     }
     menu.addAction(tr("Go to time..."), this, [this] { m_context.navigator->run(QStringLiteral("time.go")); });

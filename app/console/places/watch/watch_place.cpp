@@ -12,6 +12,7 @@
 #include "feed/text/cause_words.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
+#include "feed/text/sentences.h"
 #include "places/imports/file_page.h"
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"
@@ -203,7 +204,7 @@ void WatchPlace::showAlert() {
     if (causes > 0) others << feed::counted(causes, tr("1 cause"), tr("%1 causes"));
     if (rules > 0) others << feed::counted(rules, tr("1 alert"), tr("%1 alerts"));
     if (!others.isEmpty()) told += u' ' + tr("Also: %1.").arg(feed::listed(others));
-    told.replace(QStringLiteral("。 "), QStringLiteral("。"));  // Chinese has no space between sentences.
+    told = feed::withSentenceSpacing(told);
     const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
     const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
     m_alert->setText(strong, told, tr("since %1").arg(raised), words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);

@@ -5,6 +5,7 @@
 
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/frame/place_stack.h"
 #include "ui/widgets/alert_bar.h"
@@ -68,7 +69,7 @@ void ClusterStatus::nameWindows() {
     m_places->setTitleTail(tail);
 }
 
-// "all 4 nodes up", or for a time in the past "12:04:31: A not responding".
+// "all 4 nodes up", or for a time in the past "12:04:31: A down".
 QString ClusterStatus::answersText() const {
     const auto nodes = feed::nodesShown(m_feed);
     const bool live = m_cluster.live(), past = m_feed.isPast();
@@ -77,18 +78,23 @@ QString ClusterStatus::answersText() const {
     if (!past && !m_feed.connected()) return tr("disconnected");
     if (!past && m_feed.behind()) return tr("this view is %1 s behind the cluster").arg(m_feed.lagNs() / 1'000'000'000);
     QStringList silent;
-    for (const auto node : feed::silentNodes(m_feed)) silent << qs(node.name());
-    const QString names = silent.join(QStringLiteral(", "));
+    bool down = true;  // all of them are known to be; otherwise the common fact is that they do not respond
+    for (const auto node : feed::silentNodes(m_feed)) {
+        silent << qs(node.name());
+        down = down && std::ranges::any_of(nodes, [&](const auto& row) { return row.node == node && row.state == view::NodeState::down; });
+    }
+    const QString names = feed::listed(silent);
     if (!past) {
         if (silent.isEmpty() && m_session.databases()) return tr("all servers up");
         if (silent.isEmpty()) return nodes.size() == 1 ? tr("node up") : tr("all %1 nodes up").arg(nodes.size());
+        if (down) return silent.size() == 1 ? tr("%1 is down").arg(names) : tr("%1 are down").arg(names);
         return silent.size() == 1 ? tr("%1 is not responding").arg(names) : tr("%1 are not responding").arg(names);
     }
     const QString at = feed::timeText(m_feed.nowHlc(), m_session.zone(), feed::Precision::Seconds);
     const bool reported = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
     if (!reported) return tr("%1: reconstructed from the logs").arg(at);
     if (silent.isEmpty()) return nodes.size() == 1 ? tr("%1: node up").arg(at) : tr("%1: all %2 nodes up").arg(at).arg(nodes.size());
-    return tr("%1: %2 not responding", "a time, then nodes").arg(at, names);
+    return (down ? tr("%1: %2 down", "a time, then nodes") : tr("%1: %2 not responding", "a time, then nodes")).arg(at, names);
 }
 
 void ClusterStatus::showHealth() {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/time_bar.h"
 #include "ui/widgets/typed_text.h"
@@ -292,11 +293,11 @@ QString TimeBarLink::behindOthers() const {
     if (stopped.empty()) return {};
     QStringList names, times;
     for (const auto& [second, nodes] : stopped) {
-        names << nodes.join(QStringLiteral(", "));
+        names << feed::listed(nodes);
         times << feed::timeText(second * s_ns, zone, feed::Precision::Seconds);
     }
     if (times.size() == 2) return tr("%1 as of %2, %3 %4", "nodes, time, nodes, time").arg(names[0], times[0], names[1], times[1]);
-    const QString all = names.join(QStringLiteral(", ")), &time = times.first();
+    const QString all = feed::listed(names), &time = times.first();
     if (times.size() > 2) return tr("%1 as of %2 or later").arg(all, time);
     if (static_cast<std::size_t>(stopped.begin()->second.size()) == feed.newest().nodes().size()) return tr("%1 as of %2").arg(all, time);
     return tr("%1 as of %2, others lag %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));

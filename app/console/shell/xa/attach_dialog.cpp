@@ -119,7 +119,7 @@ void AttachDialog::showMethod() {
     say(method == Address
             ? tr("Or mariadb://ana@db2. Omit the password: it is read from ~/.pgpass or ~/.my.cnf, or you are prompted for it.")
         : services.isEmpty() ? tr("The password is read from the same file, or you are prompted for it.")
-                             : tr("Available: %1.").arg(services.join(QStringLiteral(", "))),
+                             : tr("Available: %1.").arg(feed::listed(services)),
         false);
 }
 

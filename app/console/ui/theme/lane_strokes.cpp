@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What stands on a lane: bands, bars, locks, crash, restart, folds, tags.
+#include <QCoreApplication>
 #include <QPainter>
 #include <QPainterPath>
 #include <cmath>
@@ -230,8 +231,10 @@ void drawFold(QPainter& painter, const Tokens& t, qreal x, qreal top, qreal bott
         painter.drawLine(QPointF(std::round(x + side), top), QPointF(std::round(x + side), bottom));
 }
 
+static QString faultWord() { return QCoreApplication::translate("Diagram", "FAULT"); }
+
 QSizeF faultTagSize(const QString& text) {
-    const qreal tag = QFontMetricsF(font(TextRole::AxisStrong)).horizontalAdvance(QStringLiteral("FAULT")) + 8;
+    const qreal tag = QFontMetricsF(font(TextRole::AxisStrong)).horizontalAdvance(faultWord()) + 8;
     if (text.isEmpty()) return {tag, 18};
     return {tag + tabularWidth(QFontMetricsF(font(TextRole::Axis)), text) + 13, 18};
 }
@@ -248,7 +251,7 @@ QRectF drawFaultTag(QPainter& painter, const Tokens& t, QPointF at, const QStrin
     painter.setFont(f);
     painter.setPen(t.surface);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.drawText(tag, Qt::AlignCenter, QStringLiteral("FAULT"));
+    painter.drawText(tag, Qt::AlignCenter, faultWord());
     if (text.isEmpty()) return box;
     QPen pen(t.text, 1, Qt::SolidLine, Qt::FlatCap);
     pen.setDashPattern({3, 2});

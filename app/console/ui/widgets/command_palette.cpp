@@ -155,7 +155,7 @@ CommandPalette::CommandPalette(QWidget* window)
     layout->setSpacing(0);
     m_query->setObjectName(QStringLiteral("palette.query"));
     m_query->setAccessibleName(tr("Search and commands"));
-    m_query->setPlaceholderText(tr("reference, IBAN tail, amount, xid, command"));
+    m_query->setPlaceholderText(tr("reference, IBAN tail, amount, XID, command"));
     m_query->setFrame(false);
     m_query->setFixedHeight(fieldHigh);
     m_query->setTextMargins(36, 0, 12, 0);

@@ -27,7 +27,7 @@ class SearchButton : public QAbstractButton {
   public:
     explicit SearchButton(QWidget* parent) : QAbstractButton(parent) {
         setObjectName(QStringLiteral("band.search"));
-        setText(tr("reference, IBAN tail, amount, xid, command"));
+        setText(tr("reference, IBAN tail, amount, XID, command"));
         setAccessibleName(tr("Search and commands"));
         setAccessibleDescription(text());
         setCursor(Qt::IBeamCursor);

@@ -288,7 +288,7 @@ class WatchPlaceTest : public QObject {
         place->resize(1208, 648);
         QTest::qWait(0);
         QCOMPARE(said->text(), shown(11));  // no room for the xid there
-        QVERIFY(choose(QStringLiteral("xid (does not fit)")));            // asked for all the same: it scrolls
+        QVERIFY(choose(QStringLiteral("XID (does not fit)")));            // asked for all the same: it scrolls
         QVERIFY(!table->isColumnHidden(PaymentsModel::XidColumn));
         place = opened();
         table = place->payments()->table();
