@@ -16,7 +16,7 @@ indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
 
 # What the events say about payments, accounts and nodes.
-indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS events ledger base)
+indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS commit events ledger base)
 indoubt_library(view/advice ARROWS view commit events base)
 indoubt_library(view/summary ARROWS view events base)
 

@@ -27,10 +27,4 @@ bool Reach::carries(NodeId from, NodeId to, events::MessageKind kind, const Xid&
     return leaving->act == FaultAct::delay && leaving->delay_ms < base::limits::backoff_most_ms;
 }
 
-bool Reach::answers(NodeId asker, NodeId asked, events::MessageKind question, std::initializer_list<events::MessageKind> answers,
-                    const Xid& xid) const {
-    return carries(asker, asked, question, xid) &&
-           std::any_of(answers.begin(), answers.end(), [&](events::MessageKind answer) { return carries(asked, asker, answer, xid); });
-}
-
 }  // namespace indoubt::simulation

@@ -2,7 +2,6 @@
 // Who can talk to whom, exactly, at one moment: which nodes are there, which links carry, and which rules lose, cut or hold back messages
 // for good. A rule that strikes only so many times stops nobody, for whoever gets no answer asks again.
 #pragma once
-#include <initializer_list>
 #include <vector>
 
 #include "verify/simulation/world.h"
@@ -16,9 +15,6 @@ class Reach {
     bool there(NodeId node) const { return m_world->running(node); }
     // Sent often enough, a message of this kind arrives, and in time: before its sender would ask once more.
     bool carries(NodeId from, NodeId to, events::MessageKind kind, const Xid& xid) const;
-    // This question arrives, and one of these answers does.
-    bool answers(NodeId asker, NodeId asked, events::MessageKind question, std::initializer_list<events::MessageKind> answers,
-                 const Xid& xid) const;
 
   private:
     World* m_world;

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
+#include "view/fold/blocking_facts.h"
 #include "view/fold/folds.h"
 #include "view/fold/force_request.h"
 #include "view/fold/obstacles.h"
@@ -10,18 +12,6 @@
 namespace indoubt::view {
 
 namespace {
-
-// Another branch that is up and no longer (or not yet) in doubt can tell, or can refuse and so settle it.
-bool a_peer_can_tell(const Transaction& tx, const Branch& asker, const std::vector<NodeRow>& nodes) {
-    if (!tx.protocol.cooperative && !tx.orphaned) return false;
-    for (const Branch& peer : tx.branches) {
-        if (peer.node == asker.node || !peer.updater || !peer.enrolled || peer.in_doubt() || peer.phase == BranchPhase::read_only) continue;
-        if (peer.heuristic != Heuristic::none) continue;  // an operator's choice is no knowledge
-        for (const NodeRow& row : nodes)
-            if (row.node == peer.node && row.state == NodeState::up) return true;
-    }
-    return false;
-}
 
 // Sum over the branches, in the words of XA: mixed once two directions are known or a branch contradicts the decision,
 // hazard while a forced branch stands beside one whose end nobody knows.
@@ -94,7 +84,6 @@ void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
     const std::int64_t was_in_doubt = tx.in_doubt_hlc;
     bool any_in_doubt = false, any_blocked = false;
     tx.in_doubt_hlc = 0;
-    bool coordinator_up = true, looked = false;
     const bool aborts = tx.decision == Outcome::abort && tx.decision_durable;
     m_nodes.edit(tx.xid.coordinator);  // A payment may be the first mention of its coordinator.
     const bool never = !tx.decision_durable && m_logs.may_have_lost(tx.xid.coordinator, tx.xid);
@@ -105,11 +94,7 @@ void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
         if (branch.in_doubt()) {
             any_in_doubt = true;
             if (tx.in_doubt_hlc == 0 || branch.prepared_hlc < tx.in_doubt_hlc) tx.in_doubt_hlc = branch.prepared_hlc;
-            if (!looked) {
-                coordinator_up = m_nodes.is_up(tx.xid.coordinator);
-                looked = true;
-            }
-            blocked = (!coordinator_up || branch.asked_hlc != 0 || tx.orphaned) && !a_peer_can_tell(tx, branch, m_nodes.rows());
+            blocked = is_blocked(*m_payments.get(slot), branch, m_nodes, m_faults);
         }
         if (blocked != branch.blocked) branch.blocked_hlc = blocked ? hlc : 0;
         branch.blocked = blocked;
@@ -162,8 +147,16 @@ void PaymentLifecycle::never_began(Transaction& tx, std::int64_t hlc) {
 void PaymentLifecycle::node_changed(NodeId id, std::int64_t hlc) {
     for (Slot slot : m_payments.open_slots()) {
         const Transaction& seen = *m_payments.get(slot);
-        if (seen.xid.coordinator != id && !seen.branch(id) && !seen.request) continue;
+        if (seen.xid.coordinator != id && !seen.branch(id) && !seen.request && !commit::declared_of(seen.protocol.name).decides_elsewhere) continue;
         m_changed.push_back(seen.xid);
+        derive(m_payments.edit(slot), slot, hlc);
+    }
+}
+
+void PaymentLifecycle::links_changed(std::int64_t hlc) {
+    for (Slot slot : m_payments.open_slots()) {
+        if (m_payments.get(slot)->in_doubt_hlc == 0) continue;
+        m_changed.push_back(m_payments.get(slot)->xid);
         derive(m_payments.edit(slot), slot, hlc);
     }
 }

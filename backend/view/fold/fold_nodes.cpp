@@ -71,13 +71,17 @@ void NodeFold::fold_node(const Event& event) {
             break;
         case EventKind::fault_off:
             if (!note) break;
-            m_faults.deactivate(note->count);
+            m_faults.deactivate(note->count, event.hlc);
             m_causes.fault_removed(m_diagnosis, note->count, event.hlc);
+            m_lifecycle.links_changed(event.hlc);
             break;
         case EventKind::elect:
             if (!event.xid.empty() || !note) break;
             if (note->outcome == Outcome::abort && row.leads_term == note->count) row.leads_term = 0;
             if (note->outcome == Outcome::commit) m_nodes.elected(event.node, note->count);
+            if (note->outcome == Outcome::none) break;
+            m_nodes.observe(event.node).election_hlc = event.hlc;
+            m_lifecycle.node_changed(event.node, event.hlc);
             break;
         case EventKind::note:
             if (!begins_gap(event)) break;
@@ -184,7 +188,9 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
 void NodeFold::fold_fault(const events::Note& note, std::int64_t hlc) {
     if (!m_faults.activate({note.count, note.text.english(), true, hlc})) return;
     m_causes.end_cut(m_diagnosis, note.count, hlc);
-    if (const auto cut = cut_of(note.text.english())) m_causes.begin(m_diagnosis, {Cause::Kind::cut_link, cut->from, cut->to, cut->bidirectional, note.count, cut->xid, hlc});
+    for (const CutLink& cut : links_cut_by(note.text.english()))
+        m_causes.begin(m_diagnosis, {Cause::Kind::cut_link, cut.from, cut.to, cut.bidirectional, note.count, cut.xid, hlc});
+    m_lifecycle.links_changed(hlc);
 }
 
 void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin known) {

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "events/notes.h"
+#include "view/fold/blocking_facts.h"
 #include "view/fold/causes.h"
 #include "view/fold/folds.h"
 #include "view/fold/retries.h"
@@ -93,11 +94,12 @@ void TraceFold::fold_payment(const Event& event, Slot slot) {
     if (stuck_for) m_causes.remember_progress(m_diagnosis, slot, *m_payments.get(slot), *stuck_for, event.hlc);
 }
 
-void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
+void TraceFold::fold_message(const Event& event, FoldedTransaction& tx, Slot slot) {
     const auto* message = event.message();
     if (!message) return;
     const MessageKind kind = message->kind;
     const std::string_view name = events::word(kind);
+    if (track_inquiries(tx, event) && tx.in_doubt_hlc != 0) m_lifecycle.derive(tx, slot, event.hlc);
     switch (event.kind) {
         case EventKind::send:
             tx.traced = true;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "events/compensation.h"
 #include "events/notes.h"
 #include "view/fold/folds.h"
@@ -56,7 +57,10 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
     const bool remark = record.kind == RecordKind::order && (node == record.xid.coordinator || (record.order && (events::only_annotates(record.order->facts.kind) || events::is_refused(*record.order))));
     if (record.xid.empty() || (remark && m_payments.find(record.xid) == TransactionTable::none)) return;
     const Slot slot = m_payments.find_or_add(record.xid, hlc);
-    Transaction& tx = m_payments.edit(slot);
+    FoldedTransaction& tx = m_payments.edit(slot);
+    if (record.kind == RecordKind::decision && record.coordinator && commit::declared_of(record.protocol.name).acceptors) tx.deciders.push_back(node);
+    const bool joins = record.kind == RecordKind::elected || record.kind == RecordKind::pre_committed || record.kind == RecordKind::pre_aborted;
+    if (joins && record.agreement && record.agreement->ballot > 1 && std::ranges::count(tx.elected, node) == 0) tx.elected.push_back(node);
     tx.last_hlc = std::max(tx.last_hlc, hlc);
     m_changed.push_back(tx.xid);
     const bool of_both = record.kind == RecordKind::decision || record.kind == RecordKind::pre_committed;
@@ -304,8 +308,9 @@ void RecordFold::take_back(NodeId node, const events::Record& record, std::int64
     if (record.xid.empty()) return;
     const Slot slot = m_payments.find(record.xid);
     if (slot == TransactionTable::none) return;
-    Transaction& tx = m_payments.edit(slot);
+    FoldedTransaction& tx = m_payments.edit(slot);
     m_changed.push_back(tx.xid);
+    if (record.kind == RecordKind::decision && record.coordinator) std::erase(tx.deciders, node);
     if (record.kind == RecordKind::begin) {
         m_payments.edit(slot).seen.begin = false;
         m_flow.uncount_begin();

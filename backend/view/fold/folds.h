@@ -25,6 +25,7 @@ class PaymentLifecycle {
           m_logs(state.logs),
           m_payments(state.payments),
           m_locks(state.locks),
+          m_faults(state.faults),
           m_causes(state.causes),
           m_pace(state.pace),
           m_flow(state.flow),
@@ -33,6 +34,7 @@ class PaymentLifecycle {
     void decided(Transaction& tx, Outcome outcome, std::int64_t hlc);
     void never_began(Transaction& tx, std::int64_t hlc);  // Its coordinator restarted without a record of it.
     void node_changed(NodeId id, std::int64_t hlc);       // Open payments may have become blocked or unblocked.
+    void links_changed(std::int64_t hlc);                 // The same, after a fault was added or removed.
 
   private:
     void close(Transaction& tx, Slot slot, std::int64_t hlc);
@@ -41,6 +43,7 @@ class PaymentLifecycle {
     const NodeLogs& m_logs;
     PaymentTable& m_payments;
     LockWaiters& m_locks;
+    const FaultTable& m_faults;
     CauseHistory& m_causes;
     PaceMonitor& m_pace;
     FlowSeries& m_flow;
@@ -109,7 +112,7 @@ class TraceFold {
     void fold_payment(const events::Event& event, Slot slot);
 
   private:
-    void fold_message(const events::Event& event, Transaction& tx, Slot slot);
+    void fold_message(const events::Event& event, FoldedTransaction& tx, Slot slot);
     void fold_append(const events::Event& event, Transaction& tx, Slot slot);
     void fold_note(const events::Event& event, Transaction& tx, Slot slot);
     void fold_end(const events::Event& event, Transaction& tx);

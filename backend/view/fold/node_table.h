@@ -15,6 +15,7 @@ class NodeTable {
         bool from_log = false;          // Only its records are known: no messages, held messages or lock waits.
         std::int64_t started_hlc = 0;   // Its last start.
         std::int64_t answered_hlc = 0;  // The begin of the newest payment that it has voted on or decided.
+        std::int64_t election_hlc = 0;  // When it last became the Raft leader or stepped down.
     };
 
     const std::vector<NodeRow>& rows() const { return m_rows; }  // Coordinators first, then by id.

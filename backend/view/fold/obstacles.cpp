@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/obstacles.h"
+#include "view/fold/link_fault.h"
 #include "view/fold/text_match.h"
 
 #include <algorithm>
+#include <iterator>
 #include <sstream>
 
 namespace indoubt::view {
@@ -18,35 +20,18 @@ bool needs(const Transaction& tx, const Branch& branch, bool to_branch, bool col
     return tx.decision != Outcome::commit && (vote_missing(tx, branch) || (branch.in_doubt() && !(collects && branch.vote_received)));
 }
 
-// "drop COMMIT from T to B for XID always", as engine/runtime/faults.h reads it: of messages that are lost or late, and not only once.
-struct LostMessages {
-    std::string message;
-    NodeId from, to;  // empty: any
-    std::string xid;
-    // The votes are sent before the decision, and what tells of that comes after it.
-    bool concerns(const Transaction& tx) const {
-        const bool before = message == "PREPARE" || message == "YES" || message == "NO" || message == "READ-ONLY";
-        const bool after = message == "COMMIT" || message == "ABORT" || message == "ACK";
-        return tx.decision == Outcome::none ? !after : !before;
-    }
-    bool lose(NodeId sender, NodeId receiver) const { return (from.empty() || from == sender) && (to.empty() || to == receiver); }
-};
+// The votes are sent before the decision, and what tells of that comes after it.
+bool still_matters(const std::string& message, const Transaction& tx) {
+    const bool before = message == "PREPARE" || message == "YES" || message == "NO" || message == "READ-ONLY";
+    const bool after = message == "COMMIT" || message == "ABORT" || message == "ACK";
+    return tx.decision == Outcome::none ? !after : !before;
+}
 
-std::optional<LostMessages> lost_by(const std::string& rule) {
-    std::istringstream words(rule);
-    std::string act, one;
-    LostMessages lost;
-    if (!(words >> act) || (act != "drop" && act != "delay") || (act == "delay" && !(words >> one)) || !(words >> lost.message))
-        return std::nullopt;
-    bool again = act == "delay";
-    while (words >> one) {
-        std::string name;
-        if (one == "always" || one == "times") again = true;
-        if (one == "once") again = false;
-        if (one == "for") words >> lost.xid;
-        if ((one == "from" || one == "to") && words >> name) (one == "from" ? lost.from : lost.to) = NodeId::of(name);
-    }
-    return again ? std::optional(lost) : std::nullopt;
+// A rule that loses or delays messages more than once.
+std::optional<LinkFault> lost_by(const std::string& rule) {
+    auto fault = link_fault_of(rule);
+    const bool loses = fault && (fault->act == LinkFault::Act::drop || fault->act == LinkFault::Act::delay) && fault->times != 1;
+    return loses ? fault : std::nullopt;
 }
 
 // "not-delivered.B": B. "cut-link.T.B": T and B. Of a rule nothing: it counts payments anywhere.
@@ -65,19 +50,19 @@ std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
 bool strikes_at(const View& view, const std::string& rule, const std::vector<NodeId>& place) {
     std::istringstream words(rule);
     std::string one, name;
-    NodeId at, from, to;
     while (words >> one)
-        if ((one == "at" || one == "from" || one == "to") && words >> name)
-            (one == "at" ? at : one == "from" ? from : to) = NodeId::of(name);
-    if (const auto cut = cut_of(rule)) from = cut->from, to = cut->to;
-    if (!at.empty()) return place.size() == 1 && place.front() == at;
+        if (one == "at" && words >> name) return place.size() == 1 && place.front() == NodeId::of(name);
+    const auto fault = link_fault_of(rule);
+    if (!fault || place.empty()) return false;
+    if (place.size() > 1)
+        return place.size() == 2 && (fault->covers(place.front(), place.back()) || fault->covers(place.back(), place.front()));
+    if (std::ranges::count(fault->from, place.front()) + std::ranges::count(fault->to, place.front()) > 0) return true;
+    const NodeId from = fault->from.empty() ? NodeId{} : fault->from.front(), to = fault->to.empty() ? NodeId{} : fault->to.front();
     const auto manages = [&](NodeId node) { return node.empty() || (view.shape() && view.shape()->manages(node)); };
     const auto is_end = [&](NodeId node, NodeId end, NodeId other) {
         return end == node || (end.empty() && (manages(node) || manages(other)));
     };
-    if (place.size() == 1) return is_end(place.front(), from, to) || is_end(place.front(), to, from);
-    const auto joins = [&](NodeId a, NodeId b) { return (from.empty() || from == a) && (to.empty() || to == b); };
-    return place.size() == 2 && (joins(place.front(), place.back()) || joins(place.back(), place.front()));
+    return is_end(place.front(), from, to) || is_end(place.front(), to, from);
 }
 
 }  // namespace
@@ -105,19 +90,14 @@ bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life) {
 }
 
 std::optional<CutLink> cut_of(const std::string& rule) {
-    std::istringstream words(rule);
-    std::string cut, from, how, to, one;
-    if (!(words >> cut >> from >> how >> to) || cut != "cut" || (how != "and" && how != "to")) return std::nullopt;
-    CutLink link{NodeId::of(from), NodeId::of(to), how == "and"};
-    while (words >> one)
-        if (one == "for") words >> link.xid;
-    return link;
+    const auto links = links_cut_by(rule);
+    return links.empty() ? std::nullopt : std::optional(links.front());
 }
 
 std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults) {
     std::vector<CutLink> cuts;
     for (const FaultFacts& fault : faults)
-        if (auto cut = fault.active ? cut_of(fault.rule) : std::nullopt) cuts.push_back(std::move(*cut));
+        if (fault.active) std::ranges::move(links_cut_by(fault.rule), std::back_inserter(cuts));
     return cuts;
 }
 
@@ -130,13 +110,13 @@ std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
     const auto ended = [](const Branch& branch) {
         return branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && !branch.in_doubt();
     };
-    const auto between = [&](const LostMessages& lost, const Transaction& tx) {
+    const auto between = [&](const LinkFault& lost, const Transaction& tx) {
         const NodeId answer = answer_at(tx);
-        return lost.concerns(tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
+        return still_matters(lost.message, tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
                std::ranges::any_of(tx.branches, [&](const Branch& branch) {
                    if (!silent && ended(branch)) return false;
                    const bool concerned = cause.node == answer || cause.node == branch.node || (whole && cause.peer == branch.node);
-                   return concerned && (lost.lose(answer, branch.node) || lost.lose(branch.node, answer));
+                   return concerned && (lost.covers(answer, branch.node) || lost.covers(branch.node, answer));
                });
     };
     for (FaultRow& fault : view.faults()) {

@@ -18,11 +18,23 @@ struct Said {
     std::shared_ptr<const events::OperatorNote> order;
 };
 
+// A question from one node to another that has not been answered.
+struct OpenInquiry {
+    NodeId from, to;
+    std::int64_t hlc = 0;
+    bool repeated = false;
+};
+
 // What the fold keeps of a payment, and what nobody else has to know.
 struct FoldedTransaction : Transaction {
     std::shared_ptr<const std::vector<Said>> said;  // in the order of time (fold_orders.cpp); null: nothing
     SeenRecords seen;
     bool only_submitted = false;                    // its submission is the only event so far
+    // For blocking_facts.h. All are empty for an undisturbed payment with one coordinator.
+    std::vector<OpenInquiry> inquiries;
+    std::vector<NodeId> asked_managers;
+    std::vector<NodeId> deciders;                   // Paxos Commit: the managers that have logged the decision
+    std::vector<NodeId> elected;                    // E3PC: the branches that have joined an election
 };
 
 class TransactionTable {

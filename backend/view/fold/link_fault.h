@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reads the fault rules that act on messages. engine/runtime/faults.h defines their language and has already validated them.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "view/fold/view.h"
+
+namespace indoubt::view {
+
+struct LinkFault {
+    enum class Act : std::uint8_t { cut, drop, hold, delay, duplicate };
+    Act act = Act::cut;
+    std::string message = "ANY";   // In upper case.
+    std::vector<NodeId> from, to;  // Empty: any node.
+    bool bidirectional = false;
+    std::string xid;  // Empty: any payment.
+    std::int64_t delay_ms = 0;
+    std::uint32_t times = 0;  // 0: until it is cleared.
+
+    bool covers(NodeId sender, NodeId recipient) const;
+};
+
+std::optional<LinkFault> link_fault_of(const std::string& rule);  // Nothing for a crash.
+std::vector<CutLink> links_cut_by(const std::string& rule);       // One for a cut, and several for a partition.
+
+}  // namespace indoubt::view
