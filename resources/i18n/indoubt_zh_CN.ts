@@ -1356,6 +1356,10 @@
         <source>%1 to %2</source>
         <translation>发往 %2 的%1</translation>
     </message>
+    <message>
+        <source>a partition separates %1 from %2, and each side suspects that the other has failed</source>
+        <translation>网络分区将 %1 与 %2 隔开，双方都怀疑对方已发生故障</translation>
+    </message>
 </context>
 <context>
     <name>Filter</name>

@@ -3237,7 +3237,7 @@
     </message>
     <message>
         <source>fault rule: %1 is on both sides of the partition</source>
-        <translation type="unfinished"></translation>
+        <translation>故障规则：%1 同时位于分区的两侧</translation>
     </message>
     <message>
         <source>fault rule: longer than %1 bytes</source>
@@ -3245,7 +3245,7 @@
     </message>
     <message>
         <source>"crash", "drop", "hold", "delay", "duplicate", "cut" or "partition"</source>
-        <translation type="unfinished"></translation>
+        <translation>“crash”、“drop”、“hold”、“delay”、“duplicate”、“cut”或“partition”</translation>
     </message>
     <message>
         <source>a count of 1 or more</source>
@@ -11334,6 +11334,26 @@
     <message>
         <source>"crash", "drop", "hold", "delay", "duplicate" or "cut"</source>
         <translation type="vanished">“crash”、“drop”、“hold”、“delay”、“duplicate”或“cut”</translation>
+    </message>
+    <message>
+        <source>%1 never forces %2 at %3</source>
+        <translation>%1 从不在 %3 强制写入 %2</translation>
+    </message>
+    <message>
+        <source>%1 has no %2 message</source>
+        <translation>%1 没有 %2 消息</translation>
+    </message>
+    <message>
+        <source>%1 never sends %2 from %3</source>
+        <translation>%1 从不由 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 never sends %2 to %3</source>
+        <translation>%1 从不向 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 never sends %2 from %3 to %4</source>
+        <translation>%1 从不由 %3 向 %4 发送 %2</translation>
     </message>
 </context>
 </TS>

@@ -92,6 +92,42 @@ class ThreePhaseLiveTest : public QObject {
         QTRY_COMPARE(held(live), std::int64_t{0});
     }
 
+    void a_partition_splits_only_the_classic_protocol_data() {
+        QTest::addColumn<QString>("protocol");
+        for (const char* protocol : {"3pc", "3pc-quorum"}) QTest::newRow(protocol) << protocol;
+    }
+    void a_partition_splits_only_the_classic_protocol() {
+        QFETCH(QString, protocol);
+        const bool splits = protocol == "3pc";
+        tests::LiveCluster live;
+        cluster::ClusterOptions options = live.options();
+        options.protocol = {protocol.toStdString(), false};
+        QVERIFY(live.start(options).ok());
+        const std::int64_t before = live.posted(payer);
+        // A stays prepared, because it misses both PRE-COMMIT and the decision of a quorum.
+        for (const char* rule : {"drop PRE-COMMIT to A always", "drop COMMIT to A always", "drop STATE-REPORT to A always"})
+            QVERIFY(live.client().add_fault(rule, "Ana").ok());
+        const auto paid = live.client().submit(tests::story_payment("INV-2042", amount, 10), std::nullopt, Wait::none);
+        QVERIFY(paid.ok());
+        const auto is = [](const view::Transaction& tx, const char* node, std::string_view state) {
+            return tx.branch(NodeId::of(node)) && tx.branch(NodeId::of(node))->state() == state;
+        };
+        QVERIFY(live.until(paid->xid, [&](const auto& tx) { return is(tx, "B", splits ? "pre-committed" : "committed"); }));
+        QVERIFY(!live.client().add_fault("partition A from T,Z", "Ana").ok());
+        QVERIFY(live.client().add_fault("partition A from T,B,C", "Ana").ok());
+        QVERIFY(live.until(paid->xid, [&](const auto& tx) {
+            return is(tx, "B", "committed") && (splits ? is(tx, "A", "aborted") : tx.state == view::PaymentState::blocked);
+        }, 20'000));
+
+        QVERIFY(live.client().clear_faults(std::nullopt, "Ana").ok());
+        QTRY_COMPARE_WITH_TIMEOUT(in_doubt(live), std::uint64_t{0}, 20'000);
+        QTRY_COMPARE(live.posted(payer), before - (splits ? 0 : amount));
+        QCOMPARE(live.show(paid->xid)->contradictory(), splits);
+        const auto next = live.client().submit(tests::story_payment("INV-2043", amount, 10), std::nullopt, Wait::applied);
+        QVERIFY(next.ok() && next->outcome == events::Outcome::commit);
+        for (const char* node : {"T", "A", "B", "C"}) QCOMPARE(state_of(live, node), std::string("up"));
+    }
+
     void a_coordinator_that_is_only_suspended_is_not_reported_and_is_waited_for() {
         tests::LiveCluster live;
         QVERIFY(started(live, 600'000));

@@ -4,6 +4,8 @@
 
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "engine/runtime/impossible_faults.h"
+#include "view/fold/foreign.h"
 
 namespace indoubt::cli {
 
@@ -65,25 +67,48 @@ void act_on_node(Context& context, client::OperatorClient& client, const std::st
                status->problem.empty() ? "" : ": " + status->problem);
 }
 
+// Empty if the fault can fire, or if the protocol is not known, as for transactions that other programs manage.
+Text never_fires(const client::Fault& fault, const base::Result<client::ClusterInfo>& info) {
+    return info && !view::has_databases(info->shape) ? runtime::why_never_fires(fault.rule, info->shape) : Text();
+}
+
+Json fault_json(const client::Fault& fault, const Text& never) {
+    Json json = to_json(fault);
+    json["never_fires"] = never.empty() ? Json() : Json(never.english());
+    return json;
+}
+
+void warn_never_fires(const client::Fault& fault, const Text& never) {
+    if (!never.empty()) say("fault {} cannot fire under this cluster's protocol: {}\n", fault.id, never);
+}
+
 void add_fault(Context& context, client::OperatorClient& client, const std::vector<std::string>& words) {
     client::Coverages coverage;
     auto fault = client.add_fault(join(words, " "), context.actor, &coverage);
     if (!context.take(fault)) return;
-    if (context.json) return context.print(with_coverage(to_json(*fault), coverage));
+    const Text never = never_fires(*fault, client.info());
+    if (context.json) return context.print(with_coverage(fault_json(*fault, never), coverage));
     say("fault {}: {}\n", fault->id, fault->rule);
+    warn_never_fires(*fault, never);
 }
 
 void list_faults(Context& context, client::OperatorClient& client) {
     client::Coverages coverage;
     auto faults = client.faults(&coverage);
     if (!context.take(faults)) return;
-    if (context.json) return context.print(with_coverage({{"faults", list_of(*faults)}}, coverage));
+    const auto info = client.info();
+    if (context.json) {
+        Json list = Json::array();
+        for (const auto& fault : *faults) list.push_back(fault_json(fault, never_fires(fault, info)));
+        return context.print(with_coverage({{"faults", list}}, coverage));
+    }
     if (faults->empty()) return say("No faults.\n");
     Table table({{"ID", Align::right}, {"RULE"}, {"STATE"}, {"TRIGGERED", Align::right}, {"HELD", Align::right}});
     for (const auto& fault : *faults)
         table.row({std::to_string(fault.id), fault.rule, fault.active ? "active" : "inactive", std::to_string(fault.hits),
                    std::to_string(fault.held)});
     table.print();
+    for (const auto& fault : *faults) warn_never_fires(fault, never_fires(fault, info));
 }
 
 void clear_faults(Context& context, client::OperatorClient& client, std::uint64_t id, bool all) {
@@ -105,6 +130,7 @@ void add_faults_group(CLI::App& app, Context& context) {
         "  crash before receive PREPARE at A       drop YES from A to T\n"
         "  delay 200ms COMMIT from T to B          hold YES from C to T\n"
         "  cut T to B                              cut A and T\n"
+        "  partition A from T,B,C                  cuts the links, and each side suspects that the other has failed\n"
         "  ... for XID, ... times 3, ... always    by default, crash, drop and hold trigger once");
     add->callback([&context, words] { context.connected(add_fault, *words); });
     fault->add_subcommand("list", "list the fault rules, with their trigger counts and held messages")->callback([&context] {

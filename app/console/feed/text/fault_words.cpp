@@ -33,6 +33,14 @@ class FaultWords {
             .arg(from, to);
     }
 
+    static QString partition(const QRegularExpressionMatch& rule) {
+        const auto side = [&](const QString& name) {
+            return rule.captured(name).remove(QLatin1Char(' ')).replace(QLatin1Char(','), QLatin1String(", "));
+        };
+        return tr("a partition separates %1 from %2, and each side suspects that the other has failed")
+            .arg(side(QStringLiteral("from")), side(QStringLiteral("to")));
+    }
+
     static QString message(const QRegularExpressionMatch& rule) {
         const QString act = rule.captured(QStringLiteral("act")), which = messages(rule);
         if (act == QLatin1String("drop")) return tr("%1 is dropped").arg(which);
@@ -80,6 +88,8 @@ QString faultText(const QString& rule) {
         QStringLiteral("^crash (?<when>before|after) (?<point>force|send|receive) %1(?: (?<index>\\d+)(?: of \\d+)?)? at (?<at>%2)%3")
             .arg(what, node, tail));
     static const QRegularExpression cut(QStringLiteral("^cut (?<from>%1) (?<how>and|to) (?<to>%1)%2").arg(node, tail));
+    static const QRegularExpression partition(
+        QStringLiteral("^partition (?<from>%1(?: ?, ?%1)*) from (?<to>%1(?: ?, ?%1)*)%2").arg(node, tail));
     static const QRegularExpression message(
         QStringLiteral("^(?<act>drop|hold|duplicate|delay (?<delay>\\d+)(?<unit>ms|s)) %1(?: from (?<from>%2))?(?: to (?<to>%2))?%3")
             .arg(what, node, tail));
@@ -89,6 +99,8 @@ QString faultText(const QString& rule) {
         sentence = FaultWords::crash(found);
     else if (found = cut.match(rule); found.hasMatch())
         sentence = FaultWords::cut(found);
+    else if (found = partition.match(rule); found.hasMatch())
+        sentence = FaultWords::partition(found);
     else if (found = message.match(rule); found.hasMatch())
         sentence = FaultWords::message(found);
     if (sentence.isEmpty()) return sentence;
