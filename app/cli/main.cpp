@@ -80,6 +80,7 @@ int main(int argc, char** argv) {
     add_account_commands(app, context);
     add_settle_commands(app, context);
     add_simulate_command(app, context);
+    add_lesson_commands(app, context);
     add_cost_command(app, context);
     add_ready_command(app, context);
     add_database_commands(app, context);

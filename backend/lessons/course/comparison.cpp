@@ -2,6 +2,7 @@
 #include "lessons/course/comparison.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "engine/commit/machine.h"
 #include "indoubt/v1/scenario.pb.h"
@@ -31,23 +32,31 @@ base::Result<simulation::ScenarioPlan> plan_under(const simulation::ScenarioPlan
     return simulation::plan_of(scenario, plan.name, {std::string(protocol.name), {}});
 }
 
-// A move that changes the conditions of the run, so that the comparison would be false without it. Timers and failure reports are not
-// among them: a protocol that has no such timer, or no failure detector, is not affected by one.
-bool is_intervention(const PlannedMove& move) {
+// The scenario's steps that the moves do not take are put off, so that all timers come before them.
+simulation::ScenarioPlan without_later_steps(simulation::ScenarioPlan plan, const std::vector<PlannedMove>& moves) {
+    auto taken = std::ranges::count(moves, PlannedMove::Kind::step, &PlannedMove::kind);
+    for (simulation::PlannedStep& step : plan.steps)
+        if (step.at_ns > 0 && --taken < 0) step.at_ns = std::numeric_limits<std::int64_t>::max() / 2;
+    return plan;
+}
+
+// Whether the next move changes the conditions of the run, so that the comparison would be false without it. Timers and failure reports
+// do not: a protocol that has no such timer, or no failure detector, is not affected by one.
+bool is_intervention(const Stepper& stepper, const PlannedMove& move) {
     using Kind = PlannedMove::Kind;
     if (move.kind == Kind::vote) return move.vote == events::Vote::no || move.vote == events::Vote::read_only;
+    if (move.kind == Kind::drop)  // a message to a node that is down is lost anyway
+        return std::ranges::any_of(stepper.situation().nodes, [&](const auto& node) { return node.node == move.node && node.up; });
     return move.kind != Kind::deliver && move.kind != Kind::sync && move.kind != Kind::timer && move.kind != Kind::report;
 }
 
-// Whether the move ends an outage or is an operator's answer to one. `steps_taken` counts the scenario's steps after those at 0 ms.
-bool is_repair(const PlannedMove& move, const simulation::ScenarioPlan& plan, std::size_t steps_taken) {
-    if (move.kind != PlannedMove::Kind::step) return move.kind == PlannedMove::Kind::restart || move.kind == PlannedMove::Kind::heal;
-    const auto index = static_cast<std::size_t>(std::ranges::count(plan.steps, 0, &simulation::PlannedStep::at_ns)) + steps_taken;
-    if (index >= plan.steps.size()) return false;
-    const auto& act = plan.steps[index].act;
-    if (const auto* node = std::get_if<simulation::NodeAct>(&act))
-        return node->kind == simulation::NodeAct::Kind::restart || node->kind == simulation::NodeAct::Kind::resume;
-    return std::holds_alternative<simulation::Heal>(act) || std::holds_alternative<simulation::PlannedOrder>(act);
+// Where the first run has nothing pending before an intervention, the second catches up. Before the end of an outage, and before a step
+// that is due, it also has time for its timers.
+void catch_up(const Stepper& first, Stepper& second, const PlannedMove& move) {
+    if (!is_quiet(first)) return;
+    play_until_quiet(second);
+    if (move.kind == PlannedMove::Kind::restart || move.kind == PlannedMove::Kind::heal || first.default_move() == move)
+        play_to_end(second, Steps::stop_before);
 }
 
 bool apply_if_due(Stepper& stepper, const PlannedMove& move) {
@@ -60,9 +69,9 @@ bool apply_if_due(Stepper& stepper, const PlannedMove& move) {
 
 // Makes a move of the other run, after any pending moves that this protocol needs first, such as the PRE-COMMIT round before a COMMIT.
 // If the move never becomes possible, the run stays as it was.
-bool carry_over(Stepper& stepper, const PlannedMove& move) {
+bool carry_over(Stepper& stepper, const PlannedMove& move, bool intervention) {
     const std::size_t before = stepper.history().size();
-    const bool can_wait = move.kind == PlannedMove::Kind::deliver || move.kind == PlannedMove::Kind::vote || is_intervention(move);
+    const bool can_wait = move.kind == PlannedMove::Kind::deliver || move.kind == PlannedMove::Kind::vote || intervention;
     do {
         if (apply_if_due(stepper, move)) return true;
     } while (can_wait && play_pending(stepper));
@@ -76,7 +85,7 @@ base::Result<std::size_t> chosen_moves(const simulation::ScenarioPlan& plan, con
     if (!stepper) return stepper.error();
     std::size_t chosen = 0;
     for (std::size_t i = 0; i < moves.size(); ++i) {
-        if (is_intervention(moves[i]) || stepper->default_move() != moves[i]) chosen = i + 1;
+        if (is_intervention(*stepper, moves[i]) || stepper->default_move() != moves[i]) chosen = i + 1;
         if (const auto made = stepper->apply(moves[i]); !made) return made.error();
     }
     return chosen;
@@ -96,28 +105,23 @@ base::Result<Comparison> compare_with_protocol(const Player& player, const std::
     const std::vector<PlannedMove> moves = moves_of(player.stepper());
     const auto chosen = chosen_moves(plan, moves);
     if (!chosen) return chosen.error();
-    auto first = Stepper::start(plan), second = Stepper::start(*other_plan);
+    auto first = Stepper::start(without_later_steps(plan, moves)), second = Stepper::start(without_later_steps(*other_plan, moves));
     if (!first) return first.error();
     if (!second) return second.error();
 
-    std::size_t steps_taken = 0;
     for (std::size_t i = 0; i < moves.size(); ++i) {
         const PlannedMove& move = moves[i];
         if (i < *chosen) {
-            // Where the first run had nothing left to do, the second catches up. Before a repair, it also has time for its timers.
-            if (is_intervention(move) && is_quiet(*first)) {
-                play_until_quiet(*second);
-                if (is_repair(move, plan, steps_taken)) play_to_end(*second, Steps::leave);
-            }
-            if (!carry_over(*second, move) && is_intervention(move))
+            const bool intervention = is_intervention(*first, move);
+            if (intervention) catch_up(*first, *second, move);
+            if (!carry_over(*second, move, intervention) && intervention)
                 return base::failed_precondition(msg("the runs cannot be compared, because move %1 has no counterpart under %2: %3", i + 1,
                                                      protocol, player.stepper().history()[i].offered.description));
         }
-        steps_taken += move.kind == PlannedMove::Kind::step;
         if (const auto made = first->apply(move); !made) return made.error();
     }
-    play_to_end(*first, Steps::leave);
-    play_to_end(*second, Steps::leave);
+    play_to_end(*first, Steps::stop_before);
+    play_to_end(*second, Steps::stop_before);
 
     const std::vector<std::string> unfired_in_first = first->unfired_faults();
     for (const std::string& fault : second->unfired_faults())

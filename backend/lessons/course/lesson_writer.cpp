@@ -42,6 +42,7 @@ std::string write_lesson(const Lesson& lesson, std::size_t pages, std::span<cons
     scenario.clear_moves();
     scenario.clear_expect();
     scenario.clear_stepwise();
+    scenario.clear_play_on();
 
     std::set<std::string> ids;
     for (std::size_t i = 0; i < pages; ++i) {

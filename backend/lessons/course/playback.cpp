@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lessons/course/playback.h"
 
-#include <algorithm>
 #include <optional>
 
 #include "lessons/course/lesson.h"
@@ -14,39 +13,10 @@ namespace {
 using simulation::PlannedMove;
 using simulation::Stepper;
 
-// Enough for a Raft election or a Paxos takeover among heartbeats and inquiries.
-constexpr std::size_t idle_moves_max = 200;
 constexpr std::size_t until_moves_max = 500;
 
 bool make_move(Stepper& stepper, const std::optional<PlannedMove>& move) {
     return move && stepper.history().size() < lesson_moves_max && stepper.apply(*move).ok();
-}
-
-// What the class would see change in the heads of the lanes.
-std::vector<int> visible_state(const Stepper& stepper) {
-    std::vector<int> state;
-    for (const auto& node : stepper.situation().nodes) {
-        state.insert(state.end(), {node.up, node.leader});
-        for (const auto& payment : node.payments)
-            state.insert(state.end(), {static_cast<int>(payment.progress), payment.blocked, static_cast<int>(payment.heuristic)});
-    }
-    return state;
-}
-
-// The armed timer that has not fired for the longest time.
-std::optional<PlannedMove> longest_waiting_timer(const Stepper& stepper) {
-    const auto& history = stepper.history();
-    std::optional<PlannedMove> timer;
-    std::ptrdiff_t longest = -1;
-    for (const auto& offer : stepper.offered()) {
-        if (offer.move.kind != PlannedMove::Kind::timer) continue;
-        const auto fired =
-            std::find_if(history.rbegin(), history.rend(), [&](const auto& made) { return made.offered.move == offer.move; });
-        if (fired - history.rbegin() <= longest) continue;
-        longest = fired - history.rbegin();
-        timer = offer.move;
-    }
-    return timer;
 }
 
 }  // namespace
@@ -70,24 +40,10 @@ void play_until_quiet(Stepper& stepper) {
 }
 
 void play_to_end(Stepper& stepper, Steps steps) {
-    constexpr std::size_t not_idle = lesson_moves_max + 1;
-    std::size_t idle_from = not_idle;  // the first timer since the last visible change
-    std::vector<int> state = visible_state(stepper);
     for (;;) {
-        const std::size_t made = stepper.history().size();
-        auto next = stepper.default_move();
-        if (next && next->kind == PlannedMove::Kind::step && steps == Steps::leave) next = longest_waiting_timer(stepper);
-        if (next && next->kind == PlannedMove::Kind::timer) idle_from = std::min(idle_from, made);
-        if (next && made > idle_from + idle_moves_max) {
-            stepper.rewind(idle_from);
-            if (steps == Steps::leave) return;
-            next = PlannedMove{};
-            next->kind = PlannedMove::Kind::step;
-        }
+        const auto next = stepper.default_move();
+        if (next && next->kind == PlannedMove::Kind::step && steps == Steps::stop_before) return;
         if (!make_move(stepper, next)) return;
-        std::vector<int> now = visible_state(stepper);
-        if (now != state || next->kind == PlannedMove::Kind::step) idle_from = not_idle;
-        state = std::move(now);
     }
 }
 

@@ -20,9 +20,9 @@ bool is_quiet(const simulation::Stepper& stepper);
 bool play_pending(simulation::Stepper& stepper);
 void play_until_quiet(simulation::Stepper& stepper);
 
-enum class Steps : std::uint8_t { take, leave };
-// Plays until nothing is left to do. Timers that repeat without changing any node's state, such as the inquiries of a blocked participant,
-// count as nothing and are not kept. `steps` says whether the scenario's later steps are taken.
+// What to do when the default move is the scenario's next step.
+enum class Steps : std::uint8_t { take, stop_before };
+// Plays until no default move is left. The stepper gives up on timers that make no progress, so a blocked run ends too.
 void play_to_end(simulation::Stepper& stepper, Steps steps);
 
 // Plays until an event at or after `first_event` in the trace matches the filter. An error says why none does.

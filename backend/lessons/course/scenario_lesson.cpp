@@ -36,15 +36,16 @@ base::Result<Lesson> lesson_of_scenario(const v1::Scenario& scenario, const Text
     auto message = std::make_shared<v1::Lesson>();
     message->add_pages();
     const std::vector<simulation::PlannedMove> moves = moves_of(*stepper);
+    // The expectations of a scenario without moves describe a run in virtual time, which only `simulate` makes.
+    const std::size_t judged_after = plan->play_on ? moves.size() : plan->moves.size();
     for (std::size_t i = 0; i < moves.size() && lesson.pages.size() < lesson_moves_max; ++i) {
         // A sync shares the page of the move that wrote the record, unless the scenario's expectations lie between them.
-        if (moves[i].kind != simulation::PlannedMove::Kind::sync || i == 0 || i == plan->moves.size()) {
+        if (moves[i].kind != simulation::PlannedMove::Kind::sync || i == 0 || i == judged_after) {
             lesson.pages.push_back({"move-" + std::to_string(i + 1), {}, {}, {}, {}, {}});
             message->add_pages();
         }
         lesson.pages.back().moves.push_back(moves[i]);
-        // The expectations of a scenario without moves describe a run in virtual time, which only `simulate` makes.
-        if (i + 1 != plan->moves.size()) continue;
+        if (i + 1 != judged_after) continue;
         lesson.pages.back().expectations = plan->expectations;
         *message->mutable_pages()->rbegin()->mutable_expect() = scenario.expect();
     }

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// lesson list, lesson run NAME|FILE, lesson export NAME|FILE --output FILE.html.
+#include <fmt/format.h>
+
+#include "cli/common/context.h"
+#include "cli/common/render.h"
+#include "cli/common/report_file.h"
+#include "lessons/course/lesson_check.h"
+#include "lessons/figure/built_in_catalog.h"
+#include "lessons/figure/html_export.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct LessonOptions {
+    std::string lesson, language = "en", output;
+};
+
+void list_lessons(Context& context, const LessonOptions& options) {
+    Json list = Json::array();
+    Table table({{"NAME"}, {"MINUTES", Align::right}, {"TITLE", Align::left, 0}});
+    for (const auto& lesson : lessons::course(options.language)) {
+        list.push_back({{"name", lesson.name}, {"title", lesson.title}, {"summary", lesson.summary}, {"minutes", lesson.minutes}});
+        table.row({lesson.name, std::to_string(lesson.minutes), lesson.title});
+    }
+    context.json ? context.print({{"lessons", list}}) : table.print();
+}
+
+void print_lesson(const lessons::Lesson& lesson, const lessons::LessonCheck& check) {
+    say("{}  {}\n", lesson.title, lesson.scenario.setup.protocol.name);
+    if (!lesson.summary.empty() && lesson.summary != lesson.pages.front().say) say("{}\n", Lines{lesson.summary});
+    std::size_t moves = 0;
+    for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
+        const lessons::Page& page = lesson.pages[i];
+        say("\nPage {} of {}: {}\n", i + 1, lesson.pages.size(), page.id);
+        for (const Text& move : check.pages[i].moves) say("  {:>3}. {}\n", ++moves, move);
+        if (!page.say.empty()) say("  {}\n", Lines{page.say});
+        if (page.question) {
+            say("  Question: {}\n", page.question->ask);
+            for (const auto& answer : page.question->answers)
+                say("    [{}] {}{}\n", answer.correct ? "x" : " ", answer.text, answer.why.empty() ? "" : " - " + answer.why);
+        }
+        for (const auto& one : check.pages[i].expectations)
+            say("  {}  {}{}\n", one.holds ? "as expected" : "NOT AS EXPECTED", one.text, one.found.empty() ? "" : ": " + one.found);
+    }
+    say("\n{}, trace {:016x}\n", check.failures.empty() ? "passed" : "FAILED", check.trace_hash);
+}
+
+Json lesson_json(const lessons::Lesson& lesson, const lessons::LessonCheck& check) {
+    Json pages = Json::array();
+    for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
+        Json question, expectations = Json::array();
+        if (const auto& asked = lesson.pages[i].question) {
+            question = {{"ask", asked->ask}, {"answers", Json::array()}};
+            for (const auto& answer : asked->answers)
+                question["answers"].push_back({{"text", answer.text}, {"correct", answer.correct}, {"why", answer.why}});
+        }
+        for (const auto& one : check.pages[i].expectations)
+            expectations.push_back({{"text", one.text}, {"holds", one.holds}, {"found", one.found}});
+        pages.push_back({{"id", lesson.pages[i].id},
+                         {"moves", check.pages[i].moves},
+                         {"caption", check.pages[i].caption},
+                         {"question", question},
+                         {"expectations", expectations}});
+    }
+    return {{"name", lesson.name},
+            {"title", lesson.title},
+            {"protocol", lesson.scenario.setup.protocol.name},
+            {"pages", pages},
+            {"violated", check.violated},
+            {"failures", check.failures},
+            {"passed", check.failures.empty()},
+            {"trace_hash", fmt::format("{:016x}", check.trace_hash)}};
+}
+
+// A lesson without a translation keeps its own texts, which may well be written in the chosen language.
+base::Result<lessons::Lesson> lesson_in_language(const Context& context, const LessonOptions& options) {
+    auto lesson = lessons::open_lesson(options.lesson, options.language);
+    if (!lesson || lesson->language == options.language) return lesson;
+    context.message(fmt::format("note: {} has no {} translation, so its own texts are used", options.lesson, options.language));
+    lesson->language = options.language;
+    return lesson;
+}
+
+void run_lesson(Context& context, const LessonOptions& options) {
+    const auto lesson = lesson_in_language(context, options);
+    if (!context.take(lesson)) return;
+    const auto check = lessons::check_lesson(*lesson);
+    if (!context.take(check)) return;
+    context.json ? context.print(lesson_json(*lesson, *check)) : print_lesson(*lesson, *check);
+    std::fflush(stdout);  // the failures come last, also where both streams go to one file
+    for (const Text& failure : check->failures) tell("{}\n", failure);
+    if (!check->failures.empty()) context.fail_expectation();
+}
+
+void export_lesson(Context& context, const LessonOptions& options) {
+    if (options.output.empty()) return context.fail(base::invalid_argument("--output: a file name is required"));
+    const auto lesson = lesson_in_language(context, options);
+    if (!context.take(lesson)) return;
+    const auto html = lessons::lesson_html(*lesson, lessons::built_in_catalog(lesson->language));
+    if (!context.take(html)) return;
+    auto file = ReportFile::open(options.output, "--output");
+    if (!context.take(file) || !context.take(file->write(*html))) return;
+    if (context.json) return context.print({{"name", lesson->name}, {"pages", lesson->pages.size()}, {"output", options.output}});
+    say("wrote {} to {}\n", counted(lesson->pages.size(), "page"), options.output);
+}
+
+}  // namespace
+
+void add_lesson_commands(CLI::App& app, Context& context) {
+    auto* group = add_group(app, "lesson", "list, run and export lessons on commit protocols");
+    auto options = std::make_shared<LessonOptions>();
+    auto* list = group->add_subcommand("list", "list the built-in lessons in teaching order");
+    auto* run = group->add_subcommand("run", "play a lesson, print its pages and check its expectations");
+    auto* save = group->add_subcommand("export", "write a lesson as one HTML file that works offline");
+    for (auto* command : {run, save})
+        command->add_option("lesson", options->lesson, "the name of a built-in lesson, or a lesson or scenario file")
+            ->type_name("NAME|FILE")
+            ->required();
+    save->add_option("--output", options->output, "the HTML file to write")->type_name("FILE")->required();
+    for (auto* command : {list, run, save})
+        command->add_option("--language", options->language, "the language of the lesson's texts (default: en)")
+            ->type_name("LANGUAGE")
+            ->check(CLI::IsMember({"en", "zh_CN"}));
+    run->footer(
+        "Exit code 1: a move is impossible, a page is never reached, a fault never fires, an expectation fails, or an invariant is "
+        "violated unexpectedly.");
+    list->callback([&context, options] { list_lessons(context, *options); });
+    run->callback([&context, options] { run_lesson(context, *options); });
+    save->callback([&context, options] { export_lesson(context, *options); });
+}
+
+}  // namespace indoubt::cli
