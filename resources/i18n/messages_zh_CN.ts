@@ -3256,6 +3256,26 @@
         <translation>“for XID”、“once”、“times N”或“always”</translation>
     </message>
     <message>
+        <source>%1 never forces %2 at %3</source>
+        <translation>%1 从不在 %3 强制写入 %2</translation>
+    </message>
+    <message>
+        <source>%1 has no %2 message</source>
+        <translation>%1 没有 %2 消息</translation>
+    </message>
+    <message>
+        <source>%1 never sends %2 from %3</source>
+        <translation>%1 从不由 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 never sends %2 to %3</source>
+        <translation>%1 从不向 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 never sends %2 from %3 to %4</source>
+        <translation>%1 从不由 %3 向 %4 发送 %2</translation>
+    </message>
+    <message>
         <source>account %1 is not in %2, so %3 cannot have voted YES on this payment: force ROLLBACK there</source>
         <translation>账户 %1 的币种不是 %2，因此 %3 不可能对该支付投过 YES：请在该节点强制 ROLLBACK</translation>
     </message>
@@ -5052,12 +5072,28 @@
         <translation>文件超过 4 MiB</translation>
     </message>
     <message>
+        <source>presumed %1</source>
+        <translation>推定 %1</translation>
+    </message>
+    <message>
         <source>wrongly suspects %1</source>
         <translation>误判 %1 宕机</translation>
     </message>
     <message>
         <source>learns that %1 is down</source>
         <translation>得知 %1 宕机</translation>
+    </message>
+    <message>
+        <source>%1, not forced</source>
+        <translation>%1，延迟写</translation>
+    </message>
+    <message>
+        <source>faults removed</source>
+        <translation>故障已移除</translation>
+    </message>
+    <message>
+        <source>%1 cut off</source>
+        <translation>%1 被隔离</translation>
     </message>
     <message>
         <source>%1 lost</source>
@@ -5074,10 +5110,6 @@
     <message>
         <source>writing %1</source>
         <translation>正在写 %1</translation>
-    </message>
-    <message>
-        <source>%1, not forced</source>
-        <translation>%1，延迟写</translation>
     </message>
     <message>
         <source>payment %1</source>
@@ -5262,6 +5294,14 @@
     <message>
         <source>How to read the diagram</source>
         <translation>如何看图</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>Acceptor</source>
+        <translation>接受者</translation>
     </message>
     <message>
         <source>leader</source>
@@ -11334,26 +11374,6 @@
     <message>
         <source>"crash", "drop", "hold", "delay", "duplicate" or "cut"</source>
         <translation type="vanished">“crash”、“drop”、“hold”、“delay”、“duplicate”或“cut”</translation>
-    </message>
-    <message>
-        <source>%1 never forces %2 at %3</source>
-        <translation>%1 从不在 %3 强制写入 %2</translation>
-    </message>
-    <message>
-        <source>%1 has no %2 message</source>
-        <translation>%1 没有 %2 消息</translation>
-    </message>
-    <message>
-        <source>%1 never sends %2 from %3</source>
-        <translation>%1 从不由 %3 发送 %2</translation>
-    </message>
-    <message>
-        <source>%1 never sends %2 to %3</source>
-        <translation>%1 从不向 %3 发送 %2</translation>
-    </message>
-    <message>
-        <source>%1 never sends %2 from %3 to %4</source>
-        <translation>%1 从不由 %3 向 %4 发送 %2</translation>
     </message>
 </context>
 </TS>

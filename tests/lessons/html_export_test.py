@@ -154,7 +154,7 @@ class HtmlExportTest(unittest.TestCase):
     def test_violated_invariants_have_their_screen_names(self):
         views = self.report["course"]["majority-voting"]
         self.assertNotIn("Violated", views[0]["text"])
-        self.assertRegex(views[-1]["text"], r"Violated invariants: .*\bConsistency")
+        self.assertRegex(views[-2]["text"], r"Violated invariants: .*\bConsistency")
 
     def test_a_chinese_lesson_has_no_english_words(self):
         for view in self.report["course"]["chinese"]:

@@ -6,6 +6,8 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
+#include <utility>
 
 #include "events/notes.h"
 
@@ -36,7 +38,7 @@ Ink message_ink(const events::Message& message) {
 
 Text message_name(const events::Message& message) {
     Text name = base::verbatim(events::word(message.kind));
-    if (message.presumed) return msg("%1, presumed", name);
+    if (message.presumed && message.kind != MessageKind::ack) return msg("presumed %1", name);
     const bool tells_state = message.kind == MessageKind::peer_answer || message.kind == MessageKind::state_report;
     return tells_state ? msg("%1: %2", name, base::term(events::word(message.knowledge))) : name;
 }
@@ -65,8 +67,11 @@ class DiagramBuilder {
         while (begin < first_move && trace[begin].kind != EventKind::submit && trace[begin].kind != EventKind::crash) ++begin;
         m_recency = history.empty() ? Recency::last_move : m_current_from == 0 ? Recency::current : Recency::earlier;
         read_events(begin, first_move);
+        // Writes that nobody waits for often end a page, but they are not what it is about.
+        std::size_t end = history.size();
+        while (end > 1 && end - 1 > m_current_from && only_writes_lazily(history[end - 1])) --end;
         for (std::size_t i = 0; i < history.size(); ++i) {
-            m_recency = i + 1 == history.size() ? Recency::last_move : i >= m_current_from ? Recency::current : Recency::earlier;
+            m_recency = i + 1 == end ? Recency::last_move : i >= m_current_from ? Recency::current : Recency::earlier;
             if (i == m_current_from) m_diagram.current_begin = m_diagram.length;
             read_move(history[i]);
         }
@@ -80,6 +85,7 @@ class DiagramBuilder {
     struct Lane {
         double at = 0;  // of its latest event
         std::array<std::optional<std::size_t>, 3> open_bands;
+        std::string lazy_record;  // the latest record that was not forced
     };
     struct Sent {
         std::size_t event = 0;
@@ -88,6 +94,11 @@ class DiagramBuilder {
         bool heartbeat = false, received = false, dropped = false;
     };
 
+    bool only_writes_lazily(const simulation::MoveRecord& record) const {
+        const auto made = std::span(m_stepper.trace()).subspan(record.first_event, record.end_event - record.first_event);
+        return record.offered.move.kind == MoveKind::sync && std::ranges::count(made, EventKind::durable, &Event::kind) == 0;
+    }
+
     std::size_t lane_of(base::NodeId node) const {
         const auto found = std::ranges::find(m_nodes, node, &NodeSituation::node);
         return found == m_nodes.end() ? 0 : static_cast<std::size_t>(found - m_nodes.begin());
@@ -95,7 +106,7 @@ class DiagramBuilder {
 
     Text of_payment(const base::Xid& xid, const Text& text) const {
         const auto found = m_references.find(xid);
-        return m_references.size() < 2 || found == m_references.end() ? text : found->second + " " + text;
+        return m_references.size() < 2 || found == m_references.end() ? text : msg("%1 (%2)", text, found->second);
     }
 
     double move_to(std::size_t lane, double at) {
@@ -117,11 +128,11 @@ class DiagramBuilder {
 
     void read_move(const simulation::MoveRecord& record) {
         const simulation::PlannedMove& move = record.offered.move;
-        const std::size_t lane = lane_of(move.node), drawn = m_diagram.marks.size() + m_diagram.arrows.size();
+        const std::size_t lane = lane_of(move.node);
+        m_synced = false;
         m_latest = m_lanes[lane].at;
         m_in_heartbeat = move.kind == MoveKind::timer && move.timer == commit::TimerKind::heartbeat;
-        Sent* dropped = move.kind == MoveKind::drop ? find_sent(record.offered.sent) : nullptr;
-        if (dropped) drop(*dropped);
+        if (Sent* sent = move.kind == MoveKind::drop ? find_sent(record.offered.sent) : nullptr) drop(*sent);
         if (move.kind == MoveKind::report) {
             const std::string other = move.other.name();
             outside_mark(lane, Symbol::warning, record.offered.mistaken ? Ink::fault : Ink::text,
@@ -132,9 +143,22 @@ class DiagramBuilder {
             for (std::size_t i = 0; i < m_lanes.size(); ++i) move_to(i, at);
         }
         read_events(record.first_event, record.end_event);
-        if (m_recency == Recency::last_move && !dropped && drawn == m_diagram.marks.size() + m_diagram.arrows.size())
-            mark(lane, next_arrival, Symbol::dot, Ink::text, record.offered.label);
+        if (m_recency == Recency::last_move) label_last_move(record.offered);
         read_states(record.nodes);
+    }
+
+    // A move that would leave no trace in the picture is still shown while it is the last one.
+    void label_last_move(const simulation::OfferedMove& offered) {
+        if (std::ranges::count(m_diagram.marks, Recency::last_move, &DiagramMark::recency) > 0) return;
+        if (std::ranges::count(m_diagram.arrows, Recency::last_move, &DiagramArrow::recency) > 0) return;
+        const std::size_t lane = lane_of(offered.move.node);
+        if (offered.move.kind == MoveKind::sync && !m_lanes[lane].lazy_record.empty())
+            return mark(lane, next_arrival, Symbol::lazy_write, Ink::text, msg("%1, not forced", m_lanes[lane].lazy_record));
+        if (offered.move.kind == MoveKind::heal) return mark(lane, 0, Symbol::none, Ink::text, msg("faults removed"));
+        if (offered.move.kind != MoveKind::partition) return mark(lane, next_arrival, Symbol::dot, Ink::text, offered.label);
+        std::vector<Text> side;
+        for (const base::NodeId node : offered.move.side) side.push_back(base::verbatim(node.name()));
+        mark(lane_of(offered.move.side.front()), 0, Symbol::none, Ink::fault, msg("%1 cut off", base::join_and(side)));
     }
 
     void read_events(std::size_t begin, std::size_t end) {
@@ -189,7 +213,7 @@ class DiagramBuilder {
     }
 
     void drop(Sent& sent) {
-        if (!sent.dropped || m_recency == Recency::last_move) add_arrow(sent, Fate::lost, m_recency);
+        if (!sent.dropped) add_arrow(sent, Fate::lost, m_recency == Recency::last_move ? m_recency : sent.recency);
         sent.dropped = true;
     }
 
@@ -222,18 +246,21 @@ class DiagramBuilder {
 
     void read_record(const Event& event) {
         const events::Record& record = *event.record();
-        if (record.kind == RecordKind::incarnation || record.kind == RecordKind::order || record.kind == RecordKind::account) return;
+        if (record.kind == RecordKind::damage || record.kind == RecordKind::incarnation || record.kind == RecordKind::order ||
+            record.kind == RecordKind::account)
+            return;
         const std::size_t lane = lane_of(event.node);
         const bool decision = record.kind == RecordKind::decision;
         if (decision && hides_decisions_of(lane)) return;
         const Text name = of_payment(event.xid, base::verbatim(events::word(record)));
         const Ink ink = decision ? outcome_ink(record.outcome) : Ink::text;
         if (event.kind == EventKind::durable) {
-            mark(lane, next_mark, Symbol::forced_write, ink, msg("logs %1", name));
+            mark(lane, std::exchange(m_synced, true) ? 0 : next_mark, Symbol::forced_write, ink, msg("logs %1", name));
         } else if (event.kind == EventKind::append && event.durable && !m_on_disk.contains(event.ref())) {
             mark(lane, next_mark, Symbol::unfinished_write, ink, msg("writing %1", name));
-        } else if (event.kind == EventKind::append && !event.durable && decision) {
-            mark(lane, next_arrival, Symbol::lazy_write, ink, msg("%1, not forced", name));
+        } else if (event.kind == EventKind::append && !event.durable) {
+            m_lanes[lane].lazy_record = events::word(record);
+            if (decision) mark(lane, next_arrival, Symbol::lazy_write, ink, msg("%1, not forced", name));
         }
     }
 
@@ -252,8 +279,10 @@ class DiagramBuilder {
                             about(msg("decides %1", events::word(note.outcome))));
             case EventKind::apply:
                 if (hides_decisions_of(lane)) return;
-                return mark(lane, 0, Symbol::dot, Ink::commit,
-                            base::verbatim((note.amount.minor > 0 ? "+" : "") + base::text(note.amount, true)));
+                mark(lane, 0, Symbol::none, Ink::commit,
+                     base::verbatim((note.amount.minor > 0 ? "+" : "") + amount_text(note.amount, m_stepper.situation())));
+                m_diagram.marks.back().recency = std::max(m_recency, Recency::current);
+                return;
             case EventKind::timer:
                 if (m_in_heartbeat && m_recency != Recency::last_move) return;
                 return outside_mark(lane, Symbol::timeout, Ink::text, about(msg("%1 timeout", note.text)));
@@ -270,7 +299,7 @@ class DiagramBuilder {
                 return outside_mark(lane, Symbol::restart, Ink::text, msg("resumes"));
             case EventKind::elect:
                 if (note.outcome == events::Outcome::commit) return;
-                return mark(lane, next_arrival, Symbol::decision, Ink::text,
+                return mark(lane, next_mark, Symbol::decision, Ink::text,
                             note.outcome == events::Outcome::abort ? msg("steps down") : msg("takes the lead"));
             case EventKind::order:
                 if (!note.order) return;
@@ -314,7 +343,7 @@ class DiagramBuilder {
         std::vector<Text> in_doubt, waiting;
         std::optional<BandStyle> style;
         for (const simulation::PaymentAtNode& payment : node.payments) {
-            const auto named = [&](const Text& text) { return m_references.size() < 2 ? text : payment.reference + " " + text; };
+            const auto named = [&](const Text& text) { return m_references.size() < 2 ? text : msg("%1 (%2)", text, payment.reference); };
             if (payment.progress == Progress::waiting_for_lock) waiting.push_back(named(simulation::progress_text(payment.progress)));
             const bool undecided = payment.progress >= Progress::prepared && payment.progress <= Progress::pre_aborted;
             if (!undecided || payment.heuristic != events::Heuristic::none) continue;
@@ -343,10 +372,15 @@ class DiagramBuilder {
     // Of the move that is being read:
     Recency m_recency = Recency::earlier;
     double m_latest = 0;          // the position of its latest event
+    bool m_synced = false;        // it has a forced write already; the records of one sync share a symbol
     bool m_in_heartbeat = false;  // it sends or receives a Raft heartbeat
 };
 
 }  // namespace
+
+std::string amount_text(const base::Amount& amount, const simulation::Situation& situation) {
+    return situation.totals.size() > 1 ? base::text(amount, true) : base::decimal_text(amount.minor, amount.currency.minor_digits(), true);
+}
 
 Diagram make_diagram(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer) {
     return DiagramBuilder(stepper, current_from, hide_answer).build();

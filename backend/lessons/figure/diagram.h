@@ -12,7 +12,20 @@ namespace indoubt::lessons {
 // Labels compete for room in this order.
 enum class Recency : std::uint8_t { last_move, current, earlier };
 
-enum class Symbol : std::uint8_t { dot, forced_write, unfinished_write, lazy_write, decision, crash, restart, timeout, warning, action };
+// A mark with `none` is only a label.
+enum class Symbol : std::uint8_t {
+    dot,
+    none,
+    forced_write,
+    unfinished_write,
+    lazy_write,
+    decision,
+    crash,
+    restart,
+    timeout,
+    warning,
+    action
+};
 
 struct DiagramMark {
     std::size_t lane = 0;
@@ -52,6 +65,9 @@ struct Diagram {
     double length = 0;
     double current_begin = 0;  // where the first of the current moves stands
 };
+
+// The currency is named only if the accounts have more than one.
+std::string amount_text(const base::Amount& amount, const simulation::Situation& situation);
 
 // The lanes are the nodes of the stepper's situation.
 Diagram make_diagram(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer);

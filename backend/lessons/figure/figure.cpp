@@ -12,6 +12,7 @@ namespace indoubt::lessons {
 namespace {
 
 constexpr double axis_px = 24;
+constexpr int dispensable = 4;  // the rank of a label that stands beside its subject or not at all
 
 // A text that looks for a place in the plot.
 struct WantedLabel {
@@ -54,11 +55,11 @@ class Plot {
   private:
     // A run is squeezed until it gets hard to read, and a little further to keep all of the current moves in view. Then it scrolls.
     void choose_scale() {
-        constexpr double widest = 58, readable = 36, narrowest = 24, margin_left = 26, margin_right = 76;
+        constexpr double widest = 64, readable = 38, narrowest = 28, margin_left = 26, margin_right = 76;
         const double room = m_right - m_left - margin_left - margin_right;
         const auto fitting = [&](double length) { return room / std::max(length, 1.0); };
         m_unit = std::min(widest, fitting(m_diagram.length));
-        if (m_unit < readable - 6) m_unit = std::clamp(fitting(m_diagram.length - m_diagram.current_begin + 1), narrowest, readable);
+        if (m_unit < readable) m_unit = std::clamp(fitting(m_diagram.length - m_diagram.current_begin + 2), narrowest, readable + 4);
         m_origin = m_left + margin_left + std::min(0.0, room - m_diagram.length * m_unit);
     }
 
@@ -81,9 +82,9 @@ class Plot {
         const bool on_lane = band.style != BandStyle::partition && band.style != BandStyle::lock_wait;
         const double middle = on_lane ? y(band.lane) : band.style == BandStyle::partition ? lane.top + lane.height : y(band.lane) + 23;
         add_band_shapes(m_figure.shapes, band.style, left, right, middle);
-        if (band.label.empty()) return;
-        const double radius = on_lane ? band_radius : 3;
+        const double radius = band.style <= BandStyle::blocked ? band_radius : 2;
         m_space.avoid({left, middle - radius, right, middle + radius});
+        if (band.label.empty()) return;
         const auto centres = [=](double width) {
             std::vector<Point> found;
             const double slack = right - left - width - 8;
@@ -109,19 +110,19 @@ class Plot {
         if (from.x < m_left) from = between(from, to, (m_left - from.x) / (to.x - from.x));
         const Ink ink = arrow.ink != Ink::text ? arrow.ink : current ? Ink::current : Ink::muted;
         add_arrow_shapes(m_figure.shapes, from, to, arrow.fate, ink, current ? 2.5 : 1.25);
-        m_space.avoid_line(from, to);
+        m_space.avoid_line(from, to, arrow.label.english());
         m_space.reserve({to.x - 5, to.y - 8, to.x + 3, to.y + 8});
         const auto centres = [=](double width) {
             std::vector<Point> found;
             const double lean = std::min(24.0, std::abs((to.x - from.x) / (std::abs(to.y - from.y) + 1)) * line_px / 2);
-            for (const double part : {0.5, 0.35, 0.65, 0.22, 0.78}) {
+            for (const double part : {0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.12, 0.88}) {
                 const Point on = between(from, to, part);
                 for (const double side : {0.0, -1.0, 1.0}) found.push_back({on.x + side * (width / 2 + lean + 3), on.y});
             }
             return found;
         };
         const bool lost = arrow.fate == Fate::lost;
-        m_wanted.push_back({arrow.label, lost ? Ink::fault : ink, arrow.recency, lost ? 1 : 2, between(from, to, 0.5), centres, &arrow});
+        m_wanted.push_back({arrow.label, lost && current ? Ink::fault : ink, arrow.recency, 2, between(from, to, 0.5), centres, &arrow});
     }
 
     void draw_mark(const DiagramMark& mark) {
@@ -132,7 +133,8 @@ class Plot {
         add_symbol(m_figure.shapes, mark.symbol, at, ink);
         const bool write =
             mark.symbol == Symbol::forced_write || mark.symbol == Symbol::unfinished_write || mark.symbol == Symbol::lazy_write;
-        const double radius = write || mark.symbol == Symbol::dot ? 3 : symbol_radius - 2;
+        const bool routine = write || mark.symbol == Symbol::dot || mark.symbol == Symbol::none;
+        const double radius = routine ? 3 : symbol_radius - 2;
         m_space.reserve({at.x - radius, at.y - symbol_radius, at.x + radius, at.y + symbol_radius});
         const auto centres = [=](double width) {
             std::vector<Point> found;
@@ -140,8 +142,7 @@ class Plot {
                 for (const double dy : {-24.0, 24.0}) found.push_back({at.x + side * (width / 2 - 6), at.y + dy});
             return found;
         };
-        const bool routine = write || mark.symbol == Symbol::dot;
-        m_wanted.push_back({mark.label, ink, mark.recency, routine ? 3 : 1, at, centres});
+        m_wanted.push_back({mark.label, ink, mark.recency, mark.symbol == Symbol::none ? dispensable : routine ? 3 : 1, at, centres});
     }
 
     // Messages of one kind that leave or arrive together share a label.
@@ -158,9 +159,11 @@ class Plot {
         const bool bold = wanted.recency == Recency::last_move;
         const std::string text = m_lettering.elided(m_lettering.line(wanted.text), bold, m_right - m_left);
         const double width = m_lettering.width(text, bold);
-        auto box = m_space.take(wanted.centres(width), width);
-        if (!box && !wanted.band && wanted.recency != Recency::earlier) {
-            box = m_space.take_nearest(wanted.target, width, bold ? m_figure.height : 48);
+        const std::string message = wanted.arrow ? wanted.text.english() : "";
+        auto box = m_space.take(wanted.centres(width), width, message);
+        const bool current_mark = wanted.recency == Recency::current && !wanted.band && !wanted.arrow && wanted.rank != dispensable;
+        if (!box && (bold || current_mark)) {
+            box = m_space.take_nearest(wanted.target, width, bold ? m_figure.height : 48, message);
             if (box) {
                 const Point end{std::clamp(wanted.target.x, box->left, box->right), std::clamp(wanted.target.y, box->top, box->bottom)};
                 m_figure.shapes.push_back(line_shape(wanted.target, end, Ink::muted, 1, true));
@@ -170,7 +173,7 @@ class Plot {
         if (wanted.arrow) m_labelled.push_back(wanted.arrow);
         const Box patch{box->left - 2, box->top + 1.5, box->right + 2, box->bottom - 1.5};
         const bool in_band = wanted.band && wanted.band->style <= BandStyle::blocked;
-        if (!in_band) m_figure.shapes.push_back(box_shape(patch, Ink::background, wanted.band ? 1 : 0.82));
+        if (!in_band) m_figure.shapes.push_back(box_shape(patch, Ink::background, wanted.band ? 1 : 0.88));
         m_figure.labels.push_back({text, {box->left, box->top + baseline_px}, wanted.ink, bold});
     }
 
@@ -188,7 +191,7 @@ class Plot {
 Figure draw_figure(const simulation::Stepper& stepper, const FigureOptions& options) {
     constexpr double plot_min_px = 240;
     Figure figure;
-    const double heads = add_lane_heads(figure, stepper.situation(), options, axis_px);
+    const double heads = add_lane_heads(figure, stepper, options, axis_px);
     figure.width = std::max(options.width, heads + plot_min_px);
     const Diagram diagram = make_diagram(stepper, options.current_from, options.hide_answer);
     Plot(figure, diagram, options, heads).draw();

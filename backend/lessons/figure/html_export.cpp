@@ -58,7 +58,7 @@ class HtmlWriter {
     std::string figure(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer) const {
         const Diagram diagram = make_diagram(stepper, current_from, false);
         FigureOptions options;
-        options.width = std::clamp(440 + 32 * (diagram.length - diagram.current_begin), 1040.0, 2000.0);
+        options.width = std::clamp(480 + 34 * (diagram.length - diagram.current_begin), 1040.0, 2000.0);
         options.height = std::clamp(30 + 96.0 * static_cast<double>(stepper.situation().nodes.size()), 240.0, 500.0);
         options.current_from = current_from;
         options.hide_answer = hide_answer;

@@ -4,13 +4,14 @@
 #include <algorithm>
 #include <functional>
 
+#include "engine/commit/machine.h"
 #include "lessons/figure/lettering.h"
 
 namespace indoubt::lessons {
 
 namespace {
 
-constexpr double head_margin = 8, phrase_gap = 10, lane_min_px = 52;
+constexpr double head_margin = 8, phrase_gap = 8, lane_min_px = 52;
 
 // A head is a list of phrases that flow into lines.
 struct Phrase {
@@ -19,14 +20,20 @@ struct Phrase {
     bool bold = false, starts_line = false;
 };
 
+Text manager_title(const simulation::ScenarioPlan& plan) {
+    const auto protocol = commit::find_protocol(plan.setup.protocol.name);
+    return protocol && (*protocol)->make_group ? msg("Replica") : msg("Acceptor");
+}
+
 class HeadWriter {
   public:
-    HeadWriter(const simulation::Situation& situation, const FigureOptions& options)
-        : m_situation(situation),
+    HeadWriter(const simulation::Stepper& stepper, const FigureOptions& options)
+        : m_situation(stepper.situation()),
+          m_manager_title(manager_title(stepper.plan())),
           m_options(options),
           m_lettering(options),
-          m_room(std::clamp(options.width * 0.27, 200.0, 280.0) - 2 * head_margin) {
-        for (const auto& node : situation.nodes)
+          m_room(std::clamp(options.width * 0.29, 200.0, 290.0) - 2 * head_margin) {
+        for (const auto& node : m_situation.nodes)
             for (const auto& account : node.accounts)  // an amount is never shortened
                 m_room = std::max({m_room, m_lettering.width(amount(account.balance), false), m_lettering.width(hold(account), false)});
     }
@@ -38,8 +45,10 @@ class HeadWriter {
         const std::string name = node.node.name();
         const double indent = m_lettering.width(name, true) + 10 + phrase_gap;
         std::vector<Label> labels{{name, {head_margin + 5, baseline_px}, Ink::background, true}};
-        if (!node.title.empty()) {
-            const std::string title = m_lettering.elided(m_lettering.line(events::stored_name(node.title)), true, m_room - indent);
+        const bool manager = node.role == simulation::NodeSituation::Role::manager;
+        if (manager || !node.title.empty()) {
+            const std::string title = m_lettering.elided(
+                m_lettering.line(node.title.empty() ? m_manager_title : events::stored_name(node.title)), true, m_room - indent);
             labels.push_back({title, {head_margin + indent, baseline_px}, node.up ? Ink::text : Ink::muted, true});
         }
         std::vector<Phrase> phrases = states(node);
@@ -56,10 +65,7 @@ class HeadWriter {
     }
 
   private:
-    std::string amount(const base::Amount& money) const {
-        return m_situation.totals.size() > 1 ? base::text(money, true)
-                                             : base::decimal_text(money.minor, money.currency.minor_digits(), true);
-    }
+    std::string amount(const base::Amount& money) const { return amount_text(money, m_situation); }
     std::string hold(const simulation::AccountSituation& account) const {
         return m_lettering.line(msg("%1 on hold", amount(account.on_hold)));
     }
@@ -91,15 +97,13 @@ class HeadWriter {
         const std::size_t shown = left > payments_max ? payments_max - 1 : left;
         for (const simulation::PaymentAtNode& payment : node.payments) {
             if (payment.progress == Progress::none || left-- > shown) continue;
+            if (payment.progress == Progress::active && !node.up) continue;
             const Ink ink = payment.progress == Progress::committed ? Ink::commit
                             : payment.progress == Progress::aborted ? Ink::abort
                             : payment.progress == Progress::active  ? Ink::muted
                                                                     : Ink::doubt;
-            std::string state = m_lettering.line(simulation::progress_text(payment.progress));
-            const double reference_room = std::max(40.0, m_room - m_lettering.width(" " + state, true));
-            if (several)
-                state = m_lettering.elided(m_lettering.line(base::verbatim(payment.reference)), true, reference_room) + " " + state;
-            phrases.push_back({state, ink, true, several});
+            if (several) phrases.push_back({m_lettering.line(base::verbatim(payment.reference)), ink, false, true});
+            phrases.push_back({m_lettering.line(simulation::progress_text(payment.progress)), ink, true});
             if (payment.blocked) phrases.push_back({m_lettering.line(msg("blocked")), Ink::blocked, true});
             if (payment.heuristic != events::Heuristic::none)
                 phrases.push_back({m_lettering.line(msg("forced by operator")), Ink::fault, true});
@@ -108,6 +112,7 @@ class HeadWriter {
     }
 
     const simulation::Situation& m_situation;
+    Text m_manager_title;
     const FigureOptions& m_options;
     Lettering m_lettering;
     double m_room;
@@ -135,8 +140,9 @@ std::vector<double> lane_heights(const std::vector<std::vector<Label>>& heads, d
 
 }  // namespace
 
-double add_lane_heads(Figure& figure, const simulation::Situation& situation, const FigureOptions& options, double top) {
-    const HeadWriter writer(situation, options);
+double add_lane_heads(Figure& figure, const simulation::Stepper& stepper, const FigureOptions& options, double top) {
+    const simulation::Situation& situation = stepper.situation();
+    const HeadWriter writer(stepper, options);
     const Lettering lettering(options);
     std::vector<std::vector<Label>> heads;
     std::vector<double> heights;

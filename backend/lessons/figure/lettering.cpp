@@ -14,6 +14,8 @@ namespace indoubt::lessons {
 
 namespace {
 
+constexpr double misleading = 20;  // the cost of a place where a label would be misread
+
 double width_in_em(char32_t character, bool bold) {
     if (character >= 0x80) return character >= 0xE0 && character < 0x250 ? 0.72 : 1.02;
     const auto among = [&](std::string_view set) { return set.find(static_cast<char>(character)) != std::string_view::npos; };
@@ -60,8 +62,6 @@ std::string Lettering::elided(const std::string& text, bool bold, double room) c
     return kept + "…";
 }
 
-void LabelSpace::avoid_line(Point from, Point to) { m_lines.emplace_back(from, to); }
-
 std::optional<Box> LabelSpace::free_box(Point centre, double width) const {
     constexpr double spacing = 5;
     const double left = std::max(m_area.left, std::min(centre.x - width / 2, m_area.right - width));
@@ -72,19 +72,27 @@ std::optional<Box> LabelSpace::free_box(Point centre, double width) const {
     return box;
 }
 
-double LabelSpace::covered(const Box& box) const {
-    const auto lines = std::ranges::count_if(m_lines, [&](const auto& line) { return line_crosses(line.first, line.second, box); });
-    return static_cast<double>(lines + 3 * std::ranges::count_if(m_avoided, [&](const Box& other) { return other.overlaps(box); }));
+double LabelSpace::covered(const Box& box, const std::string& message) const {
+    double cost = 3 * static_cast<double>(std::ranges::count_if(m_avoided, [&](const Box& other) { return other.overlaps(box); }));
+    bool on_own = false, on_other = false;
+    for (const Line& line : m_lines) {
+        if (!line_crosses(line.from, line.to, box)) continue;
+        const bool arrows = !message.empty() && !line.message.empty(), own = arrows && line.message == message;
+        on_own = on_own || own;
+        on_other = on_other || (arrows && !own);
+        cost += own ? 0.3 : 1;
+    }
+    return on_other && !on_own ? cost + misleading : cost;
 }
 
-std::optional<Box> LabelSpace::take(const std::vector<Point>& centres, double width) {
+std::optional<Box> LabelSpace::take(const std::vector<Point>& centres, double width, const std::string& message) {
     std::optional<Box> best;
     double least = 0;
     for (std::size_t i = 0; i < centres.size(); ++i) {
         const auto box = free_box(centres[i], width);
         if (!box) continue;
-        const double cost = covered(*box) + 0.12 * static_cast<double>(i);
-        if (best && cost >= least) continue;
+        const double cost = covered(*box, message) + 0.07 * static_cast<double>(i);
+        if (cost >= misleading || (best && cost >= least)) continue;
         best = box;
         least = cost;
     }
@@ -92,7 +100,7 @@ std::optional<Box> LabelSpace::take(const std::vector<Point>& centres, double wi
     return best;
 }
 
-std::optional<Box> LabelSpace::take_nearest(Point target, double width, double reach) {
+std::optional<Box> LabelSpace::take_nearest(Point target, double width, double reach, const std::string& message) {
     constexpr double stride = 8;
     std::optional<Box> best;
     double least = 0;
@@ -100,7 +108,7 @@ std::optional<Box> LabelSpace::take_nearest(Point target, double width, double r
         for (int side = -2; side <= 2; ++side) {
             const auto box = free_box({target.x + side * (width / 4 + stride), y}, width);
             if (!box) continue;
-            const double cost = std::abs(y - target.y) + std::abs(side) * stride + 10 * covered(*box);
+            const double cost = std::abs(y - target.y) + std::abs(side) * stride + 10 * covered(*box, message);
             if (best && cost >= least) continue;
             best = box;
             least = cost;

@@ -32,20 +32,27 @@ class LabelSpace {
   public:
     explicit LabelSpace(const Box& area) : m_area(area) {}
     void reserve(const Box& box) { m_taken.push_back(box); }
-    void avoid_line(Point from, Point to);
+    // `message` is the label of an arrow, and empty for any other line.
+    void avoid_line(Point from, Point to, const std::string& message = {}) { m_lines.push_back({from, to, message}); }
     void avoid(const Box& box) { m_avoided.push_back(box); }
 
     // One of the boxes with these centres. It prefers the earlier ones, and those that cover less of what is to be avoided.
-    std::optional<Box> take(const std::vector<Point>& centres, double width);
-    std::optional<Box> take_nearest(Point target, double width, double reach);
+    // The label of a message is never put on the arrow of another message alone, where it would be misread.
+    std::optional<Box> take(const std::vector<Point>& centres, double width, const std::string& message);
+    std::optional<Box> take_nearest(Point target, double width, double reach, const std::string& message);
 
   private:
+    struct Line {
+        Point from, to;
+        std::string message;
+    };
+
     std::optional<Box> free_box(Point centre, double width) const;
-    double covered(const Box& box) const;
+    double covered(const Box& box, const std::string& message) const;
 
     Box m_area;
     std::vector<Box> m_taken, m_avoided;
-    std::vector<std::pair<Point, Point>> m_lines;
+    std::vector<Line> m_lines;
 };
 
 }  // namespace indoubt::lessons

@@ -40,6 +40,8 @@ void add_symbol(std::vector<Shape>& shapes, Symbol symbol, Point at, Ink ink) {
         shapes.push_back({std::move(points), stroke, fill, 2});
     };
     switch (symbol) {
+        case Symbol::none:
+            return;
         case Symbol::dot:
             return shapes.push_back(circle_shape(at, 4, ink, ink));
         case Symbol::forced_write:
@@ -76,8 +78,9 @@ void add_arrow_shapes(std::vector<Shape>& shapes, Point from, Point to, Fate fat
     };
     if (fate == Fate::lost) {
         shapes.push_back(line_shape(from, to, ink, width));
-        shapes.push_back(circle_shape(to, 9, Ink::fault, Ink::background));
-        return add_cross(shapes, to, 4, Ink::fault, 2);
+        const Ink cross = ink == Ink::muted ? ink : Ink::fault;
+        shapes.push_back(circle_shape(to, 9, cross, Ink::background));
+        return add_cross(shapes, to, 4, cross, 2);
     }
     const double head = std::min(length, 9 + 1.5 * width);
     const Point neck = offset(to, head, 0);

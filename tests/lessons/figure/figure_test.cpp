@@ -49,9 +49,9 @@ bool says(const Figure& figure, const std::string& part) {
     return std::ranges::any_of(figure.labels, [&](const Label& label) { return label.text.find(part) != std::string::npos; });
 }
 
-// Only the labels of the last move are bold in the plot, which begins right of a quarter of the width.
+// Only the labels of the last move are bold in the plot, which begins at 261 px.
 bool labels_last_move(const Figure& figure) {
-    return std::ranges::any_of(figure.labels, [](const Label& label) { return label.bold && label.at.x > 243; });
+    return std::ranges::any_of(figure.labels, [](const Label& label) { return label.bold && label.at.x > 261; });
 }
 
 Stepper transfer(const std::string& protocol, int participants, int faults = 0) {
