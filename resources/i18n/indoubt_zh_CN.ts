@@ -2524,7 +2524,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Operator action</source>
-        <translation>人工操作</translation>
+        <translation>操作员的操作</translation>
     </message>
 </context>
 <context>

@@ -154,8 +154,15 @@ class Plot {
         });
     }
 
+    // So do repeated events on one lane, such as a series of timeouts.
+    bool repeats_label(const WantedLabel& mark) const {
+        return std::ranges::any_of(m_labelled_marks, [&](const WantedLabel* other) {
+            return other->text == mark.text && other->target.y == mark.target.y && std::abs(other->target.x - mark.target.x) < 2.5 * m_unit;
+        });
+    }
+
     void place(const WantedLabel& wanted) {
-        if (wanted.arrow && shares_label(*wanted.arrow)) return;
+        if (wanted.arrow ? shares_label(*wanted.arrow) : !wanted.band && repeats_label(wanted)) return;
         const bool bold = wanted.recency == Recency::last_move;
         const std::string text = m_lettering.elided(m_lettering.line(wanted.text), bold, m_right - m_left);
         const double width = m_lettering.width(text, bold);
@@ -171,6 +178,7 @@ class Plot {
         }
         if (!box) return;
         if (wanted.arrow) m_labelled.push_back(wanted.arrow);
+        if (!wanted.arrow && !wanted.band) m_labelled_marks.push_back(&wanted);
         const Box patch{box->left - 2, box->top + 1.5, box->right + 2, box->bottom - 1.5};
         const bool in_band = wanted.band && wanted.band->style <= BandStyle::blocked;
         if (!in_band) m_figure.shapes.push_back(box_shape(patch, Ink::background, wanted.band ? 1 : 0.88));
@@ -184,6 +192,7 @@ class Plot {
     LabelSpace m_space;
     std::vector<WantedLabel> m_wanted;
     std::vector<const DiagramArrow*> m_labelled;
+    std::vector<const WantedLabel*> m_labelled_marks;
 };
 
 }  // namespace

@@ -35,6 +35,8 @@ svg { display: block; font-family: Arial, "Liberation Sans", Helvetica, "Nimbus 
 .question { margin: 12px 0; padding: 2px 16px 12px; border-radius: 8px; background: var(--panel); }
 .question ol { margin: 8px 0; padding-left: 28px; }
 .question li { margin: 6px 0; }
+.paged ol.before { padding: 0; }
+.paged ol.before li { display: inline-block; margin: 4px 10px 4px 0; }
 .question li p { margin: 0; }
 .correct .verdict { color: var(--commit); }
 .verdict { color: var(--abort); font-weight: 600; }
@@ -84,6 +86,7 @@ function updateButtons() {
 function show(index) {
   current = Math.max(0, Math.min(pages.length - 1, index));
   pages.forEach((page, i) => { page.hidden = i !== current; });
+  document.querySelector('header p').hidden = current > 0;
   progress.value = current + 1;
   updateButtons();
   if (pages[current].getBoundingClientRect().top < 0) pages[current].scrollIntoView();

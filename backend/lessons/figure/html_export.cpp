@@ -141,11 +141,15 @@ class HtmlWriter {
             explain(meaning);
         };
         arrow(Fate::delivered, msg("Message, delivered"));
-        arrow(Fate::pending, msg("Message, still in flight"));
+        arrow(Fate::pending, msg("Message, still in transit"));
         arrow(Fate::lost, msg("Message, lost"));
         arrow(Fate::duplicate, msg("Message, delivered again"));
         symbol(Symbol::forced_write, Ink::text, msg("Forced write: the record is on disk"));
         symbol(Symbol::unfinished_write, Ink::text, msg("Forced write that has not finished"));
+        symbol(Symbol::lazy_write, Ink::text, msg("Write that is not forced: a crash may lose it"));
+        symbol(Symbol::decision, Ink::text, msg("A node decides or takes the lead"));
+        symbol(Symbol::warning, Ink::text, msg("A node is told that another is down"));
+        symbol(Symbol::action, Ink::fault, msg("Operator action"));
         symbol(Symbol::timeout, Ink::text, msg("Timeout"));
         symbol(Symbol::crash, Ink::fault, msg("Crash"));
         symbol(Symbol::restart, Ink::text, msg("Restart"));

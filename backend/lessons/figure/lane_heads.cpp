@@ -22,7 +22,8 @@ struct Phrase {
 
 Text manager_title(const simulation::ScenarioPlan& plan) {
     const auto protocol = commit::find_protocol(plan.setup.protocol.name);
-    return protocol && (*protocol)->make_group ? msg("Replica") : msg("Acceptor");
+    if (protocol && (*protocol)->make_group) return msg("Replica");
+    return protocol && (*protocol)->declared.acceptors ? msg("Acceptor") : msg("Backup coordinator");
 }
 
 class HeadWriter {
