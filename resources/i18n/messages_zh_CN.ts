@@ -5232,7 +5232,7 @@
         <translation>消息：已送达</translation>
     </message>
     <message>
-        <source>Message, still in flight</source>
+        <source>Message, still in transit</source>
         <translation>消息：仍在途中</translation>
     </message>
     <message>
@@ -5250,6 +5250,22 @@
     <message>
         <source>Forced write that has not finished</source>
         <translation>尚未完成的强制写盘</translation>
+    </message>
+    <message>
+        <source>Write that is not forced: a crash may lose it</source>
+        <translation>延迟写：崩溃时可能丢失</translation>
+    </message>
+    <message>
+        <source>A node decides or takes the lead</source>
+        <translation>节点作出决定或成为领导者</translation>
+    </message>
+    <message>
+        <source>A node is told that another is down</source>
+        <translation>节点得知另一个节点宕机</translation>
+    </message>
+    <message>
+        <source>Operator action</source>
+        <translation>操作员的操作</translation>
     </message>
     <message>
         <source>Timeout</source>
@@ -5302,6 +5318,10 @@
     <message>
         <source>Acceptor</source>
         <translation>接受者</translation>
+    </message>
+    <message>
+        <source>Backup coordinator</source>
+        <translation>备用协调者</translation>
     </message>
     <message>
         <source>leader</source>
