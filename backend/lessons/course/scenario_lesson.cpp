@@ -10,6 +10,41 @@
 
 namespace indoubt::lessons {
 
+namespace {
+
+bool sends_for_payment(const events::Event& event) { return event.kind == events::EventKind::send && !event.xid.empty(); }
+
+// The stepper takes a step only when nothing is pending, but a timed scenario may cut a link in the middle of a payment. So each step is
+// taken after as many messages as the run in virtual time has sent by then.
+void take_timed_steps(simulation::Stepper& stepper, const v1::Scenario& scenario) {
+    const auto& steps = stepper.plan().steps;
+    const auto pays = std::ranges::find_if(steps, [](const auto& step) { return std::holds_alternative<events::PaymentPtr>(step.act); });
+    std::string text;
+    google::protobuf::TextFormat::PrintToString(scenario, &text);
+    const auto timed = simulation::run_scenario(text, stepper.plan().name);
+    if (!timed || pays == steps.end()) return;
+    const auto submit = std::ranges::find(timed->trace, events::EventKind::submit, &events::Event::kind);
+    if (submit == timed->trace.end()) return;
+
+    simulation::PlannedMove next_step;
+    next_step.kind = simulation::PlannedMove::Kind::step;
+    for (const simulation::PlannedStep& step : steps) {
+        if (step.at_ns == 0) continue;
+        const std::int64_t due_ns = submit->at_ns - pays->at_ns + step.at_ns;
+        const auto sent =
+            std::ranges::count_if(timed->trace, [&](const auto& event) { return sends_for_payment(event) && event.at_ns < due_ns; });
+        bool overdue = false;
+        while (!overdue && play_pending(stepper)) overdue = std::ranges::count_if(stepper.trace(), sends_for_payment) > sent;
+        if (overdue)
+            stepper.rewind(stepper.history().size() - 1);
+        else
+            play_to_end(stepper, Steps::stop_before);
+        if (stepper.history().size() >= lesson_moves_max || !stepper.apply(next_step)) return;
+    }
+}
+
+}  // namespace
+
 base::Result<Lesson> lesson_of_scenario(const v1::Scenario& scenario, const TextFile& file, const std::string& name) {
     for (const auto& [field, text] : {std::pair{"name", &scenario.name()}, {"story", &scenario.story()}})
         if (!base::valid_utf8(*text))
@@ -24,6 +59,7 @@ base::Result<Lesson> lesson_of_scenario(const v1::Scenario& scenario, const Text
     for (std::size_t i = 0; i < plan->moves.size(); ++i)
         if (const auto made = stepper->apply(plan->moves[i]); !made)
             return base::failed_precondition(file.locate({{"moves", i}}, msg("impossible move: %1", made.error().message)));
+    if (plan->moves.empty() && !plan->stepwise) take_timed_steps(*stepper, scenario);
     play_to_end(*stepper, Steps::take);
 
     Lesson lesson;

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lessons/course/comparison.h"
+
+#include "lessons/course/sample_lessons.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+using namespace indoubt::tests;
+
+class ComparisonTest : public QObject {
+    Q_OBJECT
+
+    static QString row_of(const lessons::Comparison& comparison, const char* name) {
+        for (const auto& row : lessons::comparison_rows(comparison))
+            if (row.name == name) return QString::fromStdString(row.first.english() + " | " + row.second.english());
+        return "no such row";
+    }
+    static base::Result<lessons::Comparison> compared(const std::string& text, std::size_t page, const char* protocol) {
+        auto player = player_of(text);
+        player.go_to(page);
+        return lessons::compare_with_protocol(player, protocol);
+    }
+
+  private slots:
+    // With N participants, presumed abort takes 4N messages and 2N+1 forced writes, and presumed commit 3N and N+2.
+    void a_run_without_failures_has_the_published_costs() {
+        const auto comparison = required(compared(lesson_head() + R"(pages { id: "a" until: "kind:vote" })", 0, "2pc-pc"));
+        QCOMPARE(row_of(comparison, "Messages"), "8 | 6");
+        QCOMPARE(row_of(comparison, "Forced writes"), "5 | 4");
+        QCOMPARE(row_of(comparison, "Blocked time"), "never blocked | never blocked");
+        QCOMPARE(row_of(comparison, "Balance of shop at B"), "120.00 EUR | 120.00 EUR");
+    }
+
+    void a_crash_that_blocks_two_phase_commit_does_not_block_the_others() {
+        for (const char* protocol : {"3pc", "paxos-commit", "raft-2pc"}) {
+            const auto comparison = required(compared(crash_lesson(), 1, protocol));
+            QCOMPARE(row_of(comparison, "Outcome at A"), "prepared, blocked | committed");
+            QCOMPARE(row_of(comparison, "Balance of mara at A"), "200.00 EUR, 120.00 EUR on hold | 80.00 EUR");
+            QCOMPARE(row_of(comparison, "Blocked time").count("still blocked"), 1);
+        }
+    }
+
+    void a_restart_is_carried_over_once_its_page_is_shown() {
+        QVERIFY(!required(compared(crash_lesson(), 2, "3pc")).second.situation().nodes.front().up);
+        const auto comparison = required(compared(crash_lesson(), 3, "3pc"));
+        QVERIFY(comparison.second.situation().nodes.front().up);
+        QCOMPARE(row_of(comparison, "Outcome at B"), "committed | committed");
+        QVERIFY(comparison.first.situation().blocked_moves > 0);
+        QVERIFY(!row_of(comparison, "Blocked time").contains("still"));
+    }
+
+    void a_crash_by_hand_comes_after_the_same_messages() {
+        const auto comparison = required(compared(
+            lesson_head() + R"(pages { id: "a" until: "node:T kind:durable" moves { deliver { message: "PREPARE" from: "T" to: "B" } } }
+            pages { id: "commit" moves { deliver { message: "COMMIT" from: "T" to: "A" } } }
+            pages { id: "b" moves { drop { message: "COMMIT" from: "T" to: "B" } } moves { crash { node: "T" } } })",
+            2, "3pc"));
+        QCOMPARE(row_of(comparison, "Outcome at A"), "committed | committed");
+        QCOMPARE(row_of(comparison, "Outcome at B"), "prepared, blocked | committed");
+    }
+
+    void a_failure_without_a_counterpart_is_refused() {
+        const QString rule = error_text(compared(
+            lesson_head(R"(protocol: "3pc" steps { fault: "crash after force PRE-COMMITTED at T" })") + R"(pages { id: "a" until: "end" })",
+            0, "2pc"));
+        QVERIFY2(rule.endsWith("the fault \"crash after force PRE-COMMITTED at T\" never fires under 2pc"), qPrintable(rule));
+        QVERIFY(error_text(compared(crash_lesson(), 0, "9pc")).startsWith("unknown protocol"));
+
+        auto player = player_of(lesson_head() + R"(pages { id: "a" say: "s" })");
+        for (bool dropped = false; !dropped;) {
+            QVERIFY(player.step());
+            for (const auto& offer : player.stepper().offered())
+                if (!dropped && offer.move.kind == simulation::PlannedMove::Kind::drop && offer.move.message == events::MessageKind::ack)
+                    dropped = player.apply(offer.move).ok();
+        }
+        QVERIFY(error_text(lessons::compare_with_protocol(player, "2pc-pc")).contains("has no counterpart under 2pc-pc"));
+    }
+
+    void the_run_before_an_undo_stands_beside_the_new_one() {
+        auto player = player_of(lesson_head() + R"(pages { id: "a" until: "end" })");
+        QCOMPARE(error_text(lessons::compare_with_undone(player)), "no move has been undone");
+        while (player.undo()) {
+        }
+        QVERIFY(player.apply(move_at(simulation::PlannedMove::Kind::crash, "B")).ok());
+        const auto comparison = required(lessons::compare_with_undone(player));
+        QCOMPARE(row_of(comparison, "Balance of shop at B"), "120.00 EUR | 0.00 EUR");
+        QVERIFY(row_of(comparison, "Outcome at B").endsWith(", down"));
+    }
+};
+
+INDOUBT_TEST(ComparisonTest);
+#include "comparison_test.moc"

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Every built-in lesson is a test.
+#include <QDir>
+#include <QRegularExpression>
+
+#include "lessons/course/comparison.h"
+#include "lessons/course/lesson_check.h"
+#include "lessons/course/sample_lessons.h"
+#include "support/paths.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+using namespace indoubt::tests;
+
+class CourseTest : public QObject {
+    Q_OBJECT
+
+    // From the folder, so that a lesson that fails to open or was not embedded is noticed.
+    static QStringList lesson_names() {
+        const QRegularExpression pattern(R"(^\d\d-([^.]+)\.lesson\.textproto$)");
+        QStringList names;
+        for (const QString& file : QDir(in_source("resources/lessons")).entryList(QDir::Files))
+            if (const auto match = pattern.match(file); match.hasMatch()) names << match.captured(1);
+        return names;
+    }
+    static void add_lesson_rows() {
+        QTest::addColumn<QString>("name");
+        for (const QString& name : lesson_names()) QTest::newRow(qPrintable(name)) << name;
+    }
+    static QStringList texts_of(const lessons::Lesson& lesson) {
+        std::vector<std::string> texts{lesson.title, lesson.summary};
+        for (const auto& page : lesson.pages) {
+            texts.push_back(page.say);
+            if (!page.question) continue;
+            texts.push_back(page.question->ask);
+            for (const auto& answer : page.question->answers) texts.push_back(answer.why);
+        }
+        QStringList list;
+        for (const std::string& text : texts) list << QString::fromStdString(text);
+        return list;
+    }
+
+  private slots:
+    void the_course_has_the_lessons_of_the_folder_in_their_order() {
+        QStringList names;
+        for (const auto& lesson : lessons::course()) names << QString::fromStdString(lesson.name);
+        QCOMPARE(names, lesson_names());
+        QVERIFY(names.contains("coordinator-crash"));
+        QVERIFY(error_text(lessons::open_lesson("coordinator-crahs")).endsWith("did you mean coordinator-crash?"));
+    }
+
+    void a_lesson_passes_with_the_same_trace_on_every_run_data() { add_lesson_rows(); }
+    void a_lesson_passes_with_the_same_trace_on_every_run() {
+        QFETCH(QString, name);
+        const auto lesson = lessons::open_lesson(name.toStdString());
+        QCOMPARE(error_text(lesson), "no error");
+        const auto check = lessons::check_lesson(*lesson);
+        QCOMPARE(error_text(check), "no error");
+        QCOMPARE(base::join(check->failures).english(), "");
+        QVERIFY(std::ranges::any_of(check->pages, [](const auto& page) { return !page.expectations.empty(); }));
+        QCOMPARE(required(lessons::check_lesson(*lesson)).trace_hash, check->trace_hash);
+    }
+
+    void a_lesson_can_be_compared_on_every_page_data() { add_lesson_rows(); }
+    void a_lesson_can_be_compared_on_every_page() {
+        QFETCH(QString, name);
+        auto player = required(lessons::Player::start(required(lessons::open_lesson(name.toStdString()))));
+        const std::string& protocol = player.lesson().compare_with;
+        for (std::size_t page = 0; page < player.lesson().pages.size() && !protocol.empty(); ++page) {
+            player.go_to(page);
+            QCOMPARE(error_text(lessons::compare_with_protocol(player, protocol)), "no error");
+        }
+    }
+
+    void a_lesson_is_completely_translated_into_chinese_data() { add_lesson_rows(); }
+    void a_lesson_is_completely_translated_into_chinese() {
+        QFETCH(QString, name);
+        const auto lesson = lessons::open_lesson(name.toStdString(), "zh_CN");
+        QCOMPARE(error_text(lesson), "no error");
+        QCOMPARE(lesson->language, "zh_CN");
+        const QRegularExpression chinese("\\p{Han}");
+        for (const QString& text : texts_of(*lesson))
+            QVERIFY2(text.isEmpty() || text == "Paxos Commit" || text.contains(chinese), qPrintable(text));
+    }
+};
+
+INDOUBT_TEST(CourseTest);
+#include "course_test.moc"

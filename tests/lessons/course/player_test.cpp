@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <QDir>
+
+#include "lessons/course/lesson_check.h"
+#include "lessons/course/playback.h"
+#include "lessons/course/sample_lessons.h"
+#include "support/paths.h"
+#include "support/test_main.h"
+#include "verify/simulation/seed.h"
+
+using namespace indoubt;
+using namespace indoubt::tests;
+using MoveKind = simulation::PlannedMove::Kind;
+
+class PlayerTest : public QObject {
+    Q_OBJECT
+
+    static std::uint64_t hash_of(const lessons::Player& player) { return simulation::trace_hash(player.stepper().trace()); }
+    static std::uint64_t hash_when_reopened(const lessons::Player& player) {
+        return required(lessons::check_lesson(lesson_of(player.lesson_text()))).trace_hash;
+    }
+
+  private slots:
+    void one_key_runs_the_lesson_and_reveals_the_answer_first() {
+        auto player = player_of(crash_lesson());
+        QStringList shown;
+        do shown << QString::fromStdString(player.caption().english()) + (player.question_open() ? "?" : "");
+        while (player.next());
+        QCOMPARE(shown, QStringList({"Mara pays.", "T crashed.?", "T crashed.", "Nothing moves.", "Both commit."}));
+        QCOMPARE(player.stepper().situation().nodes.at(2).accounts.at(0).balance.minor, 12000);
+        for (const std::size_t page : {2U, 1U, 0U}) {
+            QVERIFY(player.back());
+            QCOMPARE(player.page(), page);
+            QVERIFY(player.at_page());
+        }
+        QVERIFY(!player.back());
+        QVERIFY(player.stepper().history().empty());
+    }
+
+    void a_question_is_asked_again_after_going_back_before_it() {
+        auto player = player_of(crash_lesson());
+        player.next();
+        player.answer(2);
+        QVERIFY(player.question_open());
+        player.answer(0);
+        QVERIFY(!player.question_open());
+        player.next();
+        QVERIFY(!player.chosen_answer());
+        player.back();
+        QCOMPARE(player.chosen_answer(), std::optional<std::size_t>(0));
+        player.back();
+        player.next();
+        QVERIFY(player.question_open() && !player.chosen_answer());
+    }
+
+    void single_steps_follow_the_lesson_through_its_pages() {
+        auto paged = player_of(crash_lesson()), player = player_of(crash_lesson());
+        QVERIFY(player.step());
+        QVERIFY(player.follows_lesson() && !player.at_page());
+        QCOMPARE(player.caption(), player.stepper().history().back().offered.description);
+        while (!player.at_page()) QVERIFY(player.step());
+        QCOMPARE(player.page(), 1U);
+        QVERIFY(player.question_open());
+        QVERIFY(player.step());
+        QCOMPARE(player.stepper().history().back().offered.move.kind, MoveKind::restart);
+        QCOMPARE(player.page(), 2U);
+        while (!player.at_page()) QVERIFY(player.step());
+        paged.go_to(3);
+        QCOMPARE(hash_of(player), hash_of(paged));
+    }
+
+    void the_class_can_leave_the_lesson_and_return() {
+        auto player = player_of(crash_lesson());
+        player.go_to(1);
+        const std::uint64_t at_crash = hash_of(player);
+        QVERIFY(!player.apply(move_at(MoveKind::restart, "A")));
+        QVERIFY(player.at_page());
+        QVERIFY(player.apply(move_at(MoveKind::crash, "A")).ok());
+        QVERIFY(!player.follows_lesson() && !player.at_page() && !player.question_open());
+        QCOMPARE(player.page(), 1U);
+        QVERIFY(player.back());
+        QCOMPARE(hash_of(player), at_crash);
+        QVERIFY(player.question_open());
+    }
+
+    void a_series_of_undos_keeps_the_moves_before_it() {
+        auto player = player_of(crash_lesson());
+        QVERIFY(!player.undo());
+        player.go_to(1);
+        const auto moves = lessons::moves_of(player.stepper());
+        QVERIFY(player.undo() && player.undo());
+        QCOMPARE(player.page(), 0U);
+        QVERIFY(player.moves_before_undo() == moves);
+        QVERIFY(player.step() && player.undo());
+        QCOMPARE(player.moves_before_undo().size(), moves.size() - 1);
+    }
+
+    void a_saved_run_opens_as_the_same_run() {
+        auto player = player_of(crash_lesson());
+        QCOMPARE(hash_when_reopened(player), hash_of(player));
+        player.go_to(2);
+        QVERIFY(player.apply(move_at(MoveKind::crash, "A")).ok() && player.apply(move_at(MoveKind::restart, "T")).ok() && player.step());
+        QCOMPARE(hash_when_reopened(player), hash_of(player));
+
+        auto again = player_of(player.lesson_text());
+        QCOMPARE(again.lesson().pages.size(), 6U);
+        QCOMPARE(again.lesson().pages[1].question->answers[0].why, "T may have committed.");
+        QCOMPARE(again.lesson().pages[1].expectations.size(), 1U);
+        again.go_to(5);
+        QCOMPARE(again.lesson_text(), player.lesson_text());
+        QVERIFY(again.step());
+        QCOMPARE(hash_when_reopened(again), hash_of(again));
+    }
+
+    void a_run_that_leaves_the_first_page_can_be_saved() {
+        auto player = player_of(lesson_head() + R"(pages { id: "all" until: "end" say: "Done." })");
+        while (player.stepper().history().size() > 2) player.undo();
+        QVERIFY(player.apply(move_at(MoveKind::crash, "T")).ok());
+        QCOMPARE(hash_when_reopened(player), hash_of(player));
+    }
+
+    void every_scenario_plays_to_the_outcomes_of_its_timed_run_data() {
+        QTest::addColumn<QString>("path");
+        const QDir folder(in_source("resources/scenarios"));
+        for (const QString& name : folder.entryList({"*.scenario.textproto"})) QTest::newRow(qPrintable(name)) << folder.filePath(name);
+    }
+    void every_scenario_plays_to_the_outcomes_of_its_timed_run() {
+        QFETCH(QString, path);
+        const auto lesson = required(lessons::open_lesson(path.toStdString()));
+        const auto check = required(lessons::check_lesson(lesson));
+        QVERIFY2(check.failures.empty(), check.failures.empty() ? "" : check.failures.front().c_str());
+        auto player = required(lessons::Player::start(lesson));
+        player.go_to(lesson.pages.size() - 1);
+        QCOMPARE(hash_when_reopened(player), hash_of(player));
+        if (path.contains("one_debit_at_a_time")) return;  // it stops its clock before the lock timeout, and a lesson plays on
+        auto expectations = lesson.scenario.expectations;
+        for (auto& expectation : expectations) expectation.cost.reset();  // repeated messages depend on time
+        for (const auto& result : player.stepper().judge(expectations)) QVERIFY2(result.holds, (result.text + ": " + result.found).c_str());
+    }
+
+    void a_counterexample_plays_on_to_the_wrong_balance_and_can_be_saved() {
+        const auto lesson = lesson_of(R"(protocol: "x-majority-2pc"
+            participants { node: "A" accounts { account: "a" currency: "EUR" balance: "10.00" } }
+            participants { node: "B" accounts { account: "b" currency: "EUR" } }
+            participants { node: "C" accounts { account: "c" currency: "EUR" } }
+            steps { pay { reference: "P" currency: "EUR" legs { kind: "debit" node: "A" account: "a" amount: "2.00" }
+              legs { kind: "credit" node: "B" account: "b" amount: "1.00" } legs { kind: "fee" node: "C" account: "c" amount: "1.00" } } }
+            moves { deliver { message: "PREPARE" from: "T" to: "A" } }
+            moves { vote { node: "A" vote: "NO" } }
+            expect { node: "B" account: "b" balance: "0.00" })");
+        auto player = required(lessons::Player::start(lesson));
+        QCOMPARE(lesson.pages.at(2).expectations.size(), 1U);
+        while (player.next()) QVERIFY(!player.caption().empty());
+        QCOMPARE(player.stepper().situation().totals.at(0).balance.minor, 1200);
+        QCOMPARE(hash_when_reopened(player), hash_of(player));
+    }
+};
+
+INDOUBT_TEST(PlayerTest);
+#include "player_test.moc"
