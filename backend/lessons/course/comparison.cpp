@@ -79,6 +79,14 @@ bool carry_over(Stepper& stepper, const PlannedMove& move, bool intervention) {
     return false;
 }
 
+// What a timeout is to one protocol, a failure report is to another: the node suspects all that it cannot reach.
+void suspect_unreachable(Stepper& stepper, base::NodeId node) {
+    bool suspected = false;
+    for (const auto& offer : stepper.offered())
+        if (offer.mistaken && offer.move.node == node) suspected = stepper.apply(offer.move).ok() || suspected;
+    if (suspected) play_until_quiet(stepper);
+}
+
 // The number of moves up to the last one that the default order would not have made.
 base::Result<std::size_t> chosen_moves(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
     auto stepper = Stepper::start(plan);
@@ -111,6 +119,8 @@ base::Result<Comparison> compare_with_protocol(const Player& player, const std::
 
     for (std::size_t i = 0; i < moves.size(); ++i) {
         const PlannedMove& move = moves[i];
+        if (move.kind == PlannedMove::Kind::timer && (*other)->hears_failures && !(*own)->hears_failures)
+            suspect_unreachable(*second, move.node);
         if (i < *chosen) {
             const bool intervention = is_intervention(*first, move);
             if (intervention) catch_up(*first, *second, move);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/limits.h"
 #include "base/utf8.h"
 #include "engine/commit/machine.h"
 #include "indoubt/v1/lesson.pb.h"
@@ -100,7 +101,7 @@ Page read_page(TextReader& reader, const FieldPath& path, const v1::Lesson::Page
     return page;
 }
 
-base::Result<simulation::ScenarioPlan> read_scenario(const v1::Lesson& given, const TextFile& file, const std::string& name) {
+base::Result<simulation::ScenarioPlan> read_scenario(const v1::Lesson& given, const TextFile& file) {
     if (!given.has_scenario())
         return file.invalid({}, msg("the lesson has no scenario; if this file is a translation, open the lesson that it belongs to"));
     v1::Scenario scenario = given.scenario();
@@ -109,7 +110,8 @@ base::Result<simulation::ScenarioPlan> read_scenario(const v1::Lesson& given, co
     // The explorer's rules apply to a scenario that has moves. The stepper never makes a plan's own moves, so any move will do.
     if (given.explored()) scenario.add_moves()->set_heal(true);
     simulation::ScenarioElement wrong;
-    auto plan = simulation::plan_of(scenario, name, {}, &wrong);
+    // The name is part of the trace, which must not change when the file is renamed.
+    auto plan = simulation::plan_of(scenario, std::string(base::beginning(given.title(), base::limits::text_bytes_max)), {}, &wrong);
     if (!plan) return file.invalid({{"scenario"}, {wrong.field, static_cast<std::size_t>(std::max(wrong.index, 0))}}, plan.error().message);
     return plan;
 }
@@ -126,7 +128,7 @@ base::Result<Lesson> read_lesson(std::shared_ptr<const v1::Lesson> given, const 
     if (const auto other = commit::find_protocol(lesson.compare_with); !other && !lesson.compare_with.empty())
         reader.fail({{"compare_with"}}, other.error().message);
     if (reader.error()) return *reader.error();
-    auto plan = read_scenario(*given, file, name);
+    auto plan = read_scenario(*given, file);
     if (!plan) return plan.error();
     lesson.scenario = std::move(plan).value();
 

@@ -39,6 +39,7 @@ std::string write_lesson(const Lesson& lesson, std::size_t pages, std::span<cons
     out.set_explored(!lesson.scenario.moves.empty() && !lesson.scenario.stepwise);
     v1::Scenario& scenario = *out.mutable_scenario();
     scenario = *lesson.scenario.source;
+    scenario.set_name(lesson.scenario.name);
     scenario.clear_moves();
     scenario.clear_expect();
     scenario.clear_stepwise();

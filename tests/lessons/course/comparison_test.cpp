@@ -59,6 +59,14 @@ class ComparisonTest : public QObject {
         QCOMPARE(row_of(comparison, "Outcome at B"), "prepared, blocked | committed");
     }
 
+    void a_timeout_across_a_partition_becomes_a_false_failure_report() {
+        auto player = required(lessons::Player::start(required(lessons::open_lesson("quorum-3pc"))));
+        player.go_to(player.lesson().pages.size() - 1);
+        const auto comparison = required(lessons::compare_with_protocol(player, "3pc"));
+        QCOMPARE(row_of(comparison, "Outcome at A"), "aborted | committed");
+        QCOMPARE(row_of(comparison, "Outcome at B"), "aborted | aborted");
+    }
+
     void a_failure_without_a_counterpart_is_refused() {
         const QString rule = error_text(compared(
             lesson_head(R"(protocol: "3pc" steps { fault: "crash after force PRE-COMMITTED at T" })") + R"(pages { id: "a" until: "end" })",

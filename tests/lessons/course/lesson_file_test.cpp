@@ -100,6 +100,12 @@ pages { id: "recovery" say: "双方提交。" }
         QCOMPARE(first_problem(overdrawn + expectations + "}"), "no error");
     }
 
+    void the_trace_does_not_depend_on_the_name_of_the_file() {
+        const auto renamed = required(lessons::parse_lesson(crash_lesson(), "Copy.TEXTPROTO"));
+        QCOMPARE(required(lessons::check_lesson(renamed)).trace_hash,
+                 required(lessons::check_lesson(lesson_of(crash_lesson()))).trace_hash);
+    }
+
     void encodings_and_line_ends_do_not_matter() {
         const QString text = "# Comment\n" + QString::fromStdString(crash_lesson()).replace("Mara pays.", "玛拉付款。");
         for (const char* line_end : {"\n", "\r\n", "\r"})
