@@ -2,6 +2,7 @@
 // ctest: timeout=240
 // Reports from the window: of a payment, of an incident whose ends are dragged on the time bar, of a shift; read, saved, copied, in
 // Chinese.
+#include <QAbstractItemView>
 #include <QClipboard>
 #include <QComboBox>
 #include <QPrintDialog>
@@ -285,6 +286,9 @@ class ShellReportTest : public QObject {
         auto* list = window->findChild<QComboBox*>(QStringLiteral("reportIncidents"));
         QTRY_COMPARE(list->count(), 2);
         QVERIFY2(list->itemText(0).contains(QStringLiteral("the daemon was stopped")), qPrintable(list->itemText(0)));
+        const int oneLine = list->view()->sizeHintForRow(0);
+        list->setItemData(0, list->itemText(0).repeated(4), Qt::ToolTipRole);
+        QVERIFY(list->view()->sizeHintForRow(0) > oneLine);  // a long text wraps
         list->hidePopup();
         QTest::keyClick(list, Qt::Key_End);
         QVERIFY(made(console));

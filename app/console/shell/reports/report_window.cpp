@@ -11,6 +11,7 @@
 #include <QPrintDialog>
 #include <QPrinter>
 #include <QPushButton>
+#include <QStyledItemDelegate>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <limits>
@@ -31,6 +32,33 @@
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::shell {
+
+namespace {
+
+// The closed list has one line for an incident. The open list wraps its full text, which is the item's tooltip.
+class IncidentDelegate : public QStyledItemDelegate {
+  public:
+    explicit IncidentDelegate(QComboBox* list) : QStyledItemDelegate(list), m_list(list) {}
+
+    QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        constexpr int margins = 40, padding = 8;
+        const QRect line(0, 0, m_list->width() - margins, QWIDGETSIZE_MAX);
+        const QRect text = option.fontMetrics.boundingRect(line, Qt::TextWordWrap, index.data(Qt::ToolTipRole).toString());
+        return {line.width(), text.height() + padding};
+    }
+
+  protected:
+    void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override {
+        QStyledItemDelegate::initStyleOption(option, index);
+        option->text = index.data(Qt::ToolTipRole).toString();
+        option->features |= QStyleOptionViewItem::WrapText;
+    }
+
+  private:
+    const QComboBox* m_list;
+};
+
+}  // namespace
 
 ReportWindow::~ReportWindow() {
     m_stop.request_stop();
@@ -93,7 +121,7 @@ QWidget* ReportWindow::makeSpan() {
     listLabel->setBuddy(m_incidentList);
     m_incidentList->setObjectName(QStringLiteral("reportIncidents"));
     m_incidentList->setAccessibleName(tr("Past incidents"));
-    m_incidentList->view()->setTextElideMode(Qt::ElideRight);
+    m_incidentList->setItemDelegate(new IncidentDelegate(m_incidentList));
     m_incidentList->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     line->addWidget(m_incidentList, 2);
     connect(m_incidentList, &QComboBox::activated, this, [this](int index) {
@@ -184,6 +212,7 @@ void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& foun
         const QString until = incident.until_hlc == 0 ? tr("ongoing") : shown(incident.until_hlc);
         const QString text = tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::localized(report::causes_text(incident)));
         m_incidentList->addItem(m_incidentList->fontMetrics().elidedText(text, Qt::ElideRight, width() - beside_text));
+        m_incidentList->setItemData(m_incidentList->count() - 1, text, Qt::ToolTipRole);
     }
     m_incidentList->setPlaceholderText(!found                ? tr("Cannot load past incidents")
                                        : m_incidents.empty() ? tr("No past incidents")

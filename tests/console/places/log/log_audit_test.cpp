@@ -335,6 +335,8 @@ class LogAuditTest : public QObject {
         const auto action = table->model()->index(0, 2);
         QVERIFY2(action.data().toString().contains(QStringLiteral("COMMIT at T")), qPrintable(action.data().toString()));
         QTRY_VERIFY2(console::widgets::RowDelegate::wholeWidth(action) <= table->columnWidth(2), "it is cut off");
+        table->setColumnWidth(2, 100);  // as if dragged
+        QTRY_VERIFY2(table->rowHeight(0) > table->verticalHeader()->defaultSectionSize(), "it does not wrap");
     }
 
     void columns_chosen_by_number_are_still_left_out() {
