@@ -237,9 +237,16 @@ QString countedText(const std::vector<view::Cause>& causes) {
     const auto lasting = std::count_if(causes.begin(), causes.end(), [](const view::Cause& cause) { return !cause.over(); });
     if (lasting == 0) return Causes::tr("resolved", "all causes that are listed");
     const QString number = counted(static_cast<std::uint64_t>(lasting), Causes::tr("1 cause"), Causes::tr("%1 causes"));
-    const std::size_t all = causes.size() > 1 ? heldUp(causes) : 0;
-    if (all == 0) return number;
-    return Causes::tr("%1, %2", "payments in all, causes").arg(counted(all, Causes::tr("1 payment"), Causes::tr("%1 payments")), number);
+    if (causes.size() < 2) return number;
+    // A payment that is listed only for a forced outcome is not stuck.
+    std::vector<view::Cause> blocking;
+    for (const view::Cause& cause : causes)
+        if (cause.kind != view::Cause::Kind::heuristic && cause.kind != view::Cause::Kind::damage) blocking.push_back(cause);
+    const std::size_t stuck = heldUp(blocking), forced = heldUp(causes) - stuck;
+    if (stuck > 0 && forced > 0) return Causes::tr("%1 stuck, %2 to review").arg(countText(stuck), countText(forced));
+    if (stuck + forced == 0) return number;
+    return Causes::tr("%1, %2", "payments in all, causes")
+        .arg(counted(stuck + forced, Causes::tr("1 payment"), Causes::tr("%1 payments")), number);
 }
 
 QString beginText(view::CauseBegin begin, const QString& time) {

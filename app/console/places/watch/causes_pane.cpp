@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <initializer_list>
 #include <iterator>
+#include <utility>
 
 #include "feed/filter/cause_filter.h"
 #include "feed/actions/cause_steps.h"
@@ -74,8 +75,6 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     outer->addWidget(rest, 1);
     m_stuck = addCounter(theme::Glyph::InDoubt, tr("in doubt > 2 s"), QStringLiteral("is:stuck"));
     m_undelivered = addCounter(theme::Glyph::Committing, tr("decided, not delivered"), QStringLiteral("is:unheard"));
-    m_heuristic = addCounter(theme::Glyph::Heuristic, tr("heuristic outcome"), QStringLiteral("is:uncompared"));
-    m_damage = addCounter(theme::Glyph::Damage, tr("heuristic damage"), QStringLiteral("is:uncorrected"));
     m_pastDue = addCounter(theme::Glyph::Clock, tr("overdue"), QStringLiteral("is:overdue"));
     m_waiting = addCounter(theme::Glyph::Lock, tr("waiting for a lock"), QStringLiteral("is:waiting"));
 
@@ -116,20 +115,24 @@ void CausesPane::refresh() {
     setCounter(m_stuck, counters.stuck, all);
     setCounter(m_waiting, counters.waiting, databases || (all && !m_context.feed->isFar()));  // no log tells of waits
     setCounter(m_undelivered, counters.not_delivered, all);
-    setCounter(m_heuristic, counters.heuristic, all || databases);
-    setCounter(m_damage, counters.damage, all || databases);
     setCounter(m_pastDue, counters.past_due, all || databases);
     m_head->setRemark(!m_context.feed->actable() ? tr("by cause, as of %1").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : tr("by cause"));
     std::vector<view::Cause> causes, alerts;
     std::ranges::partition_copy(m_context.feed->causes(), std::back_inserter(alerts), std::back_inserter(causes),
                                 [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::rule; });
     m_alerts->setAlerts(alerts);
+    const auto isForced = [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage; };
+    m_head->setTitle(!causes.empty() && counters.stuck == 0 && std::ranges::all_of(causes, isForced) ? tr("To review") : tr("Stuck"));
     // A look into the past is no end of a cause, and half of a past looks like many of them after a start.
     if (m_context.feed->actable() && !m_context.feed->reading()) m_last.see(view, causes, now);
     m_stuck->setText(feed::stuckText(view, causes, now));
     showCards(causes, now);
     if (causes.empty()) showNothing(now);
     arrange();
+}
+
+void CausesPane::setAlerted(const QString& key) {
+    if (std::exchange(m_alerted, key) != key) arrange();
 }
 
 void CausesPane::resizeEvent(QResizeEvent* event) {
@@ -167,7 +170,7 @@ void CausesPane::arrangeEntries(int room) {
     if (cardsHeight(false) <= room || cardsHeight(true) <= room) {
         for (const Entry* entry : entries) entry->card->show();
     } else if (!aimed) {
-        const auto selected = m_entries.find(m_selected);
+        const auto selected = m_entries.find(m_selected.isEmpty() ? m_alerted : m_selected);
         expandOnly(selected == m_entries.end() ? *entries.front() : selected->second);
     }
     for (const Entry* entry : entries) {

@@ -29,6 +29,7 @@ class CausesPane : public QWidget {
     explicit CausesPane(const feed::Context& context, QWidget* parent = nullptr);
     ~CausesPane() override { m_scan.request_stop(); }
     void refresh();
+    void setAlerted(const QString& key);  // the cause in the alert bar; its card is expanded unless the operator selects another
     int causes() const { return static_cast<int>(m_entries.size()); }
     // The height that shows every cause. It does not shrink during an incident, so the panes below do not move back and forth.
     int neededHeight() const { return m_neededHeight; }
@@ -72,11 +73,11 @@ class CausesPane : public QWidget {
     FiringAlerts* m_alerts;
     std::map<QString, Entry> m_entries;
     int m_neededHeight = 0;
-    QString m_selected;
+    QString m_selected, m_alerted;
     LastIncident m_last;
     std::stop_source m_scan;
     std::optional<std::uint64_t> m_counting;  // the version of `m_last` whose payments are being counted
-    widgets::CountRow *m_stuck, *m_waiting, *m_undelivered, *m_heuristic, *m_damage, *m_pastDue;
+    widgets::CountRow *m_stuck, *m_waiting, *m_undelivered, *m_pastDue;
 };
 
 }  // namespace indoubt::console::watch

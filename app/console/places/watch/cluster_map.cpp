@@ -7,6 +7,8 @@
 #include <QToolTip>
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <utility>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
@@ -20,12 +22,23 @@ namespace indoubt::console::watch {
 namespace {
 constexpr int full_max = 3;  // cards with two lines of figures; more participants get small ones
 constexpr int design_width = 328;
+constexpr int stacked_height = 54;  // of a narrow card, which has its name below the plate
 }  // namespace
 
-// A name that is too wide is reduced to its first word: "Kestrel" for "Kestrel Pay".
-static QString fitted(const QString& prefix, const QString& name, const QFontMetrics& metrics, int width) {
-    if (metrics.horizontalAdvance(prefix + name) <= width) return prefix + name;
-    return metrics.elidedText(prefix + name.section(u' ', 0, 0), Qt::ElideRight, width);
+// A name that is too wide takes two lines, of which the first is as full as possible.
+static QStringList nameLines(const QString& name, const QFontMetrics& metrics, int width) {
+    if (metrics.horizontalAdvance(name) <= width) return {name};
+    qsizetype end = name.lastIndexOf(u' ');
+    while (end > 0 && metrics.horizontalAdvance(name.left(end)) > width) end = name.lastIndexOf(u' ', end - 1);
+    if (end <= 0) return {metrics.elidedText(name, Qt::ElideRight, width)};
+    return {name.left(end), metrics.elidedText(name.mid(end + 1), Qt::ElideRight, width)};
+}
+
+static int longestWord(const QString& name) {
+    const QFontMetrics metrics(theme::font(theme::TextRole::AxisStrong));
+    int width = 0;
+    for (const QString& word : name.split(u' ')) width = std::max(width, metrics.horizontalAdvance(word));
+    return width;
 }
 
 QString cutName(const QString& from, const QString& to, bool bidirectional) {
@@ -107,22 +120,30 @@ void ClusterMap::layOut() {
     m_leader = leader == m_nodes.begin() + m_managers ? 0 : static_cast<int>(leader - m_nodes.begin());
     const int participants = static_cast<int>(m_nodes.size()) - m_managers;
     // Below the design's width the names need what the margins have.
-    const qreal left = width() < design_width ? 6 : 12, gap = width() < design_width ? 5 : 8, w = width() - 2 * left, cardHeight = 56;
+    const qreal left = width() < design_width ? 6 : 12, gap = width() < design_width ? 5 : 8, w = width() - 2 * left, cardHeight = 60;
     const qreal managerW = std::min(116.0, (w - gap * (m_managers - 1)) / m_managers);
     for (int i = 0; i < m_managers; ++i)
         m_boxes << QRectF(std::floor(left + (w - m_managers * managerW - (m_managers - 1) * gap) / 2 + i * (managerW + gap)), 18, std::floor(managerW), m_managers <= full_max ? cardHeight : 32);
     if (participants == 0) return;
     const bool full = participants <= full_max;
-    const int columns = full ? participants : std::min(participants, 4);
+    const int columns = full ? participants : participants == 5 ? 3 : 4;
     const int rows = (participants + columns - 1) / columns;
-    const qreal cardW = full ? std::min(112.0, (w - gap * (columns - 1)) / columns) : (w - gap * (columns - 1)) / columns;
-    const qreal cardH = full ? cardHeight : 32;
+    const bool stacked = participants == 4;
+    const qreal cardH = full ? cardHeight : stacked ? stacked_height : 32;
     const qreal total = rows * cardH + (rows - 1) * gap;
     const qreal top = std::max(m_boxes[0].bottom() + 40, std::min<qreal>(height() - 28 - total, 182.0 + (full ? 0 : -20)));
-    for (int i = 0; i < participants; ++i) {
-        const int row = i / columns, inRow = std::min(columns, participants - row * columns), column = i % columns;
-        const qreal x0 = left + (w - (inRow * cardW + (inRow - 1) * gap)) / 2;
-        m_boxes << QRectF(std::floor(x0 + column * (cardW + gap)), std::floor(top + row * (cardH + gap)), std::floor(cardW), cardH);
+    for (int row = 0; row < rows; ++row) {
+        const int inRow = std::min(columns, participants - row * columns);
+        const qreal room = std::min(112.0 * inRow, w - gap * (inRow - 1));
+        // Stacked cards are narrow, so they share the row by the longest word of each name.
+        QList<qreal> shares;
+        for (int column = 0; column < inRow; ++column) shares << (stacked ? longestWord(m_nodes[m_managers + column].name) + 12 : 1);
+        const qreal all = std::accumulate(shares.begin(), shares.end(), 0.0);
+        qreal x = left + (w - room - (inRow - 1) * gap) / 2;
+        for (const qreal share : std::as_const(shares)) {
+            m_boxes << QRectF(std::floor(x), std::floor(top + row * (cardH + gap)), std::floor(room * share / all), cardH);
+            x += room * share / all + gap;
+        }
     }
 }
 
@@ -143,7 +164,10 @@ void ClusterMap::paintLink(QPainter& painter, const theme::Tokens& tokens, const
     if (half) paintHalfCut(painter, tokens, a, b, node.cut == MapNode::Cut::NotHeard);
     else painter.drawLine(a, b);
     // Words need more room than a number: they stand where the links are further apart.
-    const qreal place = half ? (node.cut == MapNode::Cut::NotHeard ? 0.25 : 0.75) : painter.fontMetrics().horizontalAdvance(node.link) > 30 ? 0.64 : 0.5;
+    const bool words = painter.fontMetrics().horizontalAdvance(node.link) > 30;
+    const qsizetype links = m_nodes.size() - m_managers;
+    if (words && painter.fontMetrics().horizontalAdvance(node.link) + 4 > 0.64 * width() / static_cast<qreal>(links)) return;  // they would overlap
+    const qreal place = half ? (node.cut == MapNode::Cut::NotHeard ? 0.25 : 0.75) : words ? 0.64 : 0.5;
     if (!node.link.isEmpty()) theme::drawCutOut(painter, tokens, a + (b - a) * place + (half ? link_apart : QPointF()), node.link, theme::font(theme::TextRole::Axis), tokens.muted);
 }
 
@@ -163,17 +187,24 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     else theme::paintPlate(painter, plate, node.id, tokens);
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     painter.setPen(tokens.text);
-    const QRectF nameBox(plate.right() + 5, box.top() + 5, box.right() - plate.right() - 8, 18);
+    const bool stacked = static_cast<int>(box.height()) == stacked_height;
+    const qreal nameLeft = stacked ? box.left() + 5 : plate.right() + 4, nameWidth = box.right() - nameLeft - 2, lineHeight = 13;
     // When a status icon replaces the plate, the node's letter precedes the name.
     const QString prefix = down || suspended ? node.id + u' ' : QString();
-    painter.drawText(nameBox, Qt::AlignLeft | Qt::AlignVCenter, fitted(prefix, node.name, painter.fontMetrics(), static_cast<int>(nameBox.width())));
-    if (box.height() < 50) return;
+    if (stacked) painter.drawText(plate.translated(plate.width() + 4, 0), Qt::AlignLeft | Qt::AlignVCenter, prefix);
+    const QStringList lines = nameLines(stacked ? node.name : prefix + node.name, painter.fontMetrics(), static_cast<int>(nameWidth));
+    qreal top = stacked ? plate.bottom() + 3 : lines.size() == 1 ? box.top() + 8 : box.top() + 3;
+    for (const QString& line : lines) {
+        painter.drawText(QRectF(nameLeft, top, nameWidth, lineHeight), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, line);
+        top += lineHeight;
+    }
+    if (box.height() <= stacked_height) return;
     painter.setFont(theme::font(theme::TextRole::Axis));
     painter.setPen(tokens.muted);
     const int width = static_cast<int>(box.width()) - 12;
     const QString& second = !node.apart.isEmpty() ? node.apart : node.age.isEmpty() ? node.second : node.age;
-    theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 24, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(node.word.isEmpty() ? node.first : node.word, Qt::ElideRight, width));
-    theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 38, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(second, Qt::ElideRight, width));
+    theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 29, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(node.word.isEmpty() ? node.first : node.word, Qt::ElideRight, width));
+    theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 43, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(second, Qt::ElideRight, width));
 }
 
 void ClusterMap::paintEvent(QPaintEvent*) {

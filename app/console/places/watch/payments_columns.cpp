@@ -79,12 +79,15 @@ PaymentsModel::Columns PaymentsModel::describe() {
                             : feed::localized(cell.payment.last_event);
     };
     const auto amount = ordered([](const P& p, const Cell&) { return feed::amountText(p.amount.minor, p.amount.currency); });
-    const auto held = ordered([](const P& p, const Cell& cell) { return feed::amountText(cell.payment.held_minor(), p.amount.currency); });
+    const auto held = ordered([](const P& p, const Cell& cell) {
+        return cell.payment.held_minor() == 0 ? QStringLiteral("–") : feed::amountText(cell.payment.held_minor(), p.amount.currency);
+    });
     const auto waiting = [](const Cell& cell) {
         const auto waits = cell.context.feed->view().waiting_behind(cell.payment.xid).size();
         // What is shown of a moment long ago comes from the logs, and they do not record who waits for a lock. A payment that was open
         // then may have kept others waiting.
-        return waits == 0 && cell.payment.open() && cell.context.feed->isFar() ? QStringLiteral("?") : QString::number(waits);
+        if (waits > 0) return QString::number(waits);
+        return cell.payment.open() && cell.context.feed->isFar() ? QStringLiteral("?") : QStringLiteral("–");
     };
     const auto behind = [](const Cell& cell) {
         return cell.payment.open() && !cell.waits.canBeKnown() ? QStringLiteral("?") : cell.waits.behind(cell.payment);
@@ -108,7 +111,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
                    {{"due", tr("due"), 64, right, Tone::Muted}, dueText},
                    {{"waiting", tr("waiting"), 60, right, Tone::Muted}, waiting},
                    {{"waits_behind", tr("lock holder"), 108, left, Tone::Reference}, behind},
-                   {{"last_event", tr("last event"), 164, left, Tone::Muted, false, true}, last}} +
+                   {{"last_event", tr("last event"), 164, left, Tone::Muted}, last}} +
            referenceColumns() +
            Columns{{{"debtor_account", tr("debtor's account"), 188, left, Tone::MonoMuted, true}, debtor},
                    {{"creditor_account", tr("creditor's account"), 188, left, Tone::MonoMuted, true}, creditor},

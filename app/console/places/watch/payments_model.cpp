@@ -373,7 +373,7 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
             if (!t.payment) return {};
             if (t.payment->amount.currency.empty() && t.payment->amount.minor == 0) return {};  // a database says nothing of money
             if (column == Amount) return QVariant::fromValue(feed::amountOf(t.payment->amount));
-            if (column == OnHold) return QVariant::fromValue(feed::amountOf({t.held_minor(), t.payment->amount.currency}));
+            if (column == OnHold && t.held_minor() != 0) return QVariant::fromValue(feed::amountOf({t.held_minor(), t.payment->amount.currency}));
             return {};
         case widgets::VotesRole: {
             if (column != Votes) return {};

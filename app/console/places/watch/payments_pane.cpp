@@ -43,6 +43,26 @@ namespace indoubt::console::watch {
 
 using M = PaymentsModel;
 
+namespace {
+
+// Widens its column for a long text, up to a third of the table. Less important columns are hidden to make room.
+class GrowingDelegate : public widgets::RowDelegate {
+  public:
+    explicit GrowingDelegate(widgets::DataTable* table) : RowDelegate(table), m_table(table) {}
+
+  protected:
+    void paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index, const theme::Tokens& tokens) const override {
+        const int wanted = std::min(wholeWidth(index), m_table->viewport()->width() / 3);
+        if (wanted > option.rect.width()) m_table->needRoom(index.column(), wanted);
+        RowDelegate::paintCell(painter, cell, option, index, tokens);
+    }
+
+  private:
+    widgets::DataTable* m_table;
+};
+
+}  // namespace
+
 PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("paymentsPane"));
     m_model = new PaymentsModel(context, this);
@@ -143,7 +163,8 @@ void PaymentsPane::makeTable() {
     m_table->setStretchMinimum(160);
     m_table->setItemDelegateForColumn(M::State, new widgets::StateDelegate(m_table));
     m_table->setItemDelegateForColumn(M::Amount, new widgets::AmountDelegate(m_table));
-    m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table, true, true));
+    m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table));
+    for (const int column : {M::Parties, M::LastEvent}) m_table->setItemDelegateForColumn(column, new GrowingDelegate(m_table));
     m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
     if (m_context.session->databases()) {
         auto* names = new widgets::RowDelegate(m_table);
@@ -282,7 +303,7 @@ void PaymentsPane::arrange() {
     }
     // Names before what is nearly always 0 or empty.
     m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Votes, M::Age, M::LastEvent}
-                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Votes, M::Started});
+                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::Votes, M::LastEvent, M::Started});
     m_table->fitAnew();
     letters();
     showColumns();
@@ -297,6 +318,7 @@ void PaymentsPane::showColumns() {
 
 void PaymentsPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
+    if (event->size().width() < event->oldSize().width()) m_table->fitAnew();
     m_field->setFixedWidth(std::clamp(event->size().width() - 680, 320, 560));
     for (auto* chip : std::as_const(m_chips)) chip->setVisible(event->size().width() >= 880);  // in half of a screen they would cover the field
     m_field->parentWidget()->layout()->activate();

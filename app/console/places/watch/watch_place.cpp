@@ -182,6 +182,7 @@ void WatchPlace::showAlert() {
     const auto words = feed::headOf(view, *alerted, now, session);
     if (words.key != m_alerted) m_alert->leaveButtons();
     m_alerted = words.key;
+    m_causes->setAlerted(m_alerted);
     // It says so until it goes, and there is nothing to press.
     if (alerted->over()) {
         const QString summary = QStringList{words.sentence, words.best, words.remark}.join(u' ');
@@ -218,6 +219,7 @@ QString WatchPlace::alerted() {
 // The bar stays where it is: what stands below must not move when an alert ends.
 void WatchPlace::showCalm(int quiet) {
     m_alerted.clear();
+    m_causes->setAlerted({});
     const bool unread = context().session->databases() && !feed().notKnown().isEmpty();
     if (feed().reading() || unread) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});

@@ -195,9 +195,8 @@ void StateDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyle
     painter.setFont(toneFont(Tone::Text));
     painter.setPen(tokens.text);
     const QRect box = cell.adjusted(22, 0, 0, 0);
-    // "heuristic hazard" where there is room, else "heuristic" whole.
     const QFontMetricsF metrics(painter.font());
-    const QString word = shown.isEmpty() || metrics.horizontalAdvance(shown) > box.width() + 1 ? theme::stateWord(value) : shown;
+    const QString word = shown.isEmpty() ? theme::stateWord(value) : shown;
     if (const qreal missing = metrics.horizontalAdvance(word) - box.width(); missing > 0) needRoom(index, missing);
     theme::drawTabular(painter, box, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(word, Qt::ElideRight, box.width() + 1));
 }

@@ -20,7 +20,10 @@
 #include "places/watch/watch_place.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/alert_bar.h"
 #include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
 #include "ui/widgets/filter_field.h"
 #include "view/script.h"
 
@@ -181,6 +184,10 @@ class WatchCausesTest : public QObject {
         for (const auto* label : visiblePart(feed::keyOf(watch.all.feed->causes().front()))->findChildren<QLabel*>())
             if (label->isVisible()) shown += label->text();
         QVERIFY2(shown.contains(QStringLiteral("Next step: ")) && shown.contains(QStringLiteral(" payment")), qPrintable(shown));
+        const QString alerted = watch.place.alerted();
+        emit watch.place.findChild<widgets::AlertBar*>()->acknowledged();  // the bar goes on to another cause, and so does the card
+        QVERIFY(watch.place.alerted() != alerted);
+        QTRY_VERIFY(qobject_cast<widgets::CauseCard*>(visiblePart(watch.place.alerted())));
         QStringList keys;
         for (const auto& cause : watch.all.feed->causes()) keys << feed::keyOf(cause);
         for (const QString& key : std::as_const(keys)) {
@@ -200,6 +207,27 @@ class WatchCausesTest : public QObject {
         for (const auto* row : watch.pane->findChildren<widgets::CountRow*>())
             if (row->isVisible()) visible << row->accessibleName();
         QCOMPARE(visible, QStringList{QStringLiteral("in doubt > 2 s: 3")});
+    }
+
+    void a_forced_payment_is_listed_once_and_read_in_full() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+        s.start();
+        auto payment = std::make_shared<events::Payment>(*s.payment("INV-1"));
+        payment->debtor.name = "Kyoto Ceramics Europe GmbH";
+        s.all_yes(s.xid(1), payment);
+        for (const auto node : {s.A, s.B, s.C}) s.force(s.xid(1), payment, node, events::Outcome::commit);
+        Open watch(s, {1208, 648});
+        QTRY_VERIFY(watch.pane->causes() > 0);
+        for (const auto* row : watch.pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter"))))
+            QVERIFY2(!row->isVisible(), qPrintable(row->accessibleName()));
+        const auto* table = watch.place.payments()->table();
+        QTRY_COMPARE(table->model()->rowCount(), 1);
+        using M = watch::PaymentsModel;
+        for (const int column : {M::State, M::Parties, M::LastEvent})
+            QTRY_VERIFY(
+                (watch.place.grab(), table->columnWidth(column) + 1 >= widgets::RowDelegate::wholeWidth(table->model()->index(0, column))));
+        QCOMPARE(table->model()->index(0, M::OnHold).data().toString(), QStringLiteral("–"));
     }
 
     void no_line_of_many_causes_is_crushed() {

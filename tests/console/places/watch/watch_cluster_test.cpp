@@ -130,6 +130,22 @@ class WatchClusterTest : public QObject {
         QVERIFY2(!painted.filter(QStringLiteral("B Banq")).isEmpty(), qPrintable(painted.join(u'|')));
     }
 
+    void bank_names_are_whole_on_a_small_map() {
+        const QStringList names{"Hafenbank", "Banque du Lac", "Kestrel Pay", "Fjordbanken", "Banco Tejo"};
+        for (const int banks : {3, 4, 5}) {
+            QList<watch::MapNode> nodes(banks + 1);
+            nodes[0].coordinator = true;
+            for (int i = 0; i < banks; ++i) nodes[i + 1].name = names[i];
+            watch::ClusterMap small(nullptr);
+            small.resize(300, 200);
+            small.setNodes(nodes);
+            small.show();
+            QStringList painted;
+            for (const auto& one : tests::paintedTexts(small)) painted << one.text;
+            for (const QString& name : names.first(banks)) QVERIFY2(painted.join(u' ').contains(name), qPrintable(painted.join(u'|')));
+        }
+    }
+
     // One replica leads, and that is news to whoever looks: which one, and from when on another.
     void of_several_managers_the_leader_is_named() {
         tests::Script script;

@@ -54,7 +54,7 @@ class WatchPlaceTest : public QObject {
         QTRY_COMPARE(pane->causes(), 1);
         QTest::qWait(0);
         const auto rows = pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter\\.")));
-        QCOMPARE(rows.size(), 6);
+        QCOMPARE(rows.size(), 4);
         for (const auto* row : rows) {
             QCOMPARE(row->isHidden(), row->accessibleName().endsWith(QStringLiteral(": 0")));
             if (row->isHidden()) continue;
