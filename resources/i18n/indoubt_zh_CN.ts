@@ -639,6 +639,10 @@
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>%1 stuck, %2 to review</source>
+        <translation>%1 笔滞留，%2 笔待核对</translation>
+    </message>
 </context>
 <context>
     <name>CsvFile</name>
@@ -4436,6 +4440,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>posted</source>
         <translation>已入账</translation>
     </message>
+    <message>
+        <source>reminder when finished</source>
+        <translation>结束后提醒</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::CausesBox</name>
@@ -4484,10 +4492,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有存疑的支付。</translation>
     </message>
     <message>
-        <source>%1 resolved causes...</source>
-        <translation>%1 个已消除的原因…</translation>
-    </message>
-    <message>
         <source>%1 more causes...</source>
         <translation>另有 %1 个原因…</translation>
     </message>
@@ -4507,10 +4511,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1: %2</source>
         <comment>a cause, and how much waits for it</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>1 more cause...</source>
-        <translation>另有 1 个原因…</translation>
     </message>
 </context>
 <context>
@@ -5260,10 +5260,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::desk::QueueModel</name>
     <message>
-        <source>inform</source>
-        <translation>待告知</translation>
-    </message>
-    <message>
         <source>due</source>
         <translation>到期</translation>
     </message>
@@ -5294,6 +5290,11 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>amount</source>
         <translation>金额</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <comment>a reminder is due</comment>
+        <translation>现在</translation>
     </message>
 </context>
 <context>
@@ -12516,14 +12517,6 @@ It is kept in memory only.</source>
         <translation>查看受上一个原因影响的支付</translation>
     </message>
     <message>
-        <source>heuristic outcome</source>
-        <translation>启发式结果</translation>
-    </message>
-    <message>
-        <source>heuristic damage</source>
-        <translation>启发式不一致</translation>
-    </message>
-    <message>
         <source>overdue</source>
         <translation>已逾期</translation>
     </message>
@@ -12594,6 +12587,10 @@ It is kept in memory only.</source>
     <message>
         <source>No longer a cause</source>
         <translation>此原因已消除</translation>
+    </message>
+    <message>
+        <source>To review</source>
+        <translation>待核对</translation>
     </message>
 </context>
 <context>
@@ -13996,16 +13993,20 @@ It is kept in memory only.</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Required: %1</source>
-        <translation>必填：%1</translation>
-    </message>
-    <message>
         <source>Press Ctrl+Enter to confirm</source>
         <translation>按 Ctrl+Enter 确认</translation>
     </message>
     <message>
         <source>To confirm, press Ctrl+Enter or click the button. Enter and Space are disabled to prevent accidents.</source>
         <translation>请按 Ctrl+Enter 或点击按钮确认。为防止误操作，回车键和空格键已禁用。</translation>
+    </message>
+    <message>
+        <source>To continue, fill in &quot;%1&quot;.</source>
+        <translation>请填写“%1”以继续。</translation>
+    </message>
+    <message>
+        <source>To continue, type %1 in &quot;%2&quot;.</source>
+        <translation>请在“%2”中输入 %1 以继续。</translation>
     </message>
 </context>
 <context>

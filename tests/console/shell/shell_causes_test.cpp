@@ -92,14 +92,13 @@ class ShellCausesTest : public QObject {
         for (const auto& cause : causes)
             for (const bool keys : {true, false}) {
                 const QString key = console::feed::keyOf(cause);
-                QAbstractButton* more = nullptr;
-                QTRY_VERIFY((more = console.find<QAbstractButton>(QStringLiteral("deskMoreCauses"))));
-                more->setFocus(Qt::TabFocusReason);
+                QWidget* part = nullptr;  // its card or its row
+                QTRY_VERIFY2((part = console.find<QWidget>(QStringLiteral("deskCause.") + key)), qPrintable(key));
+                part->setFocus(Qt::TabFocusReason);
                 if (keys)
-                    QTest::keyClick(more, Qt::Key_Return);
+                    QTest::keyClick(part, Qt::Key_Return);
                 else
-                    QTest::mouseClick(more, Qt::LeftButton);
-                QVERIFY2(choose(key, keys), qPrintable(key));
+                    QTest::mouseClick(part, Qt::LeftButton, {}, QPoint(5, 5));
                 QVERIFY2(together(cause), qPrintable(key + u' ' + console.text(QStringLiteral("manyTitle"))));
             }
         for (const auto& cause : causes) {

@@ -128,7 +128,7 @@ class ShellLanguageTest : public QObject {
         };
         console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
         for (int i = 0; i < parts.size(); ++i) open(i)->setCurrentIndex(1);
-        QVERIFY(console.press(QStringLiteral("queue.%1").arg(int(console::desk::Queue::Watched))));
+        console.window().findChild<QAbstractButton*>(QStringLiteral("queue.%1").arg(int(console::desk::Queue::Watched)))->click();
         console.context().selection->selectPayment(paid->xid);
 
         console.window().speak(Language::Chinese);

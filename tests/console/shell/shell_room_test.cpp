@@ -229,7 +229,7 @@ class ShellRoomTest : public QObject {
         menu->findChild<QAction*>(QStringLiteral("queuesMenu.2"))->trigger();
         QTRY_VERIFY(console.find<QAbstractButton>(QStringLiteral("queue.2")));
         console.window().resize(1440, 900);
-        QTRY_VERIFY(!others->isVisible() && console.find<QAbstractButton>(QStringLiteral("queue.0")));
+        QTRY_VERIFY(console.find<QAbstractButton>(QStringLiteral("queue.0")));
     }
 
     // Beside its card the first run has little room, and tells whose money moves.

@@ -671,6 +671,7 @@ void AdvicePane::chooseForce() {
         }
         menu.addSeparator();
     }
+    m_scroll->ensureWidgetVisible(m_force);  // a command can open the menu while the link is scrolled out of view
     menu.exec(m_force->mapToGlobal(QPoint(0, 0)));
 }
 

@@ -200,7 +200,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
         name.tail = feed::nodeTitle(view, leg.node);
         row.cells = {name, text(feed::localized(base::term(events::word(leg.kind))), Tone::Muted), passed ? text(tr("not posted"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
                      account ? money(account->posted_minor, account->currency) : text(tr("unknown"), Tone::Muted),
-                     account ? money(account->held_minor, account->currency, account->held_minor ? Tone::Text : Tone::Muted) : text({})};
+                     !account ? text({}) : account->held_minor == 0 ? text(QStringLiteral("–"), Tone::Muted) : money(account->held_minor, account->currency)};
         sum += passed ? 0 : leg.signed_minor();
         moves = moves || !passed;
         rows << row;
@@ -278,7 +278,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         CellRow row;
         row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
                      text(refused ? tr("rejected") : feed::localized(order->action)), text((refused ? sentenceOf(note->text) + u' ' : QString()) + feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
-                          (order->look_again_ns > 0 ? u' ' + tr("Reminder: %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
+                          (order->look_again_ns > 0 ? QStringLiteral(" · ") + tr("Reminder: %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }
     if (invalidated) addExpiry();

@@ -41,6 +41,7 @@
 #include "ui/widgets/row_text.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::desk {
 
@@ -51,6 +52,13 @@ using widgets::Ink;
 namespace {
 
 int tableHeight(int rows) { return theme::grid::tableHead + rows * theme::grid::row; }
+
+// A narrow table has no room for the bank after an account holder's name.
+QList<widgets::CellRow> withoutBanks(QList<widgets::CellRow> rows, bool narrow) {
+    if (narrow)
+        for (widgets::CellRow& row : rows) row.cells.first().tail.clear();
+    return rows;
+}
 
 }  // namespace
 
@@ -219,7 +227,7 @@ void CasePane::refresh() {
     m_models[Evidence]->setRows(evidence);
     followRequest(*transaction, other);
     if (tab == Money && m_servers) m_servers->showFor(*transaction, m_timeline->payment()->model()->events);
-    else if (tab == Money) m_models[Money]->setRows(moneyRows(view, *transaction, *m_context.session));
+    else if (tab == Money) m_models[Money]->setRows(withoutBanks(moneyRows(view, *transaction, *m_context.session), m_narrow));
     if (tab == References) m_models[References]->setRows(referenceRows(*transaction, *m_context.session));
     // The same events as in the diagram, those of its nodes that befell it included: both say one number.
     if (const auto& shown = m_timeline->payment()->model(); other || shown != m_eventsShown || transaction->request != m_requestShown) {
@@ -316,16 +324,24 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     const auto currency = t.payment ? t.payment->amount.currency : base::Currency{};
     if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount)), m_amount->setVisible(!m_context.session->databases());
     m_parties->setText(feed::partiesText(t));
-    m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
+    const bool forced = t.heuristic != events::Heuristic::none;
+    if (feed::stateOf(t) == theme::PaymentState::Heuristic) {  // the next chip says what was forced, so this one shows the payment's progress
+        view::Transaction unforced = t;
+        unforced.heuristic = events::Heuristic::none;
+        m_state->setState(feed::stateOf(unforced), QString());
+    } else {
+        m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
+    }
     const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
     if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not applied"));
-    const bool forced = t.heuristic != events::Heuristic::none;
-    m_heuristic->setVisible(forced && !t.damage);
+    m_heuristic->setVisible(forced);
     m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
     const auto zone = m_context.session->zone();
     const std::int64_t reminder = t.look_again_ns;  // the payment's own due time stands in the advice, too
-    m_due->setVisible(t.to_tell() || reminder != 0 || (t.open() && t.next_due_ns() != 0));
+    const bool onceFinished = t.open() && reminder == 0 && !m_context.session->databases() && (!t.claimed_by.empty() || t.informed_hlc != 0);
+    m_due->setVisible(t.to_tell() || onceFinished || reminder != 0 || (t.open() && t.next_due_ns() != 0));
     m_due->setText(t.to_tell()      ? tr("reminder: inform the customer")
+                   : onceFinished   ? tr("reminder when finished")
                    : reminder == 0  ? tr("due %1").arg(feed::dueText(t.next_due_ns(), now, zone))
                    : reminder < now ? tr("reminder due since %1").arg(feed::momentText(reminder, now, zone, feed::Precision::Minutes))
                                     : tr("reminder %1").arg(feed::hourText(reminder, now, zone)));
@@ -406,7 +422,7 @@ void CasePane::showWhatIf(const view::Transaction& t) {
     if (m_choice) m_choice->setVisible(!known);
     const auto force = known ? std::nullopt : m_choices[static_cast<std::size_t>(m_choice->currentIndex())];
     const auto what = whatIf(m_context.feed->view(), t, force);
-    const auto rows = whatIfRows(what);
+    const auto rows = withoutBanks(whatIfRows(what), m_narrow);
     m_whatIfModel->setRows(rows);
     const QString T = qs(t.xid.coordinator.name());
     m_whatIf->setColumnHidden(2, aborts);
@@ -510,9 +526,11 @@ QWidget* CasePane::makeEvidence() {
                                 {{"time", tr("time"), 80},
                                  {"who", tr("user"), 96},
                                  {"node", {}, 36},
-                                 {"order", tr("action", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true},
+                                 {"order", tr("action", "an operator's"), 128},
                                  {"reason", tr("reason"), -1}},
                                 {}, 2));
+    new widgets::WrappingDelegate(m_tables[History], {3, 4});
+    m_tables[History]->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);  // a row may be higher than the table
     for (const Tab sorted : {Money, References, History}) m_tables[sorted]->sortByHead();  // nodes and events have an order of their own
     auto* body = new QWidget(m_case);
     auto* lines = theme::tight<QVBoxLayout>(body);

@@ -18,6 +18,7 @@
 namespace indoubt::console::desk {
 
 static constexpr qint64 second_click_ms = 1000, pressed_for_ms = 10'000;  // later a hand aims anew
+static constexpr int cause_row_height = theme::grid::row + 1, cause_card_least = 106, cause_rows_most = 6;
 
 std::vector<view::Cause> stuckCauses(const feed::Feed& feed) {
     std::vector<view::Cause> causes = feed.causes();
@@ -31,24 +32,33 @@ CausesBox::CausesBox(const feed::Context& context, QWidget* parent) : Surface(pa
     m_nothing = new widgets::EmptyState(this);
     m_nothing->setObjectName(QStringLiteral("deskNothingStuck"));
     lines->addWidget(m_nothing);
-    m_others = new widgets::CountRow(theme::Glyph::None, {}, this);
-    m_others->setCheckable(false);
-    m_others->hide();
-    lines->addWidget(m_others);
+    for (int i = 0; i < cause_rows_most; ++i) {
+        auto* row = new widgets::CountRow(theme::Glyph::None, {}, this);
+        row->setCheckable(false);
+        row->hide();
+        lines->addWidget(row);
+        m_rows << row;
+        connect(row, &QAbstractButton::clicked, this, [this, row] {
+            const QString key = row->property("cause").toString();
+            if (key.isEmpty()) return list();
+            emit chosen(key);
+        });
+    }
     lines->addStretch(1);
-    connect(m_others, &QAbstractButton::clicked, this, [this] {
-        if (m_other.isEmpty()) return list();
-        emit chosen(QString(m_other));  // it changes with what is chosen
-    });
     m_aim = new widgets::AimGuard(this, [this](const QString& why) { m_context.navigator->say(why, true); });
     setFixedHeight(usual);
 }
 
 void CausesBox::setRoom(int height) {
-    height = std::clamp(height, least, usual);
+    height = std::max(height, least);
     if (height == minimumHeight()) return;
     setFixedHeight(height);
-    fit();
+    if (m_card) refresh();
+}
+
+int CausesBox::wantedRoom() const {
+    const int rows = std::min(static_cast<int>(m_causes.size()) - 1, cause_rows_most);
+    return std::max(usual, least + (rows - 1) * cause_row_height);
 }
 
 void CausesBox::setChosen(const QString& cause) {
@@ -83,8 +93,7 @@ void CausesBox::refresh() {
             button->setEnabled(false);
         }
         m_card->setSelected(false);
-        m_others->setVisible(!m_causes.empty());
-        if (!m_causes.empty()) showOthers(nullptr, now);
+        showOthers(nullptr, now);
         return fit();
     }
     if (whole == m_causes.end() || !aimed)
@@ -101,11 +110,9 @@ void CausesBox::refresh() {
         m_card = nullptr;
     }
     m_whole = key;
-    if (m_causes.size() < 2) widgets::restFocus(m_others);
-    m_others->setVisible(m_causes.size() > 1);
-    if (m_causes.empty()) return;
+    if (m_causes.empty()) return hideRows(0);
     showWhole(*whole, now);
-    if (m_causes.size() > 1) showOthers(&*whole, now);
+    showOthers(&*whole, now);
     fit();
 }
 
@@ -148,30 +155,47 @@ void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
 }
 
 void CausesBox::showOthers(const view::Cause* whole, std::int64_t now) {
-    const auto& view = m_context.feed->view();
-    QStringList titles;
-    qsizetype lasting = 0;
-    m_other.clear();
-    for (const auto& cause : m_causes) {
-        if (&cause == whole) continue;
-        const auto words = feed::headOf(view, cause, now, *m_context.session);
-        titles << words.title;
-        if (!cause.over()) ++lasting;  // the head counts these
-        if (m_causes.size() > (whole ? 2U : 1U)) continue;
-        m_other = words.key;
-        m_others->setGlyph(words.glyph);
-        m_others->setText(words.title);
-        m_others->setShortcut({});  // "R&D" in the name of a rule is none
-        m_others->setCount(static_cast<qint64>(cause.payments.size()));
+    std::vector<const view::Cause*> others;
+    for (const auto& cause : m_causes)
+        if (&cause != whole) others.push_back(&cause);
+    const qsizetype room = std::clamp((height() - cause_card_least) / cause_row_height, 1, cause_rows_most);
+    const qsizetype count = std::ssize(others), named = count <= room ? count : room - 1;
+    QStringList unnamed;
+    for (qsizetype i = 0; i < count; ++i) {
+        const view::Cause& cause = *others[static_cast<std::size_t>(i)];
+        const auto words = feed::headOf(m_context.feed->view(), cause, now, *m_context.session);
+        if (i >= named) {
+            unnamed << words.title;
+            continue;
+        }
+        auto* row = m_rows[i];
+        row->setObjectName(QStringLiteral("deskCause.") + words.key);
+        row->setProperty("cause", words.key);
+        row->setGlyph(words.glyph);
+        row->setText(words.title);
+        row->setShortcut({});  // An ampersand in a name is not a mnemonic.
+        row->setValue(cause.payments.empty() ? QString() : feed::countText(cause.payments.size()), !cause.payments.empty());
+        row->setToolTip(words.title);
+        row->show();
     }
-    m_others->setObjectName(m_other.isEmpty() ? QStringLiteral("deskMoreCauses") : QStringLiteral("deskCause.") + m_other);
-    m_others->setToolTip(titles.join(u'\n'));
-    if (!m_other.isEmpty()) return;
-    m_others->setGlyph(theme::Glyph::Watch);
-    m_others->setText(lasting == 0   ? tr("%1 resolved causes...").arg(titles.size())
-                      : lasting == 1 ? tr("1 more cause...")
-                                     : tr("%1 more causes...").arg(lasting));
-    m_others->setValue({});
+    if (unnamed.isEmpty()) return hideRows(named);
+    auto* more = m_rows[named];
+    more->setObjectName(QStringLiteral("deskMoreCauses"));
+    more->setProperty("cause", QString());
+    more->setGlyph(theme::Glyph::Watch);
+    more->setText(tr("%1 more causes...").arg(unnamed.size()));
+    more->setValue({});
+    more->setToolTip(unnamed.join(u'\n'));
+    more->show();
+    hideRows(named + 1);
+}
+
+void CausesBox::hideRows(qsizetype from) {
+    for (auto* row : m_rows.mid(from)) {
+        widgets::restFocus(row);
+        row->setObjectName({});
+        row->hide();
+    }
 }
 
 // It shows them as they were when it opened; whoever chooses one gets its payments of now.
@@ -194,13 +218,13 @@ void CausesBox::list() {
     const auto entries = menu->actions();
     const auto first = std::ranges::find_if(entries, [](const QAction* entry) { return entry->isEnabled(); });
     if (first != entries.end()) menu->setActiveAction(*first);
-    const QWidget* below = m_others->isVisible() ? static_cast<QWidget*>(m_others) : this;
-    menu->popup(below->mapToGlobal(QPoint(0, below->height())));
+    menu->popup(mapToGlobal(QPoint(0, height())));
 }
 
 void CausesBox::fit() {
     if (!m_card) return;
-    m_card->fitInto(height() - (m_others->isHidden() ? 0 : m_others->sizeHint().height()));
+    const auto rows = std::ranges::count_if(m_rows, [](const QWidget* row) { return !row->isHidden(); });
+    m_card->fitInto(height() - static_cast<int>(rows) * cause_row_height);
     // To see whether they fit, all words are shown for a moment, and that stretches the card. Its buttons are back in place now, and not
     // with a later turn of the event loop: somebody may be pressing one.
     layout()->activate();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is stuck, by cause, above the Desk's queues: the first cause that holds up payments, with the remedy that forces nothing, and a line
-// for another one, or for all others, which opens a list of them. Its height is set from outside, whatever it shows: what stands below
-// holds still.
+// What is stuck, by cause, above the Desk's queues: a card for the first cause that holds up payments, and a row for each other cause. If
+// the rows do not fit, the last one opens a list. The height is set from outside, so that the parts below do not move.
 #pragma once
 #include <QElapsedTimer>
 #include <vector>
@@ -22,7 +21,8 @@ class CausesBox : public widgets::Surface {
     void refresh();
     void list();                           // all causes, to choose one
     void setChosen(const QString& cause);  // by its key: its payments are listed below, and its card stands here; empty: none
-    void setRoom(int height);              // between `least`, where it spares the figures, and `usual`
+    void setRoom(int height);              // at least `least`, where the card omits its figures
+    int wantedRoom() const;                // for the card and all rows; at least `usual`
     static constexpr int least = 156, usual = 180;
     const std::vector<view::Cause>& causes() const { return m_causes; }  // as of the last refresh
 
@@ -36,6 +36,7 @@ class CausesBox : public widgets::Surface {
     void showNothing(std::int64_t now);
     void showWhole(const view::Cause& cause, std::int64_t now);
     void showOthers(const view::Cause* whole, std::int64_t now);  // null: none of them stands in the card
+    void hideRows(qsizetype from);
     void fit();
     void notePress() { m_pressed.start(); }
     feed::Context m_context;
@@ -43,8 +44,8 @@ class CausesBox : public widgets::Surface {
     widgets::EmptyState* m_nothing;
     widgets::CauseCard* m_card = nullptr;
     QString m_chosen;
-    QString m_whole, m_other;  // keys of the causes that stand in the card and in the line; empty: in neither, or several
-    widgets::CountRow* m_others;
+    QString m_whole;  // the key of the cause in the card
+    QList<widgets::CountRow*> m_rows;
     widgets::AimGuard* m_aim;
     QElapsedTimer m_pressed;  // since a button of the card was pressed; not valid: none was
 };

@@ -27,7 +27,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
-#include "ui/widgets/row_text.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::desk {
 
@@ -136,13 +136,8 @@ QWidget* ManyPane::makeCase() {
             m_context.navigator->openPayment(QStringLiteral("desk"), m_order[static_cast<std::size_t>(place)]);
     });
     m_resultTable->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    auto* results = new QWidget(surface);
-    auto* resultLines = theme::tight<QVBoxLayout>(results);
-    resultLines->addWidget(m_resultTable, 1);
-    auto* reason = new widgets::RowText(m_resultTable, {3}, results);  // the column elides a long reason
-    reason->setObjectName(QStringLiteral("manyResultReason"));
-    resultLines->addWidget(reason);
-    m_resultPane = new widgets::Pane(tr("Payments"), results, surface);
+    new widgets::WrappingDelegate(m_resultTable, {3});
+    m_resultPane = new widgets::Pane(tr("Payments"), m_resultTable, surface);
     m_resultPane->head()->setRemark(tr("press Enter or double-click to open"));
     lines->addWidget(m_resultPane, 1000);
     lines->addStretch(1);  // all the room while they are looked at
@@ -372,6 +367,7 @@ void ManyPane::showSummary(const Looked& looked) {
 
 // Reserve room for the longest text, so that the buttons below do not move.
 void ManyPane::giveWordsRoom() {
+    if (m_back->contentsMargins().top() > 0) return;  // see showActions()
     const QString most = someText(m_payments->size(), m_payments->size()) + byItselfText(m_offered, *m_context.session);
     const QRect line(0, 0, std::max(1, m_words->width()), QWIDGETSIZE_MAX);
     m_words->setMinimumHeight(
@@ -396,6 +392,13 @@ void ManyPane::goToGroup(int row, bool open) {
 // A button for which nothing is left goes. While somebody aims at one of them the others keep their places: no other comes under the hand.
 void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& away) {
     m_offered = actions;
+    // After a bulk action, its buttons leave a gap, so that a second click cannot restart a node.
+    if (!actions.isEmpty() || m_orderedFor != m_payments) {
+        if (m_back->isHidden() || !widgets::isAimedAt(m_back)) m_back->setContentsMargins(0, 0, 0, 0);
+    } else if (!m_buttons.isEmpty() && m_back->isHidden()) {
+        m_back->setContentsMargins(0, m_actions->geometry().height() + m_actions->spacing(), 0, 0);
+        m_words->setMinimumHeight(m_words->height());
+    }
     offerBack(actions.isEmpty() || widgets::isAimedAt(m_back) ? away : QStringList());
     if (actions.isEmpty()) {
         for (auto* button : std::as_const(m_buttons)) {

@@ -269,7 +269,8 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);
-            why.text = once(group.reasons[place->second.member->reason].first);
+            const bool inEvidence = group.order && group.reasons.size() == 1;  // the table above gives the reason for all of them
+            why.text = inEvidence ? QString() : once(group.reasons[place->second.member->reason].first);
         }
         rows.append({{{reference, widgets::Tone::Reference}, amount ? amountCell(*amount) : widgets::Cell{}, stands, why},
                      widgets::RowTint::None,

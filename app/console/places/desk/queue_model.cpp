@@ -244,7 +244,7 @@ std::vector<view::TransactionPtr> QueueModel::countInView() {
 
 std::vector<base::Xid> QueueModel::inOrder(std::vector<view::TransactionPtr> payments) const {
     const auto urgency = [](const view::TransactionPtr& t) {
-        return std::tuple(t->next_due_ns() ? t->next_due_ns() : std::numeric_limits<std::int64_t>::max(), t->begun_hlc, t->xid);
+        return std::tuple(!t->to_tell(), t->next_due_ns() ? t->next_due_ns() : std::numeric_limits<std::int64_t>::max(), t->begun_hlc, t->xid);
     };
     if (m_sort) {
         view::PaymentQuery sorted{};
@@ -278,6 +278,14 @@ std::vector<base::Xid> QueueModel::collect() {
     }
     std::vector<base::Xid> xids;
     for (int row = 0; query->answered() && row < query->size(); ++row) xids.push_back(query->xidAt(row));
+    // A reminder without a time is due at once, but the query sorts it last. A longer list is not loaded as a whole, and keeps that order.
+    if (query != m_found && !m_sort && totalOf(*query) <= rows_in_sight) {
+        if (m_held && std::ranges::is_permutation(xids, m_rows)) xids = m_rows;
+        else std::ranges::stable_partition(xids, [query](const base::Xid& xid) {
+            const auto payment = query->find(xid);
+            return payment && payment->to_tell();
+        });
+    }
     m_extra = keeps && query->answered() && query->rowOf(m_kept) < 0 ? 1 : 0;
     if (m_extra > 0) xids.insert(xids.begin() + std::min(keptRow, query->size()), m_kept);
     return xids;
@@ -321,7 +329,7 @@ int QueueModel::count(Queue queue) const { return m_counts[static_cast<int>(queu
 
 QueueModel::Columns QueueModel::describe() const {
     const auto due = [this](const view::Transaction& t) {
-        if (t.to_tell()) return tr("inform");
+        if (t.to_tell()) return tr("now", "a reminder is due");
         const std::int64_t at = t.next_due_ns();
         return at ? feed::dueShort(at, m_context.feed->nowHlc(), m_context.session->zone()) : QStringLiteral("–");
     };
@@ -329,7 +337,7 @@ QueueModel::Columns QueueModel::describe() const {
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("state"), 80}, [](const view::Transaction& t) { return feed::stateWord(t); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
-            {{"held", tr("on hold"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : widgets::amountText(amountOf(t)); }}};
+            {{"held", tr("on hold"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : amountOf(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(amountOf(t)); }}};
 }
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {
@@ -354,9 +362,9 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole: return m_columns[column].text(*t);
         case Qt::TextAlignmentRole: return widgets::alignment(m_columns[column]);
-        case widgets::ToneRole: return int(column == Due && due && due - now < 3'600'000'000'000 ? Tone::Reference : m_columns[column].tone);
+        case widgets::ToneRole: return int(column == Due && (t->to_tell() || (due && due - now < 3'600'000'000'000)) ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(*t))) : QVariant();
-        case widgets::AmountRole: return column == OnHold && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
+        case widgets::AmountRole: return column == OnHold && amountOf(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
         case DateRole: return feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
         case PartiesRole: return feed::partiesText(*t);
         case widgets::TailRole: return column == Reference && listed() == m_reminders && !t->claimed_by.empty() ? QVariant(feed::qs(t->claimed_by)) : QVariant();

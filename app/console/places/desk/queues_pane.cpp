@@ -26,12 +26,14 @@
 #include "feed/text/wording.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/aimed.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/filter_field.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
+#include "ui/widgets/rest_focus.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
 
@@ -95,6 +97,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     addQueue(Queue::PastDue, theme::Glyph::Clock, tr("overdue"));
     addQueue(Queue::Watched, theme::Glyph::Bell, tr("watched by me"));
     addOtherQueues();
+    lists->addStretch(1);
     m_rows[int(Queue::Stuck)]->setChecked(true);
     connect(m_group, &QButtonGroup::idToggled, this, [this](int id, bool on) {
         if (on && (m_model->ofCause() || m_model->queue() != Queue(id))) open(Queue(id));
@@ -240,18 +243,17 @@ void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words)
 
 // However many causes there are, and whatever they say, the list below begins at the same height: somebody may be aiming at a row.
 void QueuesPane::arrange() {
-    constexpr int listed_least = 6, listed_low = 4, listed_roomy = 10;
+    constexpr int listed_rows = 8, queues_least = 2, queues_most = 7;
     namespace grid = theme::grid;
-    const int queue = grid::row + 1, queues = usualQueues() * queue;
-    const int around = grid::filterRow + 1 + grid::paneHead + 1 + grid::filterRow;
-    const bool low = height() < around + queues + CausesBox::least + grid::tableHead + listed_low * grid::row;
-    const bool roomy = height() >= around + queues + CausesBox::usual + grid::tableHead + listed_roomy * grid::row;
-    const int shownQueues = low ? 1 : roomy || usualQueues() <= 4 ? usualQueues() : 3;
-    const int others = around + std::min(queues, (shownQueues + 1) * queue);
-    showQueues(shownQueues);
-    const int room = std::min(CausesBox::usual, height() - others - grid::tableHead - listed_least * grid::row - 1);
-    const auto shown = std::count_if(std::begin(seldom), std::end(seldom), [this](Queue one) { return !m_rows[int(one)]->isHidden(); });
-    m_causes->setRoom(room - static_cast<int>(shown) * queue);
+    const int queue = grid::row + 1, below = 1 + grid::filterRow;
+    const int available = height() - (grid::filterRow + 1 + grid::paneHead) - below - grid::tableHead - listed_rows * grid::row;
+    const int shared = std::clamp(available, CausesBox::least + queues_least * queue, CausesBox::usual + queues_most * queue);
+    const auto visible = [](const QWidget* row) { return !row->isHidden(); };
+    const auto seldomRows = static_cast<int>(std::ranges::count_if(seldom, [&](Queue one) { return visible(m_rows[int(one)]); }));
+    showQueues(std::max(1, (shared - CausesBox::least) / queue - seldomRows - 1));
+    const int queues = (static_cast<int>(std::ranges::count_if(m_rows, visible)) + (visible(m_otherQueues) ? 1 : 0)) * queue;
+    m_causes->setRoom(std::min(m_causes->wantedRoom(), shared - queues));
+    m_lists->setFixedHeight(std::max(shared, CausesBox::least + queues) + below);
 }
 
 void QueuesPane::resizeEvent(QResizeEvent* event) {
@@ -596,7 +598,7 @@ void QueuesPane::showEmpty() {
     if (empty) m_empty->setText(whyEmpty());
 }
 
-// A low window shows only some queues, and one line that opens a list of the others.
+// Only queues with payments have a row. One more row opens a list of all queues.
 
 // What needs a person most comes first.
 static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck,  Queue::Undelivered,
@@ -635,21 +637,23 @@ void QueuesPane::fitForDatabases() {
 
 void QueuesPane::showQueues(int most) {
     fitForDatabases();
-    const auto isUsual = [](Queue one) { return std::find(std::begin(usual), std::end(usual), one) != std::end(usual); };
-    const Queue listed = isUsual(m_model->queue()) ? m_model->queue() : Queue::Stuck;
     const bool all = !m_context.feed->partly();
     theme::Glyph glyph = all ? theme::Glyph::Check : theme::Glyph::None;
     std::uint64_t filled = 0;
-    QList<Queue> visible{listed};  // always `most` rows, so that the list below does not move; empty queues come last
-    for (const bool empty : {false, true})
-        for (const Queue queue : usual)
-            if (visible.size() < most && shows(queue) && !visible.contains(queue) && (empty || m_model->count(queue) > 0)) visible << queue;
+    QList<Queue> visible;
+    if (std::ranges::find(usual, m_model->queue()) != std::end(usual)) visible << m_model->queue();
+    const bool aimed = widgets::isHandOn(m_lists);  // then a queue that has become empty keeps its row, and no other one moves up
     for (const Queue queue : usual) {
+        const bool wanted = m_model->count(queue) > 0 || (aimed && m_rows[int(queue)]->isVisible());
+        if (wanted && visible.size() < most && !visible.contains(queue)) visible << queue;
+    }
+    for (const Queue queue : usual) {
+        if (!visible.contains(queue)) widgets::restFocus(m_rows[int(queue)]);
         m_rows[int(queue)]->setVisible(visible.contains(queue));
         if (visible.contains(queue) || m_model->count(queue) == 0) continue;
         if (filled++ == 0) glyph = m_glyphs[int(queue)];
     }
-    m_otherQueues->setVisible(most < usualQueues());
+    m_otherQueues->setVisible(visible.size() < usualQueues());
     m_otherQueues->setGlyph(glyph);
     m_otherQueues->setText(filled > 0 ? feed::counted(filled, tr("1 other queue has payments..."), tr("%1 other queues have payments..."))
                            : all      ? tr("The other queues are empty...")

@@ -175,14 +175,15 @@ bool DialogFrame::Need::met() const {
 }
 
 void DialogFrame::review() {
-    QStringList missing;
-    for (const Need& need : m_needs)
-        if (!need.met()) missing << (need.expected.isEmpty() ? need.field->accessibleName() : QStringLiteral("%1: %2").arg(need.field->accessibleName(), need.expected));
-    m_act->setEnabled(!m_busy && m_why.isEmpty() && missing.isEmpty());
+    const auto missing = std::find_if(m_needs.begin(), m_needs.end(), [](const Need& need) { return !need.met(); });
+    m_act->setEnabled(!m_busy && m_why.isEmpty() && missing == m_needs.end());
     if (m_busy) return;
     QString note = m_why;
-    if (note.isEmpty() && !missing.isEmpty() && m_act->isVisibleTo(this))
-        note = tr("Required: %1").arg(missing.join(QStringLiteral(", ")));
+    if (note.isEmpty() && missing != m_needs.end() && m_act->isVisibleTo(this)) {
+        const QString name = missing->field->accessibleName();
+        note = missing->expected.isEmpty() ? tr("To continue, fill in \"%1\".").arg(name)
+                                           : tr("To continue, type %1 in \"%2\".").arg(missing->expected, name);
+    }
     m_note->setInk(m_wrong ? Ink::Text : Ink::Muted);  // what is wrong in a field is no aside
     showNote(*this, *m_note, note);
     m_act->setAccessibleDescription(note.isEmpty() && m_dangerous ? tr("Press Ctrl+Enter to confirm") : note);

@@ -26,11 +26,12 @@ class DeskAmountTest : public QObject {
         desk::ForceDialog dialog(fed.context(), made->xid(), {base::NodeId::of("A"), events::Outcome::abort}, nullptr);
         dialog.setAttribute(Qt::WA_DeleteOnClose, false);
         dialog.show();
+        QCOMPARE(dialog.actButton()->accessibleDescription(), QStringLiteral("To continue, fill in \"Reason\"."));
         dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("customer waits"));
         auto* typed = dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"));
         typed->setText(QStringLiteral("12"));
         QVERIFY(!dialog.actButton()->isEnabled());
-        QVERIFY2(dialog.actButton()->accessibleDescription().endsWith(QStringLiteral("Confirm amount (EUR): 120.00")), qPrintable(dialog.actButton()->accessibleDescription()));
+        QCOMPARE(dialog.actButton()->accessibleDescription(), QStringLiteral("To continue, type 120.00 in \"Confirm amount (EUR)\"."));
         for (const char* right : {"120", "120.0", "120.00", " 120.00 ", "120,00"}) {
             typed->setText(QLatin1String(right));
             QVERIFY2(dialog.actButton()->isEnabled(), right);

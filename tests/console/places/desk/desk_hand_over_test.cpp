@@ -320,6 +320,7 @@ class DeskHandOverTest : public QObject {
         QTest::keyClick(history, Qt::Key_Return);
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-note"));
         QVERIFY2(whole->accessibleName().endsWith(QStringLiteral("present.")), qPrintable(whole->accessibleName()));
+        QTRY_VERIFY(history->rowHeight(history->currentIndex().row()) > history->verticalHeader()->defaultSectionSize());  // it wraps
         QTRY_VERIFY(whole->isVisible() && whole->height() >= whole->heightForWidth(whole->width()));
         QTRY_COMPARE(whole->visibleRegion().boundingRect().size(), whole->size());
     }

@@ -44,6 +44,7 @@ class DeskHeadTest : public QObject {
         const auto* chip = place.findChild<widgets::Chip*>(QStringLiteral("caseForced"));
         QTRY_VERIFY(chip && chip->isVisible());
         QCOMPARE(chip->text(), QStringLiteral("forced: COMMIT at B"));
+        QCOMPARE(chip->parentWidget()->findChild<widgets::StateChip*>()->text(), QStringLiteral("blocked"));  // A and C still are
     }
 
     // "heuristic 19 s" of what somebody had forced 2 s before, and "aborting 22 s" of what was decided 12 s ago.

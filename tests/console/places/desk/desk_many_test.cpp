@@ -345,9 +345,10 @@ class DeskManyTest : public QObject {
             QCOMPARE(results->index(row, 3).data().toString().isEmpty(), done);
             if (!done) finished = row;
         }
-        place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"))->selectRow(finished);
-        QTRY_COMPARE(place.findChild<QLabel*>(QStringLiteral("manyResultReason"))->accessibleName(),
-                     results->index(finished, 3).data().toString());
+        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"));
+        table->scrollTo(results->index(finished, 3));
+        table->setColumnWidth(0, table->columnWidth(0) + table->columnWidth(3) - 120);  // too little is left for the reason
+        QTRY_VERIFY((place.grab(), table->rowHeight(finished) > table->verticalHeader()->defaultSectionSize()));
         tests::keepPicture(place.grab().toImage(), QStringLiteral("desk-many-ended"));
         QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
     }

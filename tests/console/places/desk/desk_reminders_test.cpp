@@ -63,6 +63,8 @@ class DeskRemindersTest : public QObject {
         QVERIFY(whose && table);
         QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
         QVERIFY(!remindersDue(place)->isVisible());
+        fed.selection().selectPayment(paid->xid);
+        QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("caseDue"))->text(), QStringLiteral("reminder when finished"));
         QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
         QTRY_VERIFY_WITH_TIMEOUT(!fed.feed().newest().find(paid->xid)->open(), 15'000);
         place.activate();
@@ -71,7 +73,7 @@ class DeskRemindersTest : public QObject {
         whose->setCurrentIndex(1);
         QCOMPARE(table->model()->rowCount(), 1);
         QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("CALL-1"));
-        QTRY_COMPARE(table->model()->index(0, desk::QueueModel::Due).data().toString(), QStringLiteral("inform"));
+        QTRY_COMPARE(table->model()->index(0, desk::QueueModel::Due).data().toString(), QStringLiteral("now"));
 
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(reference(place, 0)).center());
         QCOMPARE(fed.selection().xid(), paid->xid);
@@ -79,6 +81,33 @@ class DeskRemindersTest : public QObject {
         QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
         QTest::mouseClick(informed, Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine"), 15'000);
+    }
+
+    void a_reminder_without_a_time_comes_before_later_ones() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        for (const bool open : {false, true}) {
+            if (open) QVERIFY(client.add_fault("drop COMMIT from T to B always", "Ana").ok());
+            const auto paid = client.submit(tests::story_payment(open ? "TOMORROW" : "NOW", 1000, 10), std::nullopt,
+                                            open ? client::Wait::decided : client::Wait::applied);
+            QVERIFY(paid.ok());
+            client::OrderRequest claim;
+            claim.xid = paid->xid;
+            claim.action = client::Action::claim;
+            claim.actor = fed.session().actor();
+            claim.idempotency_key = open ? "later" : "now";
+            if (open) claim.look_again_ns = fed.feed().liveHlc() + 86'400'000'000'000;
+            QVERIFY(client.order(claim).ok());
+        }
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 828);
+        place.show();
+        place.activate();
+        place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"))->setCurrentIndex(1);
+        QTRY_COMPARE_WITH_TIMEOUT(reference(place, 1).data().toString(), QStringLiteral("TOMORROW"), 15'000);
+        QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("NOW"));
     }
 
     // Ben had gone home, and his customer stood in no list and in no number of anybody else.

@@ -9,6 +9,7 @@
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
 #include "console/support/painted_text.h"
+#include "feed/text/cause_words.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/queue_model.h"
 #include "support/test_main.h"
@@ -88,7 +89,7 @@ class DeskRoomTest : public QObject {
         shoot(desk.place, QStringLiteral("desk-two-causes"));
     }
 
-    void a_small_window_hides_empty_queues_first() {
+    void empty_queues_are_hidden() {
         DeskCase made;
         damageAt(made, "A", "INV-2042");
         Surroundings all;
@@ -97,7 +98,27 @@ class DeskRoomTest : public QObject {
         const auto visible = [&](const QString& name) { return desk.place.findChild<QWidget*>(name)->isVisible(); };
         QTRY_VERIFY(visible(QStringLiteral("deskOtherQueues")));
         QVERIFY(visible(QStringLiteral("queue.%1").arg(int(desk::Queue::Damage))));
-        QVERIFY(!visible(QStringLiteral("queue.%1").arg(int(desk::Queue::Watched))));
+        for (const auto empty : {desk::Queue::Watched, desk::Queue::Heuristic, desk::Queue::Waiting})
+            QVERIFY(!visible(QStringLiteral("queue.%1").arg(int(empty))));
+    }
+
+    void four_causes_are_all_named_on_a_small_screen() {
+        DeskCase made;
+        for (const char* node : {"A", "B", "C"}) damageAt(made, node, std::string("INV-") + node);
+        made.fault("T", "crash before force COMMIT at T");
+        made.pay("INV-2044");
+        made.passMs(3000);
+        Surroundings all;
+        hear(all, made);
+        Desk desk(all);
+        QCOMPARE(all.feed->causes().size(), std::size_t(4));
+        for (const auto& cause : all.feed->causes()) {
+            const QWidget* part = nullptr;
+            QTRY_VERIFY((part = desk.place.findChild<QWidget*>(QStringLiteral("deskCause.") + feed::keyOf(cause))));
+            QTRY_COMPARE(part->visibleRegion().boundingRect(), part->rect());
+        }
+        QCOMPARE(feed::countedText(all.feed->causes()), QStringLiteral("1 stuck, 3 to review"));
+        QTRY_VERIFY2(spoiltTexts(desk.place).isEmpty(), qPrintable(spoiltTexts(desk.place).join(u'\n')));
     }
 
     // Ages grow, causes come, change and go: whoever aims at a row hits it.

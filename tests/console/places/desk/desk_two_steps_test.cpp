@@ -114,6 +114,22 @@ class DeskTwoStepsTest : public QObject {
         QCOMPARE(at.pane->findChildren<QPushButton*>(QRegularExpression(QStringLiteral("^manyAct"))).size(), 1);
     }
 
+    void a_restart_button_does_not_appear_where_a_bulk_button_was_clicked() {
+        ThreeToRefuse at;
+        for (std::uint64_t i = 1; i <= ThreeToRefuse::payments; ++i) at.xids.push_back(at.inDoubt(i));
+        at.show();
+        at.press();
+        const auto place = [&](const QWidget* button) { return QRect(button->mapTo(at.pane.get(), QPoint()), button->size()); };
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        const QRect clicked = place(at.button());
+        at.s.crash(at.s.C);
+        at.tell();
+        const auto restarts = [&] { return at.pane->findChildren<QPushButton*>(QRegularExpression(QStringLiteral("^bringBack"))); };
+        QTRY_VERIFY2((at.pane->refresh(), !restarts().isEmpty()), qPrintable(at.advice()));
+        QTest::qWait(0);
+        for (const auto* button : restarts()) QVERIFY(place(button).top() > clicked.bottom());
+    }
+
     // They ended by themselves after the first step: what is left to do is for another payment, and has a button of its own.
     void an_order_for_other_payments_does_not_come_under_the_hand() {
         ThreeToRefuse at;
