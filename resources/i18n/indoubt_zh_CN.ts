@@ -14349,6 +14349,10 @@ It is kept in memory only.</source>
         <source>Cannot write %1: %2</source>
         <translation>无法写入 %1：%2</translation>
     </message>
+    <message>
+        <source>Total %1 (was %2), %3 on hold</source>
+        <translation>总额 %1（原为 %2），冻结 %3</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::teaching::MoveRow</name>
@@ -14371,10 +14375,6 @@ It is kept in memory only.</source>
     <message>
         <source>Duplicate</source>
         <translation>复制</translation>
-    </message>
-    <message>
-        <source>%1 (mistaken)</source>
-        <translation>%1（误判）</translation>
     </message>
 </context>
 <context>

@@ -79,19 +79,22 @@ bool ComparisonView::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-// The runs share the height by their numbers of lanes.
+// The runs share the height by their numbers of lanes. If one needs more than its share, the other gets the rest.
 void ComparisonView::drawFigures() {
+    const auto draw = [this](FigureView* view, const simulation::Stepper& run, int height) {
+        lessons::FigureOptions options;
+        options.width = std::max(m_runs->viewport()->width(), narrowestRun);
+        options.height = height;
+        options.current_from = run.history().size();
+        view->draw(run, options);
+        return view->height();
+    };
     const auto lanes = [](const simulation::Stepper& run) { return static_cast<int>(run.situation().nodes.size()); };
     const int room = m_runs->maximumViewportSize().height() - 2 * runTitleHeight;
-    lessons::FigureOptions options;
-    options.width = std::max(m_runs->viewport()->width(), narrowestRun);
-    const int firstHeight = room * (2 * lanes(m_comparison.first) + 1) / (2 * (lanes(m_comparison.first) + lanes(m_comparison.second)) + 2);
-    options.height = firstHeight;
-    options.current_from = m_comparison.first.history().size();
-    m_figures[0]->draw(m_comparison.first, options);
-    options.height = room - m_figures[0]->height();
-    options.current_from = m_comparison.second.history().size();
-    m_figures[1]->draw(m_comparison.second, options);
+    const int share = room * lanes(m_comparison.first) / (lanes(m_comparison.first) + lanes(m_comparison.second));
+    const int first = draw(m_figures[0], m_comparison.first, share);
+    const int second = draw(m_figures[1], m_comparison.second, room - first);
+    if (first + second > room) draw(m_figures[0], m_comparison.first, room - second);
 }
 
 }  // namespace indoubt::console::teaching

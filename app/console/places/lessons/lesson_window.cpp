@@ -31,7 +31,7 @@ namespace indoubt::console::teaching {
 
 namespace {
 
-constexpr int textsHeight = 100;  // is kept free for captions, so that the figure does not jump from page to page
+constexpr int textsHeight = 136;  // is kept free for captions, so that the figure does not jump from page to page
 
 QString moneyText(const base::Amount& amount) { return feed::amountText(amount.minor, amount.currency); }
 
@@ -247,9 +247,10 @@ void LessonWindow::showMoney() {
     const simulation::Situation& situation = m_player.stepper().situation();
     QStringList totals, warnings;
     for (const simulation::CurrencyTotal& total : situation.totals) {
-        totals << tr("Total %1, %2 on hold").arg(moneyText(total.balance), moneyText(total.on_hold));
-        if (total.balance != total.initial && allBranchesFinished(situation))
-            warnings << tr("The total has changed from %1 to %2.").arg(moneyText(total.initial), moneyText(total.balance));
+        const QString now = moneyText(total.balance), initial = moneyText(total.initial), onHold = moneyText(total.on_hold);
+        const bool changed = total.balance != total.initial;
+        totals << (changed ? tr("Total %1 (was %2), %3 on hold").arg(now, initial, onHold) : tr("Total %1, %2 on hold").arg(now, onHold));
+        if (changed && allBranchesFinished(situation)) warnings << tr("The total has changed from %1 to %2.").arg(initial, now);
     }
     QStringList violated;
     for (const checks::CheckResult& result : m_player.stepper().invariants())

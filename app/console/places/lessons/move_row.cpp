@@ -2,13 +2,14 @@
 #include "places/lessons/move_row.h"
 
 #include <QHBoxLayout>
+#include <QPainter>
 #include <algorithm>
 #include <utility>
 
 #include "feed/text/localized.h"
 #include "places/lessons/projector.h"
 #include "ui/theme/metrics.h"
-#include "ui/theme/style.h"
+#include "ui/theme/theme.h"
 
 namespace indoubt::console::teaching {
 
@@ -17,9 +18,11 @@ namespace {
 using simulation::OfferedMove;
 using MoveKind = simulation::PlannedMove::Kind;
 
-constexpr int moveHeight = 26, moveGap = 4, lineGap = 2;
+constexpr int moveGap = 4, lineGap = 2;
 
 bool isAlternative(const OfferedMove& offered) { return offered.move.kind == MoveKind::drop || offered.move.kind == MoveKind::duplicate; }
+
+QString labelOf(const OfferedMove& offered) { return feed::localized(offered.label); }
 
 // Places controls from left to right, line by line.
 struct Flow {
@@ -42,7 +45,7 @@ struct Flow {
 
 MoveRow::MoveRow(std::vector<OfferedMove> moves, const QRect& room, QWidget* parent) : QWidget(parent), m_moves(std::move(moves)) {
     setGeometry(room);
-    Flow flow{room.width(), std::max(1, room.height() / (moveHeight + lineGap))};
+    Flow flow{room.width(), std::max(1, (room.height() - 4) / (moveHeight + lineGap))};
     auto* more = projectorButton("lesson.more", tr("More"), this);
     more->setMenu(projectorMenu(more));
     QList<QWidget*> controls;
@@ -53,7 +56,7 @@ MoveRow::MoveRow(std::vector<OfferedMove> moves, const QRect& room, QWidget* par
         const QRect place = tried.take(control->sizeHint().width());
         Flow withMenu = tried;
         if (offered != leading.back() || !more->menu()->isEmpty()) withMenu.take(more->sizeHint().width());
-        if (tried.fits() && withMenu.fits() && !offered->mistaken) {
+        if (tried.fits() && withMenu.fits()) {
             control->setGeometry(place);
             controls << control;
             flow = tried;
@@ -79,6 +82,8 @@ std::vector<const OfferedMove*> MoveRow::leadingMoves() const {
         const auto delivers = [&](const OfferedMove& other) { return other.move.kind == MoveKind::deliver && other.sent == offered.sent; };
         if (!isAlternative(offered) || std::ranges::none_of(m_moves, delivers)) leading.push_back(&offered);
     }
+    // What remains of them drops a message that cannot be delivered, which is seldom of interest.
+    std::ranges::stable_partition(leading, [](const OfferedMove* offered) { return !isAlternative(*offered); });
     return leading;
 }
 
@@ -92,6 +97,7 @@ std::vector<const OfferedMove*> MoveRow::alternativesTo(const OfferedMove& offer
 
 QWidget* MoveRow::controlFor(const OfferedMove& offered) {
     auto* button = projectorButton("lesson.move", labelOf(offered), this);
+    if (offered.mistaken) button->setIcon(theme::glyphIcon(theme::Glyph::FaultTag));
     button->setAccessibleName(labelOf(offered));
     button->setAccessibleDescription(feed::localized(offered.description));
     connect(button, &QPushButton::clicked, this, [this, &offered] { emit chosen(offered.move); });
@@ -134,9 +140,9 @@ void MoveRow::addToOverflow(QMenu* menu, const OfferedMove& offered) {
     menu->addMenu(submenu);
 }
 
-QString MoveRow::labelOf(const OfferedMove& offered) {
-    const QString label = feed::localized(offered.label);
-    return offered.mistaken ? tr("%1 (mistaken)").arg(label) : label;
+// A rule separates the row from that of the lane above.
+void MoveRow::paintEvent(QPaintEvent*) {
+    if (y() > 0) QPainter(this).fillRect(0, 0, width(), 1, theme::tokensOf(this).border);
 }
 
 }  // namespace indoubt::console::teaching

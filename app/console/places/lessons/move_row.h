@@ -10,6 +10,8 @@ class QMenu;
 
 namespace indoubt::console::teaching {
 
+inline constexpr int moveHeight = 26;
+
 class MoveRow : public QWidget {
     Q_OBJECT
   public:
@@ -19,6 +21,9 @@ class MoveRow : public QWidget {
   signals:
     void chosen(const indoubt::simulation::PlannedMove& move);
 
+  protected:
+    void paintEvent(QPaintEvent* event) override;
+
   private:
     std::vector<const simulation::OfferedMove*> leadingMoves() const;
     std::vector<const simulation::OfferedMove*> alternativesTo(const simulation::OfferedMove& offered) const;
@@ -26,7 +31,6 @@ class MoveRow : public QWidget {
     void addEntry(QMenu* menu, const QString& text, const simulation::OfferedMove& offered);
     void addMessageEntries(QMenu* menu, const simulation::OfferedMove& delivery);
     void addToOverflow(QMenu* menu, const simulation::OfferedMove& offered);
-    static QString labelOf(const simulation::OfferedMove& offered);
 
     const std::vector<simulation::OfferedMove> m_moves;
 };

@@ -16,8 +16,8 @@ namespace indoubt::console::teaching {
 namespace {
 
 constexpr int movesWidth = 370, movesGap = 8, narrowestFigure = 560;
-constexpr int clusterRowHeight = 28;  // for the moves that belong to no lane
-constexpr int figureTop = 4;          // With the axis of the figure, this makes room for that row.
+constexpr int clusterRowHeight = 32;  // for the moves that belong to no lane
+constexpr int figureTop = 8;          // With the axis of the figure, this makes room for that row.
 
 }  // namespace
 
@@ -78,7 +78,7 @@ void Stage::addMoves() {
     for (simulation::OfferedMove& offered : m_player.stepper().offered()) byNode[offered.move.node].push_back(std::move(offered));
 
     auto* partition = projectorButton("lesson.partition", tr("Partition…"), m_moves);
-    partition->setGeometry(0, 1, partition->sizeHint().width(), clusterRowHeight - 2);
+    partition->setGeometry(0, 3, partition->sizeHint().width(), moveHeight);
     connect(partition, &QPushButton::clicked, this, &Stage::partitionRequested);
     const int left = partition->width() + 4;
     addRow(std::move(byNode[{}]), QRect(left, 0, movesWidth - left, clusterRowHeight), tr("Moves of the whole cluster"));
