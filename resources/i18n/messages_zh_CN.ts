@@ -8821,7 +8821,7 @@
     </message>
     <message>
         <source>this scenario has no node "%1"</source>
-        <translation type="unfinished"></translation>
+        <translation>此场景中没有节点“%1”</translation>
     </message>
     <message>
         <source>%1 is down</source>
@@ -8829,363 +8829,363 @@
     </message>
     <message>
         <source>%1 is paused</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已挂起</translation>
     </message>
     <message>
         <source>no such timer is running at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上没有正在运行的此类定时器</translation>
     </message>
     <message>
         <source>%1 has nothing to write to disk</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 没有需要写盘的记录</translation>
     </message>
     <message>
         <source>%1 is already running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已在运行</translation>
     </message>
     <message>
         <source>a node cannot suspect itself</source>
-        <translation type="unfinished"></translation>
+        <translation>节点不能怀疑自己</translation>
     </message>
     <message>
         <source>a partition needs at least one node on each side</source>
-        <translation type="unfinished"></translation>
+        <translation>分区的每一侧至少需要一个节点</translation>
     </message>
     <message>
         <source>there is no partition or fault to heal</source>
-        <translation type="unfinished"></translation>
+        <translation>没有需要恢复的分区或故障</translation>
     </message>
     <message>
         <source>the scenario has no further step</source>
-        <translation type="unfinished"></translation>
+        <translation>场景中没有后续步骤</translation>
     </message>
     <message>
         <source>no such %1 is in transit from %2 to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>没有这样一条从 %2 发往 %3 的在途 %1 消息</translation>
     </message>
     <message>
         <source>a partition separates %1 from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>网络分区隔开了 %1 和 %2</translation>
     </message>
     <message>
         <source>%1 cannot vote READ-ONLY because the payment changes its accounts</source>
-        <translation type="unfinished"></translation>
+        <translation>这笔支付会改动 %1 的账户，因此它不能投 READ-ONLY</translation>
     </message>
     <message>
         <source>%1 has no vote to cast</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 当前无需投票</translation>
     </message>
     <message>
         <source>participant %1</source>
-        <translation type="unfinished"></translation>
+        <translation>参与者 %1</translation>
     </message>
     <message>
         <source>Acceptor %1</source>
-        <translation type="unfinished"></translation>
+        <translation>接受者 %1</translation>
     </message>
     <message>
         <source>acceptor %1</source>
-        <translation type="unfinished"></translation>
+        <translation>接受者 %1</translation>
     </message>
     <message>
         <source>coordinator %1</source>
-        <translation type="unfinished"></translation>
+        <translation>协调者 %1</translation>
     </message>
     <message>
         <source>Time out: stop waiting for votes</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：不再等待投票</translation>
     </message>
     <message>
         <source>%1 times out while waiting for the votes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 等待投票超时。</translation>
     </message>
     <message>
         <source>Time out: send again</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：重新发送</translation>
     </message>
     <message>
         <source>%1 times out while waiting for an answer and sends its message again.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 等待答复超时，重新发送消息。</translation>
     </message>
     <message>
         <source>Time out: ask for the outcome</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：询问结果</translation>
     </message>
     <message>
         <source>%1 times out and asks for the outcome.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 超时，开始询问结果。</translation>
     </message>
     <message>
         <source>Time out: stop waiting for the lock</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：不再等待锁</translation>
     </message>
     <message>
         <source>%1 times out while waiting for a lock and votes NO.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 等待锁超时，投 NO。</translation>
     </message>
     <message>
         <source>Send a heartbeat</source>
-        <translation type="unfinished"></translation>
+        <translation>发送心跳</translation>
     </message>
     <message>
         <source>%1 sends a heartbeat to its followers.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 向跟随者发送心跳。</translation>
     </message>
     <message>
         <source>Time out: accept the votes so far</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：接受已收到的投票</translation>
     </message>
     <message>
         <source>%1 times out and accepts the votes that it has received.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 超时，接受已收到的投票。</translation>
     </message>
     <message>
         <source>Time out: take over</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：接管</translation>
     </message>
     <message>
         <source>%1 times out and tries to finish the payment itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 超时，尝试自行完成这笔支付。</translation>
     </message>
     <message>
         <source>Time out: step down</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：卸任</translation>
     </message>
     <message>
         <source>%1 has not heard from a majority and steps down as leader.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未收到多数节点的答复，不再担任领导者。</translation>
     </message>
     <message>
         <source>Time out: look for a leader</source>
-        <translation type="unfinished"></translation>
+        <translation>超时：寻找领导者</translation>
     </message>
     <message>
         <source>%1 has not heard from a leader and times out.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未收到领导者的消息，发生超时。</translation>
     </message>
     <message>
         <source>Operator: force a commit</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员：强制提交</translation>
     </message>
     <message>
         <source>An operator forces %1 to commit payment %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员强制%1 提交支付 %2。</translation>
     </message>
     <message>
         <source>Operator: force a rollback</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员：强制回滚</translation>
     </message>
     <message>
         <source>An operator forces %1 to roll back payment %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员强制%1 回滚支付 %2。</translation>
     </message>
     <message>
         <source>Operator: compensate</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员：补偿</translation>
     </message>
     <message>
         <source>An operator tells %1 to compensate payment %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员要求%1 补偿支付 %2。</translation>
     </message>
     <message>
         <source>Operator: forget</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员：清除</translation>
     </message>
     <message>
         <source>An operator tells %1 to forget payment %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员要求%1 清除支付 %2。</translation>
     </message>
     <message>
         <source>Operator: retry</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员：重试</translation>
     </message>
     <message>
         <source>An operator tells %1 to retry payment %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员要求%1 重试支付 %2。</translation>
     </message>
     <message>
         <source>Operator: abort</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员：中止</translation>
     </message>
     <message>
         <source>An operator tells %1 to abort payment %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>操作员要求%1 中止支付 %2。</translation>
     </message>
     <message>
         <source>Crash %1</source>
-        <translation type="unfinished"></translation>
+        <translation>使 %1 崩溃</translation>
     </message>
     <message>
         <source>%1 crashes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 崩溃。</translation>
     </message>
     <message>
         <source>Restart %1</source>
-        <translation type="unfinished"></translation>
+        <translation>重启 %1</translation>
     </message>
     <message>
         <source>%1 restarts and reads its log.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 重启并读取日志。</translation>
     </message>
     <message>
         <source>Pause %1</source>
-        <translation type="unfinished"></translation>
+        <translation>挂起 %1</translation>
     </message>
     <message>
         <source>%1 pauses and stops responding.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 挂起，不再响应。</translation>
     </message>
     <message>
         <source>Resume %1</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复 %1</translation>
     </message>
     <message>
         <source>%1 resumes where it paused.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 从挂起处恢复运行。</translation>
     </message>
     <message>
         <source>Heal the network</source>
-        <translation type="unfinished"></translation>
+        <translation>恢复网络</translation>
     </message>
     <message>
         <source>The network is healed, and all faults are removed.</source>
-        <translation type="unfinished"></translation>
+        <translation>网络已恢复，所有故障均已移除。</translation>
     </message>
     <message>
         <source>Submit payment %1</source>
-        <translation type="unfinished"></translation>
+        <translation>发起支付 %1</translation>
     </message>
     <message>
         <source>A client submits payment %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>客户端发起支付 %1。</translation>
     </message>
     <message>
         <source>Add the next fault</source>
-        <translation type="unfinished"></translation>
+        <translation>注入下一个故障</translation>
     </message>
     <message>
         <source>A fault is added: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>注入故障：%1。</translation>
     </message>
     <message>
         <source>Open accounts</source>
-        <translation type="unfinished"></translation>
+        <translation>开户</translation>
     </message>
     <message>
         <source>%1 opens new accounts.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 开立新账户。</translation>
     </message>
     <message>
         <source>Duplicate %1 from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>复制来自 %2 的 %1</translation>
     </message>
     <message>
         <source>%1 receives %2 from %3, and a copy is still in transit.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 收到%3 发来的 %2，另有一份仍在途中。</translation>
     </message>
     <message>
         <source>Drop %1 from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>丢弃来自 %2 的 %1</translation>
     </message>
     <message>
         <source>%1 from %2 to %3 is lost.</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 发给%3 的 %1 丢失。</translation>
     </message>
     <message>
         <source>%1 from %2 is lost because %3 is down.</source>
-        <translation type="unfinished"></translation>
+        <translation>%3 已宕机，%2 发来的 %1 丢失。</translation>
     </message>
     <message>
         <source>%1 from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>来自 %2 的 %1</translation>
     </message>
     <message>
         <source>%1 receives %2 from %3 again.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 再次收到%3 发来的 %2。</translation>
     </message>
     <message>
         <source>%1 receives %2 from %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 收到%3 发来的 %2。</translation>
     </message>
     <message>
         <source>Check the accounts and vote</source>
-        <translation type="unfinished"></translation>
+        <translation>检查账户并投票</translation>
     </message>
     <message>
         <source>%1 checks its accounts and votes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 检查账户并投票。</translation>
     </message>
     <message>
         <source>Vote %1</source>
-        <translation type="unfinished"></translation>
+        <translation>投 %1</translation>
     </message>
     <message>
         <source>%1 votes %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 投 %2。</translation>
     </message>
     <message>
         <source>Write the log to disk</source>
-        <translation type="unfinished"></translation>
+        <translation>将日志写盘</translation>
     </message>
     <message>
         <source>%1 writes its log to disk.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 将日志写盘。</translation>
     </message>
     <message>
         <source>Write %1 to disk</source>
-        <translation type="unfinished"></translation>
+        <translation>将 %1 写盘</translation>
     </message>
     <message>
         <source>%1 writes %2 to disk.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 将 %2 写盘。</translation>
     </message>
     <message>
         <source>%1 crashes, and its disk loses records that were already written.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 崩溃，其磁盘丢失了已落盘的记录。</translation>
     </message>
     <message>
         <source>Wrongly suspect %1</source>
-        <translation type="unfinished"></translation>
+        <translation>误判 %1 宕机</translation>
     </message>
     <message>
         <source>%1 wrongly concludes that %2 is down.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 误以为%2 已宕机。</translation>
     </message>
     <message>
         <source>Detect that %1 is down</source>
-        <translation type="unfinished"></translation>
+        <translation>发现 %1 宕机</translation>
     </message>
     <message>
         <source>%1 detects that %2 is down.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 发现%2 已宕机。</translation>
     </message>
     <message>
         <source>Partition the network</source>
-        <translation type="unfinished"></translation>
+        <translation>制造网络分区</translation>
     </message>
     <message>
         <source>A network partition separates %1 from the other nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>网络分区将%1 与其他节点隔开。</translation>
     </message>
     <message>
         <source>Payment %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>支付 %1：%2</translation>
     </message>
     <message>
         <source>%1 cannot vote yet and waits for a lock.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 暂时无法投票，正在等待锁。</translation>
     </message>
     <message>
         <source>%1 votes NO: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 投 NO：%2。</translation>
     </message>
     <message>
         <source>%1 Then %2 crashes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1随后%2 崩溃。</translation>
     </message>
     <message>
         <source>A fault holds back %1 before it reaches %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在送达%2 之前被故障暂扣。</translation>
     </message>
     <message>
         <source>waiting for a lock</source>
@@ -9193,7 +9193,7 @@
     </message>
     <message>
         <source>idle</source>
-        <translation type="unfinished"></translation>
+        <translation>空闲</translation>
     </message>
     <message>
         <source>stopped: a message from %1 contradicts its own log</source>

@@ -170,10 +170,14 @@ class LabelJudge {
 };
 
 // The site-failure rule promises for no partition: who then leads whom is nobody's to say.
-bool promised(const Story& story, const BlockedLabel& label) {
+bool promised(const Trace& trace, const Story& story, const BlockedLabel& label) {
     if (rules_of(story.protocol).termination != Rules::sites) return true;
     std::set<NodeId> there;
     for (const auto& [leader, other] : label.pairs) there.insert({leader, other});
+    // A node that is cut off alone is in no pair.
+    if (!standing(trace, story, story.xid.coordinator, label.hlc).failed) there.insert(story.xid.coordinator);
+    for (const Enrolled& peer : story.enrolled)
+        if (peer.updater && !standing(trace, story, peer.node, label.hlc).failed) there.insert(peer.node);
     return label.pairs.size() == there.size() * (there.size() - 1);
 }
 
@@ -183,7 +187,7 @@ void check_blocked_label(const Trace& trace, const CheckContext& context, Findin
     const RaftStory raft(trace);
     for (const BlockedLabel& label : context.labels) {
         const Story* story = trace.story(label.xid);
-        if (!story || !promised(*story, label)) continue;
+        if (!story || !promised(trace, *story, label)) continue;
         const std::optional<bool> blocked = LabelJudge(trace, context, raft, *story, label).blocked();
         if (!blocked) continue;
         finding.exercised();

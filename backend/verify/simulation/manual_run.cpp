@@ -106,9 +106,12 @@ std::vector<std::size_t> ManualRun::messages_for(const PlannedMove& move) const 
             if (fits(first)) found.push_back(first);
     for (const Work& work : m_work) {
         if (work.kind != Kind::deliver || !fits(work.message)) continue;
-        const auto same = std::ranges::find(found, m_messages[work.message].first, [&](std::size_t message) { return m_messages[message].first; });
-        if (same == found.end()) found.push_back(work.message);
-        else if (!m_plan.stepwise && !pending(delivery_of(*same))) *same = work.message;
+        const auto same =
+            std::ranges::find(found, m_messages[work.message].first, [&](std::size_t message) { return m_messages[message].first; });
+        if (same == found.end())
+            found.push_back(work.message);
+        else if (!m_plan.stepwise && !pending(delivery_of(*same)))
+            *same = work.message;
     }
     return found;
 }
@@ -151,15 +154,19 @@ std::vector<PlannedMove> ManualRun::mistaken_reports() const {
     std::vector<PlannedMove> reports;
     for (const NodeId node : m_world.nodes())
         for (const NodeId other : m_world.nodes())
-            if (m_world.running(node) && m_world.up(other) && !m_suspicions.contains({node, other}) && !reach.carries(other, node, events::MessageKind::ack, {}))
+            if (m_world.running(node) && m_world.up(other) && !m_suspicions.contains({node, other}) &&
+                !reach.carries(other, node, events::MessageKind::ack, {}))
                 reports.push_back(move_at(Kind::report, node, other));
     return reports;
 }
 
+bool ManualRun::partitioned() const {
+    return std::ranges::any_of(m_world.nodes(), [&](NodeId node) { return !m_world.network().open(m_world.coordinator(), node); });
+}
+
 bool ManualRun::may_heal() const {
-    const auto cut_off = [&](NodeId node) { return !m_world.network().open(m_world.coordinator(), node); };
     const auto in_force = [&](const runtime::FaultRule& rule) { return rule.active() || m_world.faults().held(rule.id) > 0; };
-    return std::ranges::any_of(m_world.nodes(), cut_off) || std::ranges::any_of(m_world.faults().list(), in_force);
+    return partitioned() || std::ranges::any_of(m_world.faults().list(), in_force);
 }
 
 // ---- which moves are possible ----
@@ -243,7 +250,8 @@ base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) co
     if (!global) named.push_back(move.node);
     if (moves_message(move.kind) || move.kind == Kind::report) named.push_back(move.other);
     for (const NodeId node : named)
-        if (std::ranges::count(m_world.nodes(), node) == 0) return failed_precondition(msg("this scenario has no node \"%1\"", node.name()));
+        if (std::ranges::count(m_world.nodes(), node) == 0)
+            return failed_precondition(msg("this scenario has no node \"%1\"", node.name()));
     if (!global && move.kind != Kind::restart && move.kind != Kind::drop) {
         if (!m_world.up(move.node)) return failed_precondition(msg("%1 is down", move.node.name()));
         if (m_world.suspended(move.node) && move.kind != Kind::crash) return failed_precondition(msg("%1 is paused", move.node.name()));
@@ -251,17 +259,22 @@ base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) co
     switch (move.kind) {
         case Kind::deliver:
         case Kind::drop:
-        case Kind::duplicate: return message_target(move);
-        case Kind::vote: return vote_target(move);
+        case Kind::duplicate:
+            return message_target(move);
+        case Kind::vote:
+            return vote_target(move);
         case Kind::timer:
             for (const runtime::PendingTimer& timer : m_world.armed_timers(move.node)) {
                 // A stepwise scenario need not say whose timer it is where the node has only one role.
-                const bool role = timer.coordinator == move.coordinator || (m_plan.stepwise && !m_world.core(move.node)->config().participates());
-                if (timer.kind == move.timer && role && timer.xid.empty() == move.group && belongs(timer.xid, move)) return Target{0, timer.xid, timer.due_ns};
+                const bool role =
+                    timer.coordinator == move.coordinator || (m_plan.stepwise && !m_world.core(move.node)->config().participates());
+                if (timer.kind == move.timer && role && timer.xid.empty() == move.group && belongs(timer.xid, move))
+                    return Target{0, timer.xid, timer.due_ns};
             }
             return failed_precondition(msg("no such timer is running at %1", move.node.name()));
         case Kind::sync:
-            if (m_plan.stepwise && m_world.disk(move.node).unsynced() == 0) return failed_precondition(msg("%1 has nothing to write to disk", move.node.name()));
+            if (m_plan.stepwise && m_world.disk(move.node).unsynced() == 0)
+                return failed_precondition(msg("%1 has nothing to write to disk", move.node.name()));
             break;
         case Kind::restart:
             if (m_world.up(move.node)) return failed_precondition(msg("%1 is already running", move.node.name()));
@@ -279,7 +292,8 @@ base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) co
         case Kind::step:
             if (m_next_step == m_plan.steps.size()) return failed_precondition(msg("the scenario has no further step"));
             return Target{0, {}, m_begin_ns + m_plan.steps[m_next_step].at_ns};
-        case Kind::crash: break;
+        case Kind::crash:
+            break;
     }
     return Target{};
 }
@@ -288,7 +302,8 @@ base::Result<ManualRun::Target> ManualRun::message_target(const PlannedMove& mov
     const std::vector<std::size_t> messages = messages_for(move);
     const bool exists = move.which >= 1 && move.which <= messages.size();
     if (!exists || (move.kind == Kind::drop && !pending(delivery_of(messages[move.which - 1]))))
-        return base::failed_precondition(msg("no such %1 is in transit from %2 to %3", events::word(move.message), move.other.name(), move.node.name()));
+        return base::failed_precondition(
+            msg("no such %1 is in transit from %2 to %3", events::word(move.message), move.other.name(), move.node.name()));
     if (move.kind != Kind::drop && !m_world.network().open(move.other, move.node))
         return base::failed_precondition(msg("a partition separates %1 from %2", move.other.name(), move.node.name()));
     const std::size_t message = messages[move.which - 1];
@@ -317,6 +332,7 @@ MoveFacts ManualRun::facts_of(const PlannedMove& move, const Target& target) con
     MoveFacts facts;
     facts.payment = reference_of(target.xid);
     facts.again = moves_message(move.kind) && m_messages[target.message].delivered;
+    facts.partitioned = partitioned();
     if (move.kind == Kind::step) facts.step = &m_plan.steps[m_next_step];
     if (move.kind != Kind::sync) return facts;
     const bool forced = forces(move.node);
@@ -347,7 +363,8 @@ base::Result<MoveRecord> ManualRun::apply(const PlannedMove& move) {
     MoveRecord record;
     record.offered = offer(move, *target, facts);
     record.first_event = m_world.trace().size();
-    const bool routine = move.kind == Kind::deliver || move.kind == Kind::timer || move.kind == Kind::sync || (move.kind == Kind::drop && !m_world.up(move.node));
+    const bool routine = move.kind == Kind::deliver || move.kind == Kind::timer || move.kind == Kind::sync ||
+                         (move.kind == Kind::drop && !m_world.up(move.node));
     // The clock jumps to what is due, so that the timers which the move arms come after those that are due earlier.
     if (m_plan.stepwise && target->due_ns > m_world.now_ns())
         if (auto waited = m_scenario.run_until(target->due_ns); !waited) return waited.error();
@@ -390,14 +407,20 @@ void ManualRun::perform(const PlannedMove& move, const Target& target) {
             remove({Kind::sync, move.node});
             m_world.sync_now(move.node);
             break;
-        case Kind::crash: m_world.cut_power(move.node, move.kept, move.lost); break;
-        case Kind::restart: m_world.start(move.node); break;
+        case Kind::crash:
+            m_world.cut_power(move.node, move.kept, move.lost);
+            break;
+        case Kind::restart:
+            m_world.start(move.node);
+            break;
         case Kind::report:
             remove({Kind::report, move.node, move.other});
             m_suspicions.emplace(move.node, move.other);
             m_world.report_down(move.node, move.other);
             break;
-        case Kind::partition: partition(move.side); break;
+        case Kind::partition:
+            partition(move.side);
+            break;
         case Kind::heal:
             m_suspicions.clear();
             m_scenario.heal();
@@ -448,7 +471,8 @@ void ManualRun::welcome_restarted() {
     std::erase_if(m_greetings, [&](const auto& link) { return m_world.network().open(link.first, link.second); });
 }
 
-// Every move takes a millisecond, so that the trace shows their order. Only answers to clients and the index of a disk are left to the scheduler.
+// Every move takes a millisecond, so that the trace shows their order. Only answers to clients and the index of a disk are left to the
+// scheduler.
 base::Result<> ManualRun::settle() {
     if (m_plan.stepwise) m_world.run_until_quiet(m_world.now_ns() + 1000 * ms);
     if (auto passed = m_scenario.run_until(m_world.now_ns() + ms); !passed) return passed;
@@ -462,7 +486,8 @@ void ManualRun::collect_messages() {
     const std::vector<Event>& trace = m_world.trace();
     for (std::size_t message = m_messages.size(); message < m_world.network().under_way.size(); ++message) {
         SentMessage& sent = m_messages.emplace_back();
-        const auto send = std::find_if(trace.rbegin(), trace.rend(), [&](const Event& event) { return event.ref() == envelope(message).sent; });
+        const auto send =
+            std::find_if(trace.rbegin(), trace.rend(), [&](const Event& event) { return event.ref() == envelope(message).sent; });
         sent.event = static_cast<int>(trace.rend() - send) - 1;
         if (send != trace.rend() && send->fault != 0)
             for (const runtime::FaultRule& rule : m_world.faults().list())
@@ -477,11 +502,14 @@ void ManualRun::collect_messages() {
 
 void ManualRun::collect_work() {
     const auto keep_if = [&](bool wanted, const Work& work) {
-        if (!wanted) std::erase(m_work, work);
-        else if (!pending(work)) m_work.push_back(work);
+        if (!wanted)
+            std::erase(m_work, work);
+        else if (!pending(work))
+            m_work.push_back(work);
     };
     for (const NodeId node : m_world.nodes()) {
-        for (const SubmittedPayment& payment : m_states->payments()) keep_if(may_vote(node, payment.xid), {Kind::vote, node, {}, payment.xid});
+        for (const SubmittedPayment& payment : m_states->payments())
+            keep_if(may_vote(node, payment.xid), {Kind::vote, node, {}, payment.xid});
         keep_if(forces(node), {Kind::sync, node});
     }
 }
@@ -489,7 +517,8 @@ void ManualRun::collect_work() {
 void ManualRun::note_progress(const std::vector<NodeSituation>& nodes, bool disturbed) {
     bool progress = disturbed;
     for (const NodeSituation& node : nodes)
-        for (std::size_t i = 0; i < node.payments.size(); ++i) progress = m_reached.emplace(node.node, i, node.payments[i].progress).second || progress;
+        for (std::size_t i = 0; i < node.payments.size(); ++i)
+            progress = m_reached.emplace(node.node, i, node.payments[i].progress).second || progress;
     std::uint64_t limited_hits = 0;
     for (const runtime::FaultRule& rule : m_world.faults().list()) limited_hits += rule.times > 0 ? rule.hits : 0;
     progress = std::exchange(m_limited_hits, limited_hits) != limited_hits || progress;

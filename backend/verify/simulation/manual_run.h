@@ -66,6 +66,7 @@ class ManualRun {
     PlannedMove move_for(NodeId node, const runtime::PendingTimer& timer) const;
     std::vector<std::pair<NodeId, runtime::PendingTimer>> timers() const;
     std::vector<PlannedMove> mistaken_reports() const;
+    bool partitioned() const;
     bool may_heal() const;
     std::optional<PlannedMove> timed_move() const;
 

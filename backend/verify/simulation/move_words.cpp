@@ -22,21 +22,31 @@ struct RoleWords {
 RoleWords role_words(NodeId node, const World& world) {
     const std::string name = node.name();
     if (std::ranges::count(world.participants(), node) > 0) return {msg("Participant %1", name), msg("participant %1", name)};
-    if (node != world.coordinator() && commit::declared_of(world.protocol().name).acceptors) return {msg("Acceptor %1", name), msg("acceptor %1", name)};
-    return {msg("Coordinator %1", name), msg("coordinator %1", name)};
+    if (node == world.coordinator()) return {msg("Coordinator %1", name), msg("coordinator %1", name)};
+    const commit::Declared& declared = commit::declared_of(world.protocol().name);
+    if (declared.acceptors) return {msg("Acceptor %1", name), msg("acceptor %1", name)};
+    if (declared.replicates) return {msg("Replica %1", name), msg("replica %1", name)};
+    return {msg("Backup coordinator %1", name), msg("backup coordinator %1", name)};
 }
 
 MoveWords timer_words(const PlannedMove& move, const Text& who, const World& world) {
     using commit::TimerKind;
     switch (move.timer) {
-        case TimerKind::prepare: return {msg("Time out: stop waiting for votes"), msg("%1 times out while waiting for the votes.", who)};
-        case TimerKind::retry: return {msg("Time out: send again"), msg("%1 times out while waiting for an answer and sends its message again.", who)};
-        case TimerKind::inquiry: return {msg("Time out: ask for the outcome"), msg("%1 times out and asks for the outcome.", who)};
-        case TimerKind::lock: return {msg("Time out: stop waiting for the lock"), msg("%1 times out while waiting for a lock and votes NO.", who)};
-        case TimerKind::heartbeat: return {msg("Send a heartbeat"), msg("%1 sends a heartbeat to its followers.", who)};
-        case TimerKind::collect: return {msg("Time out: accept the votes so far"), msg("%1 times out and accepts the votes that it has received.", who)};
+        case TimerKind::prepare:
+            return {msg("Time out: stop waiting for votes"), msg("%1 times out while waiting for the votes.", who)};
+        case TimerKind::retry:
+            return {msg("Time out: send again"), msg("%1 times out while waiting for an answer and sends its message again.", who)};
+        case TimerKind::inquiry:
+            return {msg("Time out: ask for the outcome"), msg("%1 times out and asks for the outcome.", who)};
+        case TimerKind::lock:
+            return {msg("Time out: stop waiting for the lock"), msg("%1 times out while waiting for a lock and votes NO.", who)};
+        case TimerKind::heartbeat:
+            return {msg("Send a heartbeat"), msg("%1 sends a heartbeat to its followers.", who)};
+        case TimerKind::collect:
+            return {msg("Time out: accept the votes so far"), msg("%1 times out and accepts the votes that it has received.", who)};
         case TimerKind::election:
-        case TimerKind::scheduled: break;
+        case TimerKind::scheduled:
+            break;
     }
     if (!move.group) return {msg("Time out: take over"), msg("%1 times out and tries to finish the payment itself.", who)};
     if (world.core(move.node)->leadership().leader == move.node)
@@ -49,29 +59,42 @@ MoveWords order_words(const PlannedOrder& order, const World& world) {
     const Text node = role_words(order.node, world).object;
     const std::string& payment = order.reference;
     switch (order.kind) {
-        case OrderKind::force_commit: return {msg("Operator: force a commit"), msg("An operator forces %1 to commit payment %2.", node, payment)};
-        case OrderKind::force_rollback: return {msg("Operator: force a rollback"), msg("An operator forces %1 to roll back payment %2.", node, payment)};
-        case OrderKind::compensate: return {msg("Operator: compensate"), msg("An operator tells %1 to compensate payment %2.", node, payment)};
-        case OrderKind::forget: return {msg("Operator: forget"), msg("An operator tells %1 to forget payment %2.", node, payment)};
-        case OrderKind::retry: return {msg("Operator: retry"), msg("An operator tells %1 to retry payment %2.", node, payment)};
-        default: return {msg("Operator: abort"), msg("An operator tells %1 to abort payment %2.", node, payment)};
+        case OrderKind::force_commit:
+            return {msg("Operator: force a commit"), msg("An operator forces %1 to commit payment %2.", node, payment)};
+        case OrderKind::force_rollback:
+            return {msg("Operator: force a rollback"), msg("An operator forces %1 to roll back payment %2.", node, payment)};
+        case OrderKind::compensate:
+            return {msg("Operator: compensate"), msg("An operator tells %1 to compensate payment %2.", node, payment)};
+        case OrderKind::forget:
+            return {msg("Operator: forget"), msg("An operator tells %1 to forget payment %2.", node, payment)};
+        case OrderKind::retry:
+            return {msg("Operator: retry"), msg("An operator tells %1 to retry payment %2.", node, payment)};
+        default:
+            return {msg("Operator: abort"), msg("An operator tells %1 to abort payment %2.", node, payment)};
     }
 }
 
 MoveWords node_act_words(const NodeAct& act, const World& world) {
     const Text who = role_words(act.node, world).subject;
     switch (act.kind) {
-        case NodeAct::Kind::crash: return {msg("Crash %1", act.node.name()), msg("%1 crashes.", who)};
-        case NodeAct::Kind::restart: return {msg("Restart %1", act.node.name()), msg("%1 restarts and reads its log.", who)};
-        case NodeAct::Kind::pause: return {msg("Pause %1", act.node.name()), msg("%1 pauses and stops responding.", who)};
-        case NodeAct::Kind::resume: break;
+        case NodeAct::Kind::crash:
+            return {msg("Crash %1", act.node.name()), msg("%1 crashes.", who)};
+        case NodeAct::Kind::restart:
+            return {msg("Restart %1", act.node.name()), msg("%1 restarts and reads its log.", who)};
+        case NodeAct::Kind::pause:
+            return {msg("Pause %1", act.node.name()), msg("%1 pauses and stops responding.", who)};
+        case NodeAct::Kind::resume:
+            break;
     }
     return {msg("Resume %1", act.node.name()), msg("%1 resumes where it paused.", who)};
 }
 
-MoveWords heal_words() { return {msg("Heal the network"), msg("The network is healed, and all faults are removed.")}; }
+MoveWords heal_words(bool partitioned) {
+    if (!partitioned) return {msg("Remove the faults"), msg("All faults are removed.")};
+    return {msg("Heal the network"), msg("The network is healed, and all faults are removed.")};
+}
 
-MoveWords step_words(const PlannedStep& step, const World& world) {
+MoveWords step_words(const MoveFacts& facts, const World& world) {
     return std::visit(base::Overloaded{
                           [](const events::PaymentPtr& payment) -> MoveWords {
                               const std::string reference(events::best_reference(*payment));
@@ -80,14 +103,14 @@ MoveWords step_words(const PlannedStep& step, const World& world) {
                           [](const runtime::FaultRule& rule) -> MoveWords {
                               return {msg("Add the next fault"), msg("A fault is added: %1.", base::fault_rule(rule.text))};
                           },
-                          [](const Heal&) { return heal_words(); },
+                          [&](const Heal&) { return heal_words(facts.partitioned); },
                           [&](const NodeAct& act) { return node_act_words(act, world); },
                           [&](const PlannedOrder& order) { return order_words(order, world); },
                           [&](const PlannedAccounts& opened) -> MoveWords {
                               return {msg("Open accounts"), msg("%1 opens new accounts.", role_words(opened.node, world).subject)};
                           },
                       },
-                      step.act);
+                      facts.step->act);
 }
 
 MoveWords message_words(const PlannedMove& move, bool again, const World& world) {
@@ -96,10 +119,12 @@ MoveWords message_words(const PlannedMove& move, bool again, const World& world)
     const RoleWords to = role_words(move.node, world);
     const Text from = role_words(move.other, world).object;
     if (move.kind == PlannedMove::Kind::duplicate)
-        return {msg("Duplicate %1 from %2", kind, sender), msg("%1 receives %2 from %3, and a copy is still in transit.", to.subject, kind, from)};
+        return {msg("Duplicate %1 from %2", kind, sender),
+                msg("%1 receives %2 from %3, and a copy is still in transit.", to.subject, kind, from)};
     if (move.kind == PlannedMove::Kind::drop)
-        return {msg("Drop %1 from %2", kind, sender), world.up(move.node) ? msg("%1 from %2 to %3 is lost.", kind, from, to.object)
-                                                                          : msg("%1 from %2 is lost because %3 is down.", kind, from, to.object)};
+        return {msg("Drop %1 from %2", kind, sender), world.up(move.node)
+                                                          ? msg("%1 from %2 to %3 is lost.", kind, from, to.object)
+                                                          : msg("%1 from %2 is lost because %3 is down.", kind, from, to.object)};
     return {msg("%1 from %2", kind, sender),
             again ? msg("%1 receives %2 from %3 again.", to.subject, kind, from) : msg("%1 receives %2 from %3.", to.subject, kind, from)};
 }
@@ -111,8 +136,10 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
     switch (move.kind) {
         case Kind::deliver:
         case Kind::drop:
-        case Kind::duplicate: return message_words(move, facts.again, world);
-        case Kind::timer: return timer_words(move, who, world);
+        case Kind::duplicate:
+            return message_words(move, facts.again, world);
+        case Kind::timer:
+            return timer_words(move, who, world);
         case Kind::vote:
             if (move.vote == events::Vote::none) return {msg("Check the accounts and vote"), msg("%1 checks its accounts and votes.", who)};
             return {msg("Vote %1", events::word(move.vote)), msg("%1 votes %2.", who, events::word(move.vote))};
@@ -120,11 +147,14 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
             if (facts.records.empty()) return {msg("Write the log to disk"), msg("%1 writes its log to disk.", who)};
             return {msg("Write %1 to disk", facts.records), msg("%1 writes %2 to disk.", who, facts.records)};
         case Kind::crash:
-            return {msg("Crash"), move.lost > 0 ? msg("%1 crashes, and its disk loses records that were already written.", who) : msg("%1 crashes.", who)};
-        case Kind::restart: return {msg("Restart"), msg("%1 restarts and reads its log.", who)};
+            return {msg("Crash"), move.lost > 0 ? msg("%1 crashes, and its disk loses records that were already written.", who)
+                                                : msg("%1 crashes.", who)};
+        case Kind::restart:
+            return {msg("Restart"), msg("%1 restarts and reads its log.", who)};
         case Kind::report: {
             const Text other = role_words(move.other, world).object;
-            if (offered.mistaken) return {msg("Wrongly suspect %1", move.other.name()), msg("%1 wrongly concludes that %2 is down.", who, other)};
+            if (offered.mistaken)
+                return {msg("Wrongly suspect %1", move.other.name()), msg("%1 wrongly concludes that %2 is down.", who, other)};
             return {msg("Detect that %1 is down", move.other.name()), msg("%1 detects that %2 is down.", who, other)};
         }
         case Kind::partition: {
@@ -132,10 +162,12 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
             for (const NodeId node : move.side) side.push_back(role_words(node, world).object);
             return {msg("Partition the network"), msg("A network partition separates %1 from the other nodes.", base::join_and(side))};
         }
-        case Kind::heal: return heal_words();
-        case Kind::step: break;
+        case Kind::heal:
+            return heal_words(facts.partitioned);
+        case Kind::step:
+            break;
     }
-    return step_words(*facts.step, world);
+    return step_words(facts, world);
 }
 
 Text about_payment(const MoveFacts& facts, const Text& sentence) {
@@ -160,11 +192,13 @@ void tell_outcome(OfferedMove& made, const MoveFacts& facts, std::span<const Eve
         } else if (voted && event.kind == EventKind::vote) {
             const events::Note& note = *event.note();
             const bool refused = note.vote == events::Vote::no && !note.text.empty();
-            made.description = about_payment(facts, refused ? msg("%1 votes NO: %2.", who(), note.text) : msg("%1 votes %2.", who(), events::word(note.vote)));
+            made.description = about_payment(
+                facts, refused ? msg("%1 votes NO: %2.", who(), note.text) : msg("%1 votes %2.", who(), events::word(note.vote)));
         } else if (event.kind == EventKind::crash && event.fault != 0) {
             made.description = msg("%1 Then %2 crashes.", made.description, role_words(event.node, world).object);
         } else if (event.kind == EventKind::hold) {
-            made.description = about_payment(facts, msg("A fault holds back %1 before it reaches %2.", events::word(event.message()->kind), role_words(event.node, world).object));
+            made.description = about_payment(facts, msg("A fault holds back %1 before it reaches %2.", events::word(event.message()->kind),
+                                                        role_words(event.node, world).object));
         }
     }
 }

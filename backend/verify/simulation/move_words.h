@@ -12,6 +12,7 @@ namespace indoubt::simulation {
 struct MoveFacts {
     std::string payment;                // its reference, if the scenario has several payments
     bool again = false;                 // the message was delivered before
+    bool partitioned = false;           // before the move
     Text records;                       // that a sync writes to disk
     const PlannedStep* step = nullptr;  // that a `step` move takes
 };

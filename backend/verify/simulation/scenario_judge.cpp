@@ -39,6 +39,9 @@ bool forgotten(const std::vector<checks::Written>& records, NodeId node) {
 // What it has decided itself, until the payment is over: then all say the same, whoever ended it. A coordinator that is down or still
 // pre-committed has not heard of that end.
 std::string coordinator_state(const view::Transaction& transaction, const checks::Story& story, const World& world) {
+    for (const checks::Written& decision : story.decisions)  // its own record counts, even where a backup has decided otherwise
+        if (decision.node == transaction.xid.coordinator && decision.record->coordinator && decision.durable != checks::never && decision.gone == checks::never)
+            return decision.record->outcome == Outcome::commit ? "committed" : "aborted";
     const runtime::Core* core = world.core(transaction.xid.coordinator);
     const commit::Machine* machine = core ? core->instance(transaction.xid, true) : nullptr;
     const bool unaware = machine ? machine->phase() == commit::Phase::pre_committed : !core && transaction.pre_committed && !transaction.ended;

@@ -8,6 +8,19 @@
 
 namespace indoubt::simulation {
 
+namespace {
+
+std::string field_line(const std::string& field, const google::protobuf::Message& value) {
+    google::protobuf::TextFormat::Printer printer;
+    printer.SetUseUtf8StringEscaping(true);
+    printer.SetSingleLineMode(true);
+    std::string line;
+    printer.PrintToString(value, &line);
+    return field + " { " + line + "}\n";
+}
+
+}  // namespace
+
 v1::Scenario::Move message_of(const PlannedMove& move) {
     using Kind = PlannedMove::Kind;
     v1::Scenario::Move message;
@@ -18,9 +31,15 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
         if (move.which > 1) delivery->set_which(move.which);
     };
     switch (move.kind) {
-        case Kind::deliver: describe(message.mutable_deliver()); break;
-        case Kind::drop: describe(message.mutable_drop()); break;
-        case Kind::duplicate: describe(message.mutable_duplicate()); break;
+        case Kind::deliver:
+            describe(message.mutable_deliver());
+            break;
+        case Kind::drop:
+            describe(message.mutable_drop());
+            break;
+        case Kind::duplicate:
+            describe(message.mutable_duplicate());
+            break;
         case Kind::timer:
             message.mutable_timer()->set_node(move.node.name());
             message.mutable_timer()->set_kind(std::string(commit::word(move.timer)));
@@ -31,13 +50,17 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
             message.mutable_vote()->set_node(move.node.name());
             if (move.vote != events::Vote::none) message.mutable_vote()->set_vote(std::string(events::word(move.vote)));
             break;
-        case Kind::sync: message.set_sync(move.node.name()); break;
+        case Kind::sync:
+            message.set_sync(move.node.name());
+            break;
         case Kind::crash:
             message.mutable_crash()->set_node(move.node.name());
             message.mutable_crash()->set_kept(move.kept);
             message.mutable_crash()->set_lost(move.lost);
             break;
-        case Kind::restart: message.set_restart(move.node.name()); break;
+        case Kind::restart:
+            message.set_restart(move.node.name());
+            break;
         case Kind::report:
             message.mutable_report()->set_node(move.node.name());
             message.mutable_report()->set_down(move.other.name());
@@ -45,8 +68,12 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
         case Kind::partition:
             for (const NodeId node : move.side) message.mutable_partition()->add_side(node.name());
             break;
-        case Kind::heal: message.set_heal(true); break;
-        case Kind::step: message.set_step(true); break;
+        case Kind::heal:
+            message.set_heal(true);
+            break;
+        case Kind::step:
+            message.set_step(true);
+            break;
     }
     message.set_reference(move.reference);
     return message;
@@ -64,6 +91,8 @@ v1::Scenario message_of(const ScenarioPlan& plan, const std::vector<PlannedMove>
     return scenario;
 }
 
+std::string move_line(const PlannedMove& move) { return field_line("moves", message_of(move)); }
+
 // Each move and each expectation gets one line.
 std::string scenario_text(const ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
     const v1::Scenario scenario = message_of(plan, moves);
@@ -74,14 +103,8 @@ std::string scenario_text(const ScenarioPlan& plan, const std::vector<PlannedMov
     printer.SetUseUtf8StringEscaping(true);
     std::string text;
     printer.PrintToString(head, &text);
-    printer.SetSingleLineMode(true);
-    const auto add_line = [&](const std::string& field, const google::protobuf::Message& value) {
-        std::string line;
-        printer.PrintToString(value, &line);
-        text += field + " { " + line + "}\n";
-    };
-    for (const auto& move : scenario.moves()) add_line("moves", move);
-    for (const auto& expectation : scenario.expect()) add_line("expect", expectation);
+    for (const PlannedMove& move : moves) text += move_line(move);
+    for (const auto& expectation : scenario.expect()) text += field_line("expect", expectation);
     return text;
 }
 

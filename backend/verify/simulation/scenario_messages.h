@@ -21,12 +21,14 @@ struct ScenarioElement {
 
 // `name` is used if the scenario has none. After an error, `wrong` says where it is.
 // To run a plan under another protocol, convert its `source` again with that protocol in `options`.
-base::Result<ScenarioPlan> plan_of(const v1::Scenario& scenario, const std::string& name, const ScenarioOptions& options, ScenarioElement* wrong = nullptr);
+base::Result<ScenarioPlan> plan_of(const v1::Scenario& scenario, const std::string& name, const ScenarioOptions& options,
+                                   ScenarioElement* wrong = nullptr);
 // These check nodes, accounts and payment references against the plan.
 base::Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario_Move& given);
 base::Result<PlannedExpectation> expectation_of(const ScenarioPlan& plan, const v1::Scenario_Expectation& given);
 
 v1::Scenario_Move message_of(const PlannedMove& move);
+std::string move_line(const PlannedMove& move);  // "moves { ... }" and a line break
 // The plan's source with these moves instead of its own. Its expectations are kept only if the moves are the same.
 v1::Scenario message_of(const ScenarioPlan& plan, const std::vector<PlannedMove>& moves);
 // The same as the text of a scenario file.

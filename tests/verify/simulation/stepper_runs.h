@@ -65,8 +65,10 @@ inline QString state_of(const simulation::Situation& situation) {
     for (const simulation::NodeSituation& node : situation.nodes) {
         text += (text.empty() ? "" : ", ") + node.node.name() + (node.up ? "" : " down") + (node.leader ? " leader" : "");
         if (!node.payments.empty())
-            text += " " + simulation::progress_text(node.payments.back().progress).english() + (node.payments.back().blocked ? " blocked" : "");
-        if (!node.accounts.empty()) text += " " + base::text(node.accounts.front().balance, false);
+            text +=
+                " " + simulation::progress_text(node.payments.back().progress).english() + (node.payments.back().blocked ? " blocked" : "");
+        if (!node.accounts.empty())
+            text += " " + QString::fromStdString(base::text(node.accounts.front().balance, false)).remove(" EUR").toStdString();
     }
     return QString::fromStdString(text);
 }

@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QFile>
 #include <algorithm>
+#include <cstdio>
 
 #include "base/prng.h"
 #include "support/test_main.h"
@@ -24,9 +25,15 @@ class StepperTest : public QObject {
 
     static QString state(const Stepper& stepper) { return state_of(stepper.situation()); }
     static QString participants(const Stepper& stepper) { return state(stepper).mid(state(stepper).indexOf("A ")); }
-    static QString last_words(const Stepper& stepper) { return QString::fromStdString(stepper.history().back().offered.description.english()); }
-    static std::ptrdiff_t count(const Stepper& stepper, events::EventKind kind) { return std::ranges::count(stepper.trace(), kind, &events::Event::kind); }
-    static std::int64_t surplus(const simulation::Situation& situation) { return situation.totals.at(0).balance.minor - situation.totals.at(0).initial.minor; }
+    static QString last_words(const Stepper& stepper) {
+        return QString::fromStdString(stepper.history().back().offered.description.english());
+    }
+    static std::ptrdiff_t count(const Stepper& stepper, events::EventKind kind) {
+        return std::ranges::count(stepper.trace(), kind, &events::Event::kind);
+    }
+    static std::int64_t surplus(const simulation::Situation& situation) {
+        return situation.totals.at(0).balance.minor - situation.totals.at(0).initial.minor;
+    }
     static void add_correct_protocols() {
         QTest::addColumn<QString>("protocol");
         for (const commit::Protocol& protocol : commit::protocols())
@@ -135,6 +142,14 @@ class StepperTest : public QObject {
         }
     }
 
+    // Classic three-phase commit promises nothing in a partition, so the label of a node that is cut off alone is not judged.
+    void cutting_off_one_participant_violates_nothing_yet() {
+        Stepper stepper = opened(banks("3pc") + pay());
+        play(stepper, "Participant C writes PREPARED");
+        QVERIFY(make(stepper, "partition { side: 'A' }").ok());
+        QCOMPARE(violated(stepper), "");
+    }
+
     void a_crashed_pre_committed_coordinator_is_not_aborted() {
         const auto result = must(simulation::run_scenario(three_phase_split("200.00"), "split"));
         QCOMPARE(result.failed_move, std::string());
@@ -154,7 +169,7 @@ class StepperTest : public QObject {
 
     void a_manual_yes_does_not_overdraw() {
         const auto result = must(simulation::run_scenario(three_phase_split("5.00"), "poor"));
-        QCOMPARE(state_of(result.situation), "T down idle, A aborted 5.00, B aborted 0.00");
+        QCOMPARE(state_of(result.situation), "T down active, A aborted 5.00, B aborted 0.00");
         Stepper stepper = opened(banks("2pc-pa") + pay());
         play(stepper, "Participant A receives PREPARE");
         QVERIFY(!make(stepper, "vote { node: 'A' vote: 'READ-ONLY' }").ok());
@@ -164,13 +179,15 @@ class StepperTest : public QObject {
     }
 
     void two_payments_deadlock_until_a_lock_timeout() {
-        std::string text = "participants { node: 'A' accounts { account: 'x' currency: 'EUR' balance: '100.00' alone: true } }"
-                           "participants { node: 'B' accounts { account: 'x' currency: 'EUR' balance: '100.00' alone: true } }"
-                           "participants { node: 'C' accounts { account: 'x' currency: 'EUR' } }" +
-                           fault("delay 50ms PREPARE from T to B times 1");
+        std::string text =
+            "participants { node: 'A' accounts { account: 'x' currency: 'EUR' balance: '100.00' alone: true } }"
+            "participants { node: 'B' accounts { account: 'x' currency: 'EUR' balance: '100.00' alone: true } }"
+            "participants { node: 'C' accounts { account: 'x' currency: 'EUR' } }" +
+            fault("delay 50ms PREPARE from T to B times 1");
         for (const std::string number : {"1", "2"})
             text += "steps { at_ms: " + number + " pay { reference: 'P" + number + "' currency: 'EUR'" +
-                    " legs { kind: 'debit' node: 'A' account: 'x' amount: '10.00' } legs { kind: 'debit' node: 'B' account: 'x' amount: '10.00' }"
+                    " legs { kind: 'debit' node: 'A' account: 'x' amount: '10.00' } legs { kind: 'debit' node: 'B' account: 'x' amount: "
+                    "'10.00' }"
                     " legs { kind: 'credit' node: 'C' account: 'x' amount: '20.00' } } }";
         Stepper stepper = opened(text);
         play(stepper, "Payment P1: Participant B cannot vote yet");
@@ -192,17 +209,21 @@ class StepperTest : public QObject {
             QFile file(info.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));
             Stepper stepper = opened(file.readAll().toStdString());
+            if (stepper.plan().stop_at_ns > 0) continue;  // it is judged at a time, which means nothing here
             play(stepper);
             auto expectations = stepper.plan().expectations;
             for (auto& expectation : expectations) expectation.cost.reset();  // the number of retries depends on how long it runs
             for (const auto& result : stepper.judge(expectations))
-                QTest::qVerify(result.holds, "holds", (info.fileName().toStdString() + ": " + result.text + ": " + result.found).c_str(), __FILE__, __LINE__);
+                QTest::qVerify(result.holds, "holds", (info.fileName().toStdString() + ": " + result.text + ": " + result.found).c_str(),
+                               __FILE__, __LINE__);
         }
     }
 
     void a_counterexample_plays_on_to_the_wrong_balance_data() {
         QTest::addColumn<QString>("protocol");
-        for (const char* protocol : {"3pc", "x-majority-2pc", "x-unfenced-backup", "x-quorum-commit-3pc"}) QTest::newRow(protocol) << protocol;
+        for (const commit::Protocol& protocol : commit::protocols())
+            if (!protocol.payments || protocol.name == "3pc")
+                QTest::newRow(std::string(protocol.name).c_str()) << QString::fromStdString(std::string(protocol.name));
     }
     void a_counterexample_plays_on_to_the_wrong_balance() {
         QFETCH(QString, protocol);
@@ -228,7 +249,8 @@ class StepperTest : public QObject {
         QVERIFY(!simulation::plan_of(scenario, "test", {}, &wrong).ok());
         QCOMPARE(wrong.field, std::string("steps"));
         QCOMPARE(wrong.index, 1);
-        for (const std::string text : {"moves { vote { node: 'A' } reference: 'P9' }", "moves { partition {} }", "expect { violates: 'Beauty' }"})
+        for (const std::string text :
+             {"moves { vote { node: 'A' } reference: 'P9' }", "moves { partition {} }", "expect { violates: 'Beauty' }"})
             QVERIFY2(!simulation::parse_scenario(banks("2pc") + pay() + text, "test", {}).ok(), text.c_str());
     }
 
@@ -239,17 +261,25 @@ class StepperTest : public QObject {
         for (int seed = 1; seed <= seeds; ++seed) {
             base::Prng prng(static_cast<std::uint64_t>(seed));
             Stepper stepper = opened(banks(protocol.toStdString()) + (seed % 3 == 0 ? "cooperative: true " : "") + pay() + pay("P2", 5));
-            const auto story = [&] { return "seed " + std::to_string(seed) + "\n" + violated(stepper).toStdString() + state(stepper).toStdString() + "\n" + stepper.scenario_text(); };
+            const auto good = [&](bool holds) {  // QtTest would cut off a message as long as a scenario
+                if (!holds)
+                    std::fprintf(stderr, "%s# seed %d: %s\n", stepper.scenario_text().c_str(), seed,
+                                 qPrintable(violated(stepper) + state(stepper)));
+                return holds;
+            };
             for (int made = 0; made < 80; ++made) {
                 const std::vector<OfferedMove> offers = stepper.offered();
                 const auto usual = stepper.default_move();
-                QVERIFY2(!usual || std::ranges::count(offers, *usual, &OfferedMove::move) == 1, story().c_str());
+                QVERIFY(good(!usual || std::ranges::count(offers, *usual, &OfferedMove::move) == 1));
                 const OfferedMove& chosen = offers.at(prng.below(offers.size()));
-                if (prng.chance(20)) QVERIFY(make(stepper, std::string("partition { side: '") + "TABC"[prng.below(4)] + "' }").ok());
-                else if (usual && prng.chance(700)) QVERIFY2(stepper.apply(*usual).ok(), story().c_str());
-                else if (!chosen.mistaken || protocol != "3pc") QVERIFY2(stepper.apply(chosen.move).ok(), story().c_str());
+                if (prng.chance(20))
+                    QVERIFY(make(stepper, std::string("partition { side: '") + "TABC"[prng.below(4)] + "' }").ok());
+                else if (usual && prng.chance(700))
+                    QVERIFY(good(stepper.apply(*usual).ok()));
+                else if (!chosen.mistaken || protocol != "3pc")
+                    QVERIFY(good(stepper.apply(chosen.move).ok()));
             }
-            QVERIFY2(violated(stepper).isEmpty(), story().c_str());
+            QVERIFY(good(violated(stepper).isEmpty()));
 
             const std::uint64_t hash = simulation::trace_hash(stepper.trace());
             const auto saved = must(simulation::run_scenario(stepper.scenario_text(), "saved"));
@@ -265,11 +295,12 @@ class StepperTest : public QObject {
 
             // Once everything is repaired, the default moves finish every payment.
             for (const OfferedMove& offered : stepper.offered())
-                if (offered.move.kind == PlannedMove::Kind::restart || offered.move.kind == PlannedMove::Kind::heal) QVERIFY(stepper.apply(offered.move).ok());
+                if (offered.move.kind == PlannedMove::Kind::restart || offered.move.kind == PlannedMove::Kind::heal)
+                    QVERIFY(stepper.apply(offered.move).ok());
             play(stepper);
-            QVERIFY2(violated(stepper).isEmpty(), story().c_str());
-            QVERIFY2(surplus(stepper.situation()) == 0 && stepper.situation().totals.at(0).on_hold.minor == 0, story().c_str());
-            QVERIFY2(stepper.situation().nodes.end()[-3].accounts.at(0).balance.minor >= 0, story().c_str());
+            QVERIFY(good(violated(stepper).isEmpty()));
+            QVERIFY(good(surplus(stepper.situation()) == 0 && stepper.situation().totals.at(0).on_hold.minor == 0));
+            QVERIFY(good(stepper.situation().nodes.end()[-3].accounts.at(0).balance.minor >= 0));
         }
     }
 };

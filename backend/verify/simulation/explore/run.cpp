@@ -9,6 +9,7 @@
 #include "verify/simulation/explore/heard_model.h"
 #include "verify/simulation/explore/judged.h"
 #include "verify/simulation/explore/scout.h"
+#include "verify/simulation/explore/wrong_balance.h"
 
 namespace indoubt::simulation::explore {
 
@@ -201,7 +202,7 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
 }  // namespace
 
 Violation violation_of(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {
-    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is violated", true)};
+    return {invariant, way_words(model, way), way, leading_to_wrong_balance(scenario_text(model, way, invariant.english() + " is violated", true))};
 }
 
 base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& progress) {

@@ -75,18 +75,20 @@ std::string move_text(const ClusterModel& model, const LocalState& local, const 
 }
 
 // The model's payment stays within each participant, so no outcome changes the total. In the scenario one participant pays the others, and
-// a split outcome shows in the balances. The payer is one that votes NO, if there is one: then a wrong commit creates money.
+// a split outcome shows in the balances. The payer is one that has not voted YES, if any: then a wrong commit creates money.
 std::string accounts_and_payment(const ClusterModel& model, const std::vector<std::uint32_t>& way) {
     std::vector<NodeId> updaters, readers;
     const events::PaymentPtr modeled = model.payment();
     for (const auto& leg : modeled->legs)
         if (leg.kind != events::LegKind::credit) (leg.kind == events::LegKind::check ? readers : updaters).push_back(leg.node);
-    NodeId payer = updaters.empty() ? NodeId{} : updaters.front();
-    for (const std::uint32_t packed : way) {
-        const Action action = ClusterModel::unpack(packed);
-        const bool refuses = action.move == Move::vote && static_cast<events::Vote>(action.with) == events::Vote::no;
-        if (refuses && std::ranges::count(updaters, model.node(action.node)) > 0) payer = model.node(action.node);
-    }
+    const auto votes_yes = [&](NodeId node) {
+        return std::ranges::any_of(way, [&](std::uint32_t packed) {
+            const Action action = ClusterModel::unpack(packed);
+            return action.move == Move::vote && model.node(action.node) == node && static_cast<events::Vote>(action.with) == events::Vote::yes;
+        });
+    };
+    const auto unwilling = std::ranges::find_if_not(updaters, votes_yes);
+    const NodeId payer = unwilling != updaters.end() ? *unwilling : updaters.empty() ? NodeId{} : updaters.front();
     const auto account = [](const std::string& name, const std::string& holder, const std::string& balance) {
         return " accounts { account: " + in_quotes(name) + " holder: " + in_quotes(holder) + " currency: \"EUR\" balance: " + in_quotes(balance) + " }";
     };
