@@ -14,17 +14,24 @@ Progress progress_after(const events::Record& record) {
     switch (record.kind) {
         case RecordKind::begin:
         case RecordKind::accepted:
-        case RecordKind::promised: return Progress::active;
-        case RecordKind::prepared: return Progress::prepared;
-        case RecordKind::pre_committed: return Progress::pre_committed;
-        case RecordKind::pre_aborted: return Progress::pre_aborted;
-        case RecordKind::refused: return Progress::aborted;
-        case RecordKind::heuristic: return record.heuristic == events::Heuristic::commit ? Progress::committed : Progress::aborted;
+        case RecordKind::promised:
+            return Progress::active;
+        case RecordKind::prepared:
+            return Progress::prepared;
+        case RecordKind::pre_committed:
+            return Progress::pre_committed;
+        case RecordKind::pre_aborted:
+            return Progress::pre_aborted;
+        case RecordKind::refused:
+            return Progress::aborted;
+        case RecordKind::heuristic:
+            return record.heuristic == events::Heuristic::commit ? Progress::committed : Progress::aborted;
         case RecordKind::decision:
         case RecordKind::end:
             if (record.outcome == events::Outcome::none) return Progress::none;
             return record.outcome == events::Outcome::commit ? Progress::committed : Progress::aborted;
-        default: return Progress::none;
+        default:
+            return Progress::none;
     }
 }
 
@@ -32,14 +39,22 @@ Progress progress_after(const events::Record& record) {
 
 Text progress_text(Progress progress) {
     switch (progress) {
-        case Progress::none: break;
-        case Progress::active: return msg("active");
-        case Progress::waiting_for_lock: return msg("waiting for a lock");
-        case Progress::prepared: return msg("prepared");
-        case Progress::pre_committed: return msg("pre-committed");
-        case Progress::pre_aborted: return msg("pre-aborted");
-        case Progress::committed: return msg("committed");
-        case Progress::aborted: return msg("aborted");
+        case Progress::none:
+            break;
+        case Progress::active:
+            return msg("active");
+        case Progress::waiting_for_lock:
+            return msg("waiting for a lock");
+        case Progress::prepared:
+            return msg("prepared");
+        case Progress::pre_committed:
+            return msg("pre-committed");
+        case Progress::pre_aborted:
+            return msg("pre-aborted");
+        case Progress::committed:
+            return msg("committed");
+        case Progress::aborted:
+            return msg("aborted");
     }
     return msg("idle");
 }
@@ -141,8 +156,10 @@ std::vector<AccountSituation> NodeStates::accounts(NodeId node) const {
         }
     };
     runtime::Outputs unused;
-    if (const runtime::Core* core = m_world.core(node)) list(core->books());
-    else if (const auto recovered = runtime::Core::recover(m_configs.at(node), m_world.disk(node).recover(), 0, unused)) list(recovered->books());
+    if (const runtime::Core* core = m_world.core(node))
+        list(core->books());
+    else if (const auto recovered = runtime::Core::recover(m_configs.at(node), m_world.disk(node).recover(), 0, unused))
+        list(recovered->books());
     return accounts;
 }
 

@@ -70,7 +70,8 @@ std::vector<checks::CheckResult> ScenarioRun::invariants(std::optional<std::uint
     context.liveness_bound_ns = longest_ns;
     const bool all_up = std::all_of(m_world.nodes().begin(), m_world.nodes().end(), [&](NodeId n) { return m_world.running(n); });
     const auto rules = m_world.faults().list();
-    const bool healed = std::none_of(rules.begin(), rules.end(), [&](const auto& rule) { return rule.active() || m_world.faults().held(rule.id) > 0; });
+    const bool healed =
+        std::none_of(rules.begin(), rules.end(), [&](const auto& rule) { return rule.active() || m_world.faults().held(rule.id) > 0; });
     // By hand it ends in the midst of things, and nobody has promised that they go on.
     if (!m_plan.setup.by_hand && all_up && healed && m_world.scheduler().idle()) context.healed_hlc = epoch_ns + m_last_step_ns;
     if (repeated_hash) context.trace_hashes = {trace_hash(m_world.trace()), *repeated_hash};
@@ -87,7 +88,8 @@ ScenarioResult ScenarioRun::result(const std::vector<PlannedExpectation>& expect
     result.trace_hash = trace_hash(m_world.trace());
     result.invariants = invariants(repeated_hash);
     result.trace = m_world.trace();
-    std::stable_sort(result.trace.begin(), result.trace.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+    std::stable_sort(result.trace.begin(), result.trace.end(),
+                     [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     judge(expectations, m_world, m_payments, m_orders_refused, result);
     return result;
 }
@@ -104,8 +106,10 @@ void ScenarioRun::take(const events::PaymentPtr& payment) {
     const std::string reference = payment->refs.reference;
     const std::size_t before = m_world.trace().size();
     const bool taken = m_world.submit(payment, std::nullopt, [this, reference](const runtime::OutAnswer& answer) {
-        if (answer.code != base::ErrorCode::ok) remark(reference + " is rejected: " + answer.text.english());
-        else if (answer.duplicate) remark(reference + " is a duplicate: " + std::string(events::word(answer.outcome)));
+        if (answer.code != base::ErrorCode::ok)
+            remark(reference + " is rejected: " + answer.text.english());
+        else if (answer.duplicate)
+            remark(reference + " is a duplicate: " + std::string(events::word(answer.outcome)));
     });
     if (!taken) return remark(reference + " cannot be submitted: " + m_world.coordinator().name() + " is down");
     for (std::size_t i = before; i < m_world.trace().size(); ++i)
@@ -136,8 +140,10 @@ void ScenarioRun::take(const NodeAct& act) {
         case NodeAct::Kind::restart:
             if (up) return remark(act.node.name() + " is already up");
             return m_world.start(act.node);
-        case NodeAct::Kind::pause: return m_world.suspend(act.node);
-        case NodeAct::Kind::resume: return m_world.resume(act.node);
+        case NodeAct::Kind::pause:
+            return m_world.suspend(act.node);
+        case NodeAct::Kind::resume:
+            return m_world.resume(act.node);
     }
 }
 
@@ -155,12 +161,13 @@ void ScenarioRun::take(const PlannedOrder& planned) {
     for (const Event& event : m_world.trace())
         if (event.kind == events::EventKind::submit && event.xid == order.xid && event.note()) order.enrolled = event.note()->enrolled;
     const std::string what = std::string(events::word(planned.kind)) + " of " + planned.reference + " at " + planned.node.name();
-    const bool taken = m_world.order(planned.node, std::move(order), [this, what, reference = planned.reference](const runtime::OutAnswer& answer) {
-        m_orders_refused.erase(reference);
-        if (answer.code == base::ErrorCode::ok) return;
-        m_orders_refused[reference] = answer.text.english();
-        remark(what + " is rejected: " + answer.text.english());
-    });
+    const bool taken =
+        m_world.order(planned.node, std::move(order), [this, what, reference = planned.reference](const runtime::OutAnswer& answer) {
+            m_orders_refused.erase(reference);
+            if (answer.code == base::ErrorCode::ok) return;
+            m_orders_refused[reference] = answer.text.english();
+            remark(what + " is rejected: " + answer.text.english());
+        });
     if (!taken) remark(what + " failed: the node is down");
 }
 

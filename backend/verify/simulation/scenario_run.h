@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster of one scenario: it takes the scenario's steps and is judged, whether time runs or the stepper drives it. Internal to simulation.
+// The cluster of one scenario: it takes the scenario's steps and is judged, whether time runs or the stepper drives it. Internal to
+// simulation.
 #pragma once
 #include <map>
 #include <optional>

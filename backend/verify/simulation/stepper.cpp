@@ -55,7 +55,8 @@ std::vector<CurrencyTotal> totals_of(const std::vector<NodeSituation>& nodes, co
 }
 
 bool somebody_blocked(const MoveRecord& record) {
-    return std::ranges::any_of(record.nodes, [](const NodeSituation& node) { return std::ranges::any_of(node.payments, &PaymentAtNode::blocked); });
+    return std::ranges::any_of(record.nodes,
+                               [](const NodeSituation& node) { return std::ranges::any_of(node.payments, &PaymentAtNode::blocked); });
 }
 
 }  // namespace
@@ -86,7 +87,8 @@ std::vector<std::string> Stepper::unfired_faults() const { return m_run->pass->s
 base::Result<> Stepper::apply(const PlannedMove& move) {
     auto record = m_run->pass->apply(move);
     if (!record) {
-        if (record.error().code != base::ErrorCode::failed_precondition) INDOUBT_CHECK(m_run->replay().ok(), "the same moves give the same run");
+        if (record.error().code != base::ErrorCode::failed_precondition)
+            INDOUBT_CHECK(m_run->replay().ok(), "the same moves give the same run");
         return record.error();
     }
     m_run->history.push_back(std::move(record).value());
