@@ -1354,7 +1354,7 @@
     </message>
     <message>
         <source>%1 from %2</source>
-        <translation>来自 %2 的 %1</translation>
+        <translation>%2 发出的%1</translation>
     </message>
     <message>
         <source>%1 to %2</source>
@@ -14381,7 +14381,7 @@ It is kept in memory only.</source>
     <name>indoubt::console::teaching::PartitionDialog</name>
     <message>
         <source>Partition the network</source>
-        <translation>制造网络分区</translation>
+        <translation>网络分区</translation>
     </message>
     <message>
         <source>Select the nodes to cut off from the others.</source>
