@@ -11395,5 +11395,9 @@
         <source>"crash", "drop", "hold", "delay", "duplicate" or "cut"</source>
         <translation type="vanished">“crash”、“drop”、“hold”、“delay”、“duplicate”或“cut”</translation>
     </message>
+    <message>
+        <source>mixed outcome: %1 committed, but %2 aborted</source>
+        <translation>分支结果不一致：%1 已提交，但 %2 已中止</translation>
+    </message>
 </context>
 </TS>

@@ -6,6 +6,7 @@
 #include "cluster/inquiries.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "view/fold/why.h"
 
 using namespace indoubt;
 using base::NodeId;
@@ -123,6 +124,7 @@ class ThreePhaseLiveTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(in_doubt(live), std::uint64_t{0}, 20'000);
         QTRY_COMPARE(live.posted(payer), before - (splits ? 0 : amount));
         QCOMPARE(live.show(paid->xid)->contradictory(), splits);
+        if (splits) QCOMPARE(view::why(*live.show(paid->xid), {}).english(), std::string("mixed outcome: B, C committed, but A aborted"));
         const auto next = live.client().submit(tests::story_payment("INV-2043", amount, 10), std::nullopt, Wait::applied);
         QVERIFY(next.ok() && next->outcome == events::Outcome::commit);
         for (const char* node : {"T", "A", "B", "C"}) QCOMPARE(state_of(live, node), std::string("up"));

@@ -89,7 +89,7 @@ void list(Context& context, const PaymentOptions& options) {
                    money(payment.amount.minor, payment.amount.currency),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
                    base::duration_text(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
-                   tx->open() || tx->reason.empty() ? view::why(*tx, broken) : view::why_aborted(*tx)});
+                   tx->open() || tx->reason.empty() || tx->contradictory() ? view::why(*tx, broken) : view::why_aborted(*tx)});
     }
     const std::size_t rows = found->transactions.size();
     if (table.empty() && !exact)

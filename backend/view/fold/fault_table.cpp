@@ -16,7 +16,7 @@ void FaultTable::read_rules() {
 bool FaultTable::carries(NodeId from, NodeId to, events::MessageKind kind, const Xid& xid) const {
     const LinkFault* first = nullptr;
     for (const LinkFault& fault : m_lasting) {
-        if (!fault.covers(from, to) || (fault.message != "ANY" && fault.message != events::word(kind))) continue;
+        if (!fault.covers(from, to) || (fault.kind != "ANY" && fault.kind != events::word(kind))) continue;
         if (!fault.xid.empty() && !same_but_for_case(fault.xid, xid.text())) continue;
         if (fault.act == LinkFault::Act::hold) return false;
         if (!first) first = &fault;

@@ -30,8 +30,8 @@ std::optional<LinkFault> link_fault_of(const std::string& rule) {
     } else {
         return std::nullopt;
     }
-    if (fault.act != LinkFault::Act::cut) words >> fault.message;
-    for (char& letter : fault.message) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+    if (fault.act != LinkFault::Act::cut) words >> fault.kind;
+    for (char& letter : fault.kind) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
     std::vector<NodeId>* side = &fault.from;
     while (words >> word) {
         if (word == "from" || word == "to" || word == "and") {

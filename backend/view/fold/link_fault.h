@@ -13,7 +13,7 @@ namespace indoubt::view {
 struct LinkFault {
     enum class Act : std::uint8_t { cut, drop, hold, delay, duplicate };
     Act act = Act::cut;
-    std::string message = "ANY";   // In upper case.
+    std::string kind = "ANY";      // The name of the message, in upper case.
     std::vector<NodeId> from, to;  // Empty: any node.
     bool bidirectional = false;
     std::string xid;  // Empty: any payment.

@@ -112,7 +112,7 @@ std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
     };
     const auto between = [&](const LinkFault& lost, const Transaction& tx) {
         const NodeId answer = answer_at(tx);
-        return still_matters(lost.message, tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
+        return still_matters(lost.kind, tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
                std::ranges::any_of(tx.branches, [&](const Branch& branch) {
                    if (!silent && ended(branch)) return false;
                    const bool concerned = cause.node == answer || cause.node == branch.node || (whole && cause.peer == branch.node);

@@ -110,6 +110,11 @@ Text why(const Transaction& tx, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
     if (compensated(tx)) return msg("a forced outcome contradicted the decision and was compensated");
     if (tx.damage) return msg("a forced outcome contradicts the decision");
+    if (tx.contradictory()) {
+        const auto in = [&](BranchPhase phase) { return names_of(branches_where(tx, [&](const Branch& branch) { return branch.enrolled && branch.phase == phase; })); };
+        if (const auto aborted = in(BranchPhase::aborted); !aborted.empty())
+            return msg("mixed outcome: %1 committed, but %2 aborted", base::join(in(BranchPhase::committed)), base::join(aborted));
+    }
     if (!tx.open()) return forced_text(tx);
     if (Text so = lock_blockers(tx, broken); !so.empty()) return so;
     if (tx.orphaned) return msg("%1 has lost its records, and no reachable branch knows the outcome", coordinator);
