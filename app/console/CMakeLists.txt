@@ -23,7 +23,7 @@ indoubt_console_library(places/watch    ARROWS imports feed widgets plots theme 
 indoubt_console_library(places/desk     ARROWS timeline feed widgets theme BACKEND advice view commit)
 indoubt_console_library(places/money    ARROWS imports feed widgets theme BACKEND clearing client view)
 indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation commit)
-indoubt_console_library(places/lab      ARROWS lessons timeline feed widgets theme BACKEND commit simulation)
+indoubt_console_library(places/lab      ARROWS lessons feed widgets theme BACKEND commit runtime course simulation)
 
 add_executable(indoubt shell/main.cpp)
 target_link_libraries(indoubt PRIVATE console_shell indoubt_settings indoubt_allocator)

@@ -6559,10 +6559,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>暂无结果。</translation>
     </message>
     <message>
-        <source>The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, votes, timeouts, crashes and restarts within the budget. Selecting a counterexample protocol sets a budget in which it fails.</source>
-        <translation>探索器使用处理真实支付的状态机，在预算内穷举消息送达、丢失、重复以及投票、超时、崩溃和重启的所有顺序。选择反例协议时，会自动设置能使其出错的预算。</translation>
-    </message>
-    <message>
         <source>%1 s: enumerating node states: %2 states, %3 steps</source>
         <translation>%1 秒：正在枚举节点状态：%2 个状态，%3 步</translation>
     </message>
@@ -6671,10 +6667,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>步数或状态数</translation>
     </message>
     <message>
-        <source>Open in a timeline</source>
-        <translation>在时间线中打开</translation>
-    </message>
-    <message>
         <source>Copy scenario</source>
         <translation>复制场景</translation>
     </message>
@@ -6715,16 +6707,92 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1：%2 阻塞</translation>
     </message>
     <message>
-        <source>simulate</source>
-        <translation>模拟</translation>
-    </message>
-    <message>
         <source>1 step</source>
         <translation>1 步</translation>
     </message>
     <message>
         <source>%1 steps</source>
         <translation>%1 步</translation>
+    </message>
+    <message>
+        <source>Show settings</source>
+        <translation>显示设置</translation>
+    </message>
+    <message>
+        <source>Hide settings</source>
+        <translation>隐藏设置</translation>
+    </message>
+    <message>
+        <source>Open in the stepper</source>
+        <translation>在单步执行器中打开</translation>
+    </message>
+    <message>
+        <source>The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, votes, timeouts, crashes and restarts within the budget. Choose a preset and click Explore.</source>
+        <translation>探索器在预算范围内，按送达、丢失、重复、投票、超时、崩溃和重启的每一种顺序运行生产环境所用的状态机。请选择一个预设，然后单击“探索”。</translation>
+    </message>
+    <message>
+        <source>Custom settings. Selecting a deliberately broken protocol sets a budget in which it fails.</source>
+        <translation>自定义设置。选择故意出错的协议时，会自动设置能使其失败的预算。</translation>
+    </message>
+    <message>
+        <source>2PC blocks after a coordinator crash</source>
+        <translation>2PC 在协调者崩溃后阻塞</translation>
+    </message>
+    <message>
+        <source>Two participants, one crash and one restart. Atomicity holds, but a prepared participant must wait until the coordinator restarts.</source>
+        <translation>两个参与者，一次崩溃，一次重启。原子性成立，但已准备的参与者必须等到协调者重启。</translation>
+    </message>
+    <message>
+        <source>3PC does not block after a crash</source>
+        <translation>3PC 在崩溃后不阻塞</translation>
+    </message>
+    <message>
+        <source>Two participants and one crash. With reliable links and a perfect failure detector, the nodes that remain always reach a decision.</source>
+        <translation>两个参与者，一次崩溃。在链路可靠且故障检测器完美时，其余节点总能作出决定。</translation>
+    </message>
+    <message>
+        <source>3PC splits under false failure reports</source>
+        <translation>故障误报使 3PC 脑裂</translation>
+    </message>
+    <message>
+        <source>No node crashes, but a running node may be reported as down. One node then commits while another aborts.</source>
+        <translation>没有节点崩溃，但运行中的节点可能被误报为宕机。于是一个节点提交，另一个节点中止。</translation>
+    </message>
+    <message>
+        <source>Quorum 3PC does not split</source>
+        <translation>法定多数 3PC 不会脑裂</translation>
+    </message>
+    <message>
+        <source>The same false failure reports cause no violation. A participant that cannot reach a quorum blocks instead.</source>
+        <translation>同样的故障误报不会违反不变量。联系不到法定多数的参与者会阻塞。</translation>
+    </message>
+    <message>
+        <source>Paxos Commit does not block after a crash</source>
+        <translation>Paxos Commit 在崩溃后不阻塞</translation>
+    </message>
+    <message>
+        <source>Two participants, three acceptors and one crash. If the leader fails, another acceptor takes over and decides.</source>
+        <translation>两个参与者，三个接受者，一次崩溃。领导者发生故障时，由另一个接受者接管并作出决定。</translation>
+    </message>
+    <message>
+        <source>Majority voting breaks atomicity</source>
+        <translation>多数表决破坏原子性</translation>
+    </message>
+    <message>
+        <source>The coordinator commits as soon as two of three participants have voted YES, although the third may vote NO.</source>
+        <translation>三个参与者中只要有两个投了 YES，协调者就提交，而第三个仍可能投 NO。</translation>
+    </message>
+    <message>
+        <source>An unfenced backup splits the decision</source>
+        <translation>未隔离的备用协调者导致决定分歧</translation>
+    </message>
+    <message>
+        <source>A backup takes over while the coordinator is still running. Nothing stops the coordinator, so the two decide differently.</source>
+        <translation>协调者仍在运行时，备用协调者就已接管。原协调者未被阻止，因此两者作出不同的决定。</translation>
+    </message>
+    <message>
+        <source>The following pages show the trace that the explorer found, and then continue the run to its end.</source>
+        <translation>接下来的页面显示探索器找到的轨迹，然后继续运行直至结束。</translation>
     </message>
 </context>
 <context>
@@ -6929,6 +6997,22 @@ All views will show that point in time. The history starts at %1.</source>
         <source>armed</source>
         <translation>已启用</translation>
     </message>
+    <message>
+        <source>Unlike a cut link, a partition makes each side suspect that the other has failed.</source>
+        <translation>与链路中断不同，网络分区会使两侧都怀疑对方已发生故障。</translation>
+    </message>
+    <message>
+        <source>Cannot trigger: %1</source>
+        <translation>无法触发：%1</translation>
+    </message>
+    <message>
+        <source>cannot trigger</source>
+        <translation>无法触发</translation>
+    </message>
+    <message>
+        <source>Fault %1 cannot trigger: %2</source>
+        <translation>故障 %1 无法触发：%2</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::lab::LabPlace</name>
@@ -6951,6 +7035,30 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Lab page</source>
         <translation>实验室页面</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Change protocol...</source>
+        <translation>更换协议…</translation>
+    </message>
+    <message>
+        <source>not available in production</source>
+        <translation>生产环境中不可用</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>Open the lessons</source>
+        <translation>打开课程列表</translation>
+    </message>
+    <message>
+        <source>Inject faults</source>
+        <translation>注入故障</translation>
     </message>
 </context>
 <context>
@@ -7340,17 +7448,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 states</source>
         <translation>%1 个状态</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::lab::ReplayWindow</name>
-    <message>
-        <source>Simulated: %1</source>
-        <translation>模拟：%1</translation>
-    </message>
-    <message>
-        <source>SIMULATION, not a live payment: %1</source>
-        <translation>模拟，非真实支付：%1</translation>
     </message>
 </context>
 <context>
@@ -9823,7 +9920,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Not available: %1.</source>
-        <translation>当前不可用：%1。</translation>
+        <translation>不可用：%1。</translation>
     </message>
     <message>
         <source>In progress: %1 of %2 payments.</source>
@@ -10225,14 +10322,14 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>Not available: %1.</source>
-        <translation>当前不可用：%1。</translation>
+        <translation>不可用：%1。</translation>
     </message>
 </context>
 <context>
     <name>indoubt::console::shell::FileImport</name>
     <message>
         <source>not connected</source>
-        <translation>未连接集群</translation>
+        <translation>未连接</translation>
     </message>
     <message>
         <source>%1 is being imported. The new file will open when it finishes.</source>
@@ -10586,6 +10683,10 @@ It is kept in memory only.</source>
         <source>Cannot change the language while a bulk action is running.</source>
         <translation>批量操作进行期间无法切换语言。</translation>
     </message>
+    <message>
+        <source>The sandbox runs %1.</source>
+        <translation>沙箱正在使用 %1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::NewPaymentDialog</name>
@@ -10878,7 +10979,7 @@ It is kept in memory only.</source>
     <name>indoubt::console::shell::ReportCommands</name>
     <message>
         <source>not connected</source>
-        <translation>未连接集群</translation>
+        <translation>未连接</translation>
     </message>
     <message>
         <source>no payment is selected</source>
@@ -11224,20 +11325,20 @@ It is kept in memory only.</source>
         <translation>练习协调者崩溃后的恢复</translation>
     </message>
     <message>
-        <source>Experiment in the Lab</source>
-        <translation>在实验室中试验</translation>
-    </message>
-    <message>
-        <source>Inject faults and compare protocols</source>
-        <translation>注入故障并比较协议</translation>
-    </message>
-    <message>
         <source>Inspect your databases</source>
         <translation>检查您的数据库</translation>
     </message>
     <message>
         <source>Stuck transactions in PostgreSQL and MariaDB</source>
         <translation>PostgreSQL 和 MariaDB 中滞留的事务</translation>
+    </message>
+    <message>
+        <source>Take a lesson</source>
+        <translation>学习课程</translation>
+    </message>
+    <message>
+        <source>Step through commit protocols in the Lab</source>
+        <translation>在实验室中单步学习提交协议</translation>
     </message>
 </context>
 <context>
@@ -11493,7 +11594,7 @@ It is kept in memory only.</source>
     <name>indoubt::console::shell::Traffic</name>
     <message>
         <source>not connected</source>
-        <translation>未连接集群</translation>
+        <translation>未连接</translation>
     </message>
     <message>
         <source>not available in production</source>
@@ -11580,7 +11681,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>not connected</source>
-        <translation>未连接集群</translation>
+        <translation>未连接</translation>
     </message>
     <message>
         <source>Users and permissions</source>
@@ -11698,7 +11799,7 @@ It is kept in memory only.</source>
     <name>indoubt::console::shell::WindowCommands</name>
     <message>
         <source>not connected</source>
-        <translation>未连接集群</translation>
+        <translation>未连接</translation>
     </message>
     <message>
         <source>Open %1</source>
@@ -11861,7 +11962,7 @@ It is kept in memory only.</source>
     <name>indoubt::console::shell::Workspace</name>
     <message>
         <source>Not available: %1.</source>
-        <translation>当前不可用：%1。</translation>
+        <translation>不可用：%1。</translation>
     </message>
     <message>
         <source>The tour is paused.</source>
@@ -14435,6 +14536,140 @@ It is kept in memory only.</source>
     <message>
         <source>FAULT</source>
         <translation>故障</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::lab::LessonsPage</name>
+    <message>
+        <source>Course</source>
+        <translation>课程目录</translation>
+    </message>
+    <message>
+        <source>each lesson runs on its own simulated cluster</source>
+        <translation>每节课都在各自的模拟集群上运行</translation>
+    </message>
+    <message>
+        <source>Open file...</source>
+        <translation>打开文件…</translation>
+    </message>
+    <message>
+        <source>Open a lesson or scenario file</source>
+        <translation>打开课程或场景文件</translation>
+    </message>
+    <message>
+        <source>#</source>
+        <translation>#</translation>
+    </message>
+    <message>
+        <source>lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>summary</source>
+        <translation>简介</translation>
+    </message>
+    <message>
+        <source>protocol</source>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>minutes</source>
+        <translation>分钟</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Open lesson</source>
+        <translation>打开课程</translation>
+    </message>
+    <message>
+        <source>%1 minutes in total</source>
+        <translation>共 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Lessons and scenarios (*.textproto)</source>
+        <translation>课程和场景 (*.textproto)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Cannot open the lesson: %1</source>
+        <translation>无法打开课程：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::SandboxRestart</name>
+    <message>
+        <source>Restart the sandbox with another protocol</source>
+        <translation>用其他协议重启沙箱</translation>
+    </message>
+    <message>
+        <source>Paxos Commit, Raft, 3PC and others</source>
+        <translation>Paxos Commit、Raft、3PC 等</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>available only in the sandbox</source>
+        <translation>仅在沙箱中可用</translation>
+    </message>
+    <message>
+        <source>this console did not start the cluster; restart the cluster with the --protocol option</source>
+        <translation>该集群不是由本控制台启动的；请使用 --protocol 选项重启集群</translation>
+    </message>
+    <message>
+        <source>a payment file is being imported</source>
+        <translation>正在导入支付文件</translation>
+    </message>
+    <message>
+        <source>a bulk action is running</source>
+        <translation>正在执行批量操作</translation>
+    </message>
+    <message>
+        <source>Each protocol has its own accounts and payments. Nothing is deleted: to see the current ones again, switch back to %1.</source>
+        <translation>每种协议都有各自的账户和支付。不会删除任何数据：切换回 %1 即可再次看到当前的账户和支付。</translation>
+    </message>
+    <message>
+        <source>The sandbox continues with the data in %1</source>
+        <translation>沙箱将继续使用此目录中的数据：%1</translation>
+    </message>
+    <message>
+        <source>The sandbox starts with new demo accounts in %1</source>
+        <translation>沙箱将在此目录中使用新的演示账户启动：%1</translation>
+    </message>
+    <message>
+        <source>The coordinator runs on %1 nodes, as acceptors or replicas.</source>
+        <translation>协调者以接受者或副本的形式运行在 %1 个节点上。</translation>
+    </message>
+    <message>
+        <source>Generated traffic stops, injected faults are removed, and other clients are disconnected. Scheduled payments wait until you switch back.</source>
+        <translation>生成的流量将停止，已注入的故障将被移除，其他客户端将断开连接。预约支付要等到切换回来后才会执行。</translation>
+    </message>
+    <message>
+        <source>1 payment stays in doubt until you switch back.</source>
+        <translation>在切换回来之前，1 笔支付将保持存疑。</translation>
+    </message>
+    <message>
+        <source>%1 payments stay in doubt until you switch back.</source>
+        <translation>在切换回来之前，%1 笔支付将保持存疑。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Not available: %1.</source>
+        <translation>不可用：%1。</translation>
     </message>
 </context>
 </TS>

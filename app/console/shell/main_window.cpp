@@ -9,6 +9,7 @@
 #include <QThread>
 #include <QTimer>
 
+#include "feed/text/wording.h"
 #include "places/watch/watch_place.h"
 #include "shell/cluster_commands.h"
 #include "shell/dialogs/close_guard.h"
@@ -17,6 +18,7 @@
 #include "shell/file_import.h"
 #include "shell/frame/place_stack.h"
 #include "shell/reports/report_commands.h"
+#include "shell/sandbox_restart.h"
 #include "shell/startup/gui_stats.h"
 #include "shell/tour/drill.h"
 #include "shell/tour/traffic.h"
@@ -83,6 +85,9 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     connect(m_cluster, &ClusterConnection::clientChanged, m_traffic, &Traffic::setClient);
     new ClusterCommands(context(), this);
     new Drill(context(), this);
+    // The restart waits until the dialog has returned, because it deletes the dialog.
+    connect(new SandboxRestart(*m_parts, *m_cluster, this), &SandboxRestart::confirmed, this,
+            [this](const std::string& protocol) { QTimer::singleShot(0, this, [this, protocol] { restartSandbox(protocol); }); });
     auto* alerts = workspace.watchPlace();
     new ReportCommands(context(), workspace.timeLink(), [alerts] { return alerts->alerted(); }, [alerts](const view::Cause& cause) { return alerts->acknowledged(cause); }, this);
 
@@ -98,6 +103,16 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     workspace.band()->setPersonMenu(new UserMenu(context(), *m_cluster, m_language, this));
 }
 
+void MainWindow::removeWorkspace() {
+    m_parts->navigator.disconnect();
+    m_workspace.reset();
+    delete takeCentralWidget();
+    QList<QPointer<QObject>> old;
+    for (QObject* child : children())
+        if (!m_lasting.contains(child)) old << child;
+    for (const auto& child : old) delete child.data();
+}
+
 void MainWindow::onStarted() {
     m_workspace->showCluster();
     m_workspace->openStartPlace();
@@ -109,6 +124,28 @@ void MainWindow::restartCluster() {
     m_workspace->saveLayout();
     connect(this, &MainWindow::becameLive, this, [this, place = places()->current()] { m_workspace->openPlace(place); }, Qt::SingleShotConnection);
     m_cluster->restart();
+}
+
+// The other sandbox has other nodes, accounts and payments, so the workspace is built again.
+void MainWindow::restartSandbox(const std::string& protocol) {
+    if (m_cluster->closing() || !m_cluster->live()) return;
+    m_workspace->saveLayout();
+    places()->bringAllBack();
+    m_tornOffRestored = false;
+    m_parts->selection.clear();
+    m_cluster->restartWith(protocol);
+    removeWorkspace();
+    build({});
+    if (!isFullScreen()) m_workspace->restoreLayout();  // which would leave full screen
+    m_cluster->showProgress();
+
+    const auto problem = std::make_shared<QString>();
+    connect(m_cluster, &ClusterConnection::restartFailed, m_workspace.get(), [problem](const base::Error& error) { *problem = feed::errorText(error); });
+    connect(this, &MainWindow::becameLive, m_workspace.get(), [this, problem] {
+        m_parts->navigator.run(QStringLiteral("open.lab.faults"));
+        const QString running = tr("The sandbox runs %1.").arg(feed::qs(host()->info().shape.protocol.name));
+        m_parts->navigator.say(problem->isEmpty() ? running : *problem + u' ' + running, !problem->isEmpty());
+    }, Qt::SingleShotConnection);
 }
 
 // The change waits until the menu or palette that asked for it has returned, because it deletes them.
@@ -128,14 +165,7 @@ void MainWindow::speak(Language language) {
     std::unique_ptr<Traffic> traffic(m_traffic);
     traffic->setParent(nullptr);
 
-    m_parts->navigator.disconnect();
-    m_workspace.reset();
-    delete takeCentralWidget();
-    QList<QPointer<QObject>> old;
-    for (QObject* child : children())
-        if (!m_lasting.contains(child)) old << child;
-    for (const auto& child : old) delete child.data();
-
+    removeWorkspace();
     build(lastPaid);
     m_traffic->takeOver(*traffic);
     traffic.reset();

@@ -42,7 +42,9 @@ class MainWindow : public QMainWindow {
   private:
     void build(const NewPaymentDialog::Accounts& lastPaid);
     void onStarted();
+    void removeWorkspace();
     void restartCluster();
+    void restartSandbox(const std::string& protocol);
     void chooseLanguage(Language language);
 
     Language m_language;

@@ -49,7 +49,7 @@ class ShellPastTest : public QObject {
         const auto* badge = console.find<console::widgets::Chip>(QStringLiteral("invariantsBadge"));
         QVERIFY2(!badge || badge->text().startsWith(QStringLiteral("Now: ")), qPrintable(badge ? badge->text() : QString()));
         // A place that was not open before comes up as of then as well.
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A")).contains(QStringLiteral("down")),
                      qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A"))));
         QTRY_COMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));

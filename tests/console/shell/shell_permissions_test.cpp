@@ -35,6 +35,7 @@ class ShellPermissionsTest : public QObject {
     // Those that are not as they should be.
     static QStringList wrong(tests::ConsoleUnderTest& console, bool may) {
         QStringList all;
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         for (const auto& [place, name] : controls) {
             console.context().navigator->open(QLatin1String(place));
             QAbstractButton* button = nullptr;

@@ -39,6 +39,7 @@ class ShellRoleTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(window.live(), 15'000);
         const auto front = [&] { return window.findChild<console::shell::PlaceStack*>()->current(); };
         QTRY_COMPARE(front(), place);
+        window.context().navigator->run(QStringLiteral("open.lab.faults"));
         // Each place is there for them, and gives orders.
         for (const auto& [other, button] :
              {std::pair("watch", "watch.pay"), std::pair("lab", "lab.traffic"), std::pair("lab", "lab.pay")}) {

@@ -104,7 +104,7 @@ class ShellTypingTest : public QObject {
     }
 
     void words_behind_a_crash_press_no_other_button() {
-        m_console->go(6);
+        QVERIFY(run("open.lab.faults"));
         auto* crash = focused<QPushButton>("lab.crash");
         QVERIFY(crash);
         QTRY_VERIFY(crash->isEnabled());

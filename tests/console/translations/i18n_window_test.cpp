@@ -167,6 +167,8 @@ class I18nWindowTest : public QObject {
         QVERIFY(named("watch", "paymentsTable", "支付"));
         QVERIFY(named("watch", "paymentsFilter", "筛选支付"));
         QVERIFY(named("money", "accountsTable", "账户"));
+        QVERIFY(named("lab", "lessons.list", "课程"));
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(named("lab", "labNodesTable", "集群节点"));
         QVERIFY(named("log", "logFilter", "日志筛选条件"));
     }

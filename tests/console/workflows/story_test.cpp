@@ -193,7 +193,7 @@ class StoryTest : public QObject {
         tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, {1440, 900}, "paxos-commit");
         QVERIFY(console.untilLive());
         QVERIFY(console::shell::storyProtocolRemark(console.feed().view()).contains(QStringLiteral("Paxos Commit")));
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QTRY_VERIFY2(console.text(QStringLiteral("recipe.otherwise")).contains(QStringLiteral("two-phase commit")), qPrintable(console.text(QStringLiteral("recipe.otherwise"))));
         QVERIFY(console.context().commands->run(QStringLiteral("drill.stuck")));
         const auto stuck = [&] {
@@ -207,7 +207,7 @@ class StoryTest : public QObject {
     void a_vote_held_back_lets_the_operator_abort_at_the_coordinator() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(console.press(QStringLiteral("recipe.2")));
         QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList{QStringLiteral("1 | armed | hold YES from B to T | 0 | ")});
         QVERIFY(console.pay(QStringLiteral("INV-2043")));
@@ -231,7 +231,7 @@ class StoryTest : public QObject {
         console.shoot(QStringLiteral("abort-2-aborted"));
         console.go(5);
         QVERIFY(nothingHeld(console));
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         console.keys(Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_COMPARE(console.said(), QStringLiteral("1 fault removed."));
         QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList());
@@ -251,7 +251,7 @@ class StoryTest : public QObject {
     void heuristic_rollback_agrees_with_presumed_abort_and_is_forgotten() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(console.press(QStringLiteral("recipe.1")));
         QTRY_COMPARE(console.rows(QStringLiteral("faultsTable")), QStringList{QStringLiteral("1 | armed | crash before force COMMIT at T | 0 | ")});
         QVERIFY(console.pay(QStringLiteral("INV-2044")));
@@ -322,7 +322,7 @@ class StoryTest : public QObject {
         console.go(5);
         QVERIFY(nothingHeld(console));
 
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(console.click(QStringLiteral("labNodesTable"), QStringLiteral("T |")));
         QVERIFY(console.press(QStringLiteral("lab.restart")));
         QTRY_COMPARE(console.said(), QStringLiteral("T restarted and recovered from its log."));

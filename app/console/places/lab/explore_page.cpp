@@ -1,20 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/lab/explore_page.h"
 
+#include <QButtonGroup>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QRadioButton>
+#include <QScopedValueRollback>
 #include <QSpinBox>
 #include <QVBoxLayout>
 
 #include "feed/invariants/invariants_badge.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/lab/explore_presets.h"
+#include "places/lab/play_lesson.h"
 #include "places/lab/protocol_page.h"
-#include "places/lab/replay_window.h"
-#include "verify/simulation/scenario.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/cells_model.h"
@@ -33,6 +36,8 @@ using widgets::Ink;
 
 namespace {
 
+constexpr int default_states = 5'000;  // in thousands
+
 QString perSecond(std::uint64_t generated, double seconds) { return feed::countText(static_cast<std::uint64_t>(static_cast<double>(generated) / std::max(seconds, 1e-3))); }
 QString mebibytes(std::uint64_t bytes) { return ExplorePage::tr("%1 MiB").arg(feed::countText(bytes >> 20)); }
 
@@ -41,7 +46,7 @@ QString mebibytes(std::uint64_t bytes) { return ExplorePage::tr("%1 MiB").arg(fe
 ExplorePage::ExplorePage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("explorePage"));
     auto* outer = theme::tight<QHBoxLayout>(this);
-    auto* left = makeBudget();
+    auto* left = scrolled(makeBudget(), this);
     left->setFixedWidth(400);
     outer->addWidget(left);
     outer->addWidget(new widgets::Rule(Qt::Vertical, false, this));
@@ -56,15 +61,21 @@ ExplorePage::ExplorePage(const feed::Context& context, QWidget* parent) : Surfac
     });
     connect(m_cancel, &QPushButton::clicked, this, &ExplorePage::cancel);
     connect(m_findingsTable, &widgets::DataTable::rowChosen, this, &ExplorePage::showSteps);
+    connect(m_presets, &QButtonGroup::idToggled, this, [this](int index, bool on) {
+        if (on) applyPreset(index);
+    });
+    for (auto* box : {m_choice, m_detector}) connect(box, &QComboBox::currentIndexChanged, this, &ExplorePage::leavePreset);
+    for (auto* box : {m_participants, m_faults, m_crashes, m_restarts, m_ballots, m_states}) connect(box, &QSpinBox::valueChanged, this, &ExplorePage::leavePreset);
+    for (auto* box : {m_cooperative, m_readOnly, m_shortest, m_classify}) connect(box, &QCheckBox::toggled, this, &ExplorePage::leavePreset);
+    m_presets->button(0)->setChecked(true);
     showPossible();
-    showSteps();
 }
 
 ExplorePage::~ExplorePage() {
     if (m_run) m_run->cancel = true;
 }
 
-QList<QWidget*> ExplorePage::regions() const { return {m_choice, m_findingsTable, m_stepsTable}; }
+QList<QWidget*> ExplorePage::regions() const { return {m_start, m_choice, m_findingsTable, m_stepsTable}; }
 
 QWidget* ExplorePage::makeBudget() {
     auto* box = new QWidget(this);
@@ -74,13 +85,58 @@ QWidget* ExplorePage::makeBudget() {
     auto* head = new widgets::PaneHead(tr("Explore"), box);
     head->setRemark(tr("model checking for one payment"));
     lines->addWidget(head);
-    auto* form = new QFormLayout;
+    auto* presets = theme::padded<QVBoxLayout>(nullptr, {12, 4, 12, 0}, 6);
+    m_presets = new QButtonGroup(this);
+    for (const auto& preset : explorePresets()) {
+        auto* button = new QRadioButton(preset.title, box);
+        button->setObjectName(QStringLiteral("explore.preset.") + QLatin1String(preset.id));
+        m_presets->addButton(button, static_cast<int>(m_presets->buttons().size()));
+        presets->addWidget(button);
+    }
+    lines->addLayout(presets);
+    m_description = widgets::wrappedLabel("explore.description", TextRole::Body, Ink::Muted, box);
+    m_description->setContentsMargins(12, 4, 12, 0);
+    m_description->setMinimumHeight(3 * m_description->fontMetrics().lineSpacing() + 4);  // the buttons below it do not move
+    m_description->setAlignment(Qt::AlignTop);
+    lines->addWidget(m_description);
+    auto* buttons = new QHBoxLayout;
+    buttons->setContentsMargins(12, 4, 12, 0);
+    m_start = widgets::primaryButton(tr("Explore"), box);
+    m_start->setObjectName(QStringLiteral("explore.start"));
+    m_cancel = widgets::secondaryButton(tr("Cancel"), box);
+    m_cancel->setObjectName(QStringLiteral("explore.cancel"));
+    buttons->addWidget(m_start);
+    buttons->addWidget(m_cancel);
+    buttons->addStretch();
+    auto* disclosure = widgets::linkButton(tr("Show settings"), box);
+    disclosure->setObjectName(QStringLiteral("explore.showSettings"));
+    buttons->addWidget(disclosure);
+    lines->addLayout(buttons);
+    m_progress = widgets::wrappedLabel("explore.progress", TextRole::Small, Ink::Muted, box);
+    m_progress->setContentsMargins(12, 0, 12, 0);
+    m_progress->setMinimumHeight(32);
+    m_progress->setAlignment(Qt::AlignTop);
+    lines->addWidget(m_progress);
+    auto* settings = makeSettings(box);
+    settings->hide();
+    connect(disclosure, &QPushButton::clicked, this, [settings, disclosure] {
+        settings->setVisible(settings->isHidden());
+        disclosure->setText(settings->isHidden() ? tr("Show settings") : tr("Hide settings"));
+    });
+    lines->addWidget(settings);
+    lines->addStretch();
+    return box;
+}
+
+QWidget* ExplorePage::makeSettings(QWidget* parent) {
+    auto* box = new QWidget(parent);
+    auto* form = new QFormLayout(box);
     form->setContentsMargins(12, 4, 12, 0);
     form->setHorizontalSpacing(16);
     form->setVerticalSpacing(8);
     m_choice = protocolBox(box);
     m_choice->setObjectName(QStringLiteral("explore.choice"));
-    m_choice->setMinimumContentsLength(26);
+    m_choice->setMinimumContentsLength(20);
     form->addRow(tr("&Protocol"), m_choice);
     const auto number = [&](const char* name, const QString& label, const QString& accessible, int least, int most, int value) {
         auto* made = new QSpinBox(box);
@@ -101,7 +157,7 @@ QWidget* ExplorePage::makeBudget() {
     m_detector->setAccessibleName(tr("Failure detector"));
     m_detector->addItems({tr("unreliable, lossy links"), tr("perfect, reliable links")});
     form->addRow(tr("&Detector"), m_detector);
-    m_states = number("explore.states", tr("&State limit"), tr("State limit, in thousands"), 1, 400'000, 5'000);
+    m_states = number("explore.states", tr("&State limit"), tr("State limit, in thousands"), 1, 400'000, default_states);
     m_states->setGroupSeparatorShown(true);
     m_states->setSuffix(QStringLiteral(" × 1,000"));
     m_memory = number("explore.memory", tr("&Memory limit"), tr("Memory limit, in GiB"), 1, 64, 2);
@@ -119,23 +175,6 @@ QWidget* ExplorePage::makeBudget() {
     m_shortest->setToolTip(tr("Skips the guided search for violations. This can take minutes."));
     m_classify = check("explore.classify", tr("Sho&w blocked nodes"), true);
     m_classify->setToolTip(tr("Makes several more passes over the explored states. This step cannot be cancelled."));
-    lines->addLayout(form);
-    auto* buttons = new QHBoxLayout;
-    buttons->setContentsMargins(12, 4, 12, 0);
-    m_start = widgets::primaryButton(tr("Explore"), box);
-    m_start->setObjectName(QStringLiteral("explore.start"));
-    m_cancel = widgets::secondaryButton(tr("Cancel"), box);
-    m_cancel->setObjectName(QStringLiteral("explore.cancel"));
-    buttons->addWidget(m_start);
-    buttons->addWidget(m_cancel);
-    buttons->addStretch();
-    lines->addLayout(buttons);
-    m_progress = widgets::wrappedLabel("explore.progress", TextRole::Small, Ink::Muted, box);
-    m_progress->setContentsMargins(12, 0, 12, 0);
-    m_progress->setMinimumHeight(48);
-    m_progress->setAlignment(Qt::AlignTop);
-    lines->addWidget(m_progress);
-    lines->addStretch();
     return box;
 }
 
@@ -160,7 +199,7 @@ QWidget* ExplorePage::makeResults() {
     lines->addWidget(m_findingsTable);
     m_stepsHead = new widgets::PaneHead(tr("Trace"), box);
     m_stepsHead->setRemark(tr("the shortest possible"));
-    m_replay = widgets::secondaryButton(tr("Open in a timeline"), m_stepsHead, true);
+    m_replay = widgets::secondaryButton(tr("Open in the stepper"), m_stepsHead, true);
     m_replay->setObjectName(QStringLiteral("explore.replay"));
     m_copy = widgets::secondaryButton(tr("Copy scenario"), m_stepsHead, true);
     m_copy->setObjectName(QStringLiteral("explore.copy"));
@@ -200,18 +239,46 @@ ExploreOptions ExplorePage::options() const {
 void ExplorePage::sayNothingYet() {
     m_verdict->setText(tr("No results yet."));
     m_remarks->setText(tr("The explorer runs the production state machines through every ordering of deliveries, losses, duplicates, "
-                          "votes, timeouts, crashes and restarts within the budget. Selecting a counterexample protocol sets a budget "
-                          "in which it fails."));
+                          "votes, timeouts, crashes and restarts within the budget. Choose a preset and click Explore."));
+}
+
+void ExplorePage::clearResults() {
+    if (m_run) return;
+    m_found = {};
+    m_findings->setRows({});
+    m_progress->setText({});
+    sayNothingYet();
+    showSteps();
+}
+
+void ExplorePage::applyPreset(int index) {
+    const QScopedValueRollback applying(m_applyingPreset, true);
+    const ExplorePreset preset = explorePresets().at(index);
+    m_choice->setCurrentIndex(m_choice->findData(QString::fromLatin1(preset.protocol)));
+    m_participants->setValue(preset.participants);
+    m_faults->setValue(preset.faults);
+    m_crashes->setValue(preset.crashes);
+    m_restarts->setValue(preset.restarts);
+    m_ballots->setValue(preset.ballots);
+    m_detector->setCurrentIndex(preset.perfectDetector ? 1 : 0);
+    m_states->setValue(default_states);
+    for (auto* box : {m_cooperative, m_readOnly, m_shortest}) box->setChecked(false);
+    m_classify->setChecked(true);
+    m_description->setText(preset.description);
+    clearResults();
+}
+
+void ExplorePage::leavePreset() {
+    auto* preset = m_presets->checkedButton();
+    if (m_applyingPreset || !preset) return;
+    m_presets->setExclusive(false);
+    preset->setChecked(false);
+    m_presets->setExclusive(true);
+    m_description->setText(tr("Custom settings. Selecting a deliberately broken protocol sets a budget in which it fails."));
 }
 
 void ExplorePage::suggest() {
-    if (!m_run) {  // what was found is another protocol's
-        m_found = {};
-        m_findings->setRows({});
-        m_progress->setText({});
-        sayNothingYet();
-        showSteps();
-    }
+    clearResults();
     // What several managers are for shows with three of them and one takeover: a search that takes seconds, not minutes.
     if (const auto chosen = commit::find_protocol(m_choice->currentData().toString().toStdString()); chosen.ok()) {
         const bool several = (*chosen)->opens || (*chosen)->make_group;
@@ -272,6 +339,7 @@ void ExplorePage::cancel() {
 
 void ExplorePage::showPossible() {
     const bool cancelling = m_run && m_run->cancel;
+    for (auto* preset : m_presets->buttons()) preset->setEnabled(!m_run);
     m_start->setEnabled(!m_run);
     m_cancel->setEnabled(m_run && !cancelling);
     m_cancel->setText(cancelling ? tr("Cancelling") : tr("Cancel"));
@@ -342,20 +410,19 @@ ExplorePage::Finding ExplorePage::chosen() const {
     return {true, tr("%1: %2 is blocked").arg(m_explored, qs(one.who)), one.steps, QString::fromStdString(one.scenario)};
 }
 
-// The way is a scenario: it is simulated again, with every checker looking on, and what it did is shown.
 void ExplorePage::replay() {
     const Finding one = chosen();
     if (one.scenario.isEmpty()) return;
-    m_replay->setEnabled(false);
-    const QString words = one.words;
-    m_context.executor->background(this, tr("simulate"), [text = one.scenario.toStdString()] { return simulation::run_scenario(text, "explored"); },
-                                   [this, words](const base::Result<simulation::ScenarioResult>& answer) {
-                                       showSteps();
-                                       if (!answer.ok()) return m_context.navigator->say(feed::errorText(answer.error()), true);
-                                       const base::Xid xid = answer->transactions.empty() ? base::Xid{} : answer->transactions.front().xid;
-                                       auto* window = new ReplayWindow(m_context, words, answer->trace, xid, this);
-                                       window->show();
-                                   });
+    const QString introduction = tr("The following pages show the trace that the explorer found, and then continue the run to its end.");
+    const auto read = [text = one.scenario.toStdString(), title = one.words.toStdString(), introduction = introduction.toStdString()] {
+        auto lesson = lessons::parse_lesson(text, "explored.scenario.textproto");
+        if (lesson.ok()) {  // the scenario's own texts are in English
+            lesson->title = title;
+            lesson->summary = lesson->pages.front().say = introduction;
+        }
+        return lesson;
+    };
+    playLesson(m_context, this, read, [this](const base::Error& error) { m_context.navigator->say(feed::errorText(error), true); });
 }
 
 void ExplorePage::showSteps() {
@@ -366,7 +433,7 @@ void ExplorePage::showSteps() {
     m_copy->setEnabled(scenario);
     const QString why = one.any && !scenario && one.steps.empty() ? tr("No short trace to this state was found.") : QString();
     m_replay->setToolTip(why);
-    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("the shortest possible") : tr("may not be the shortest"));
+    m_stepsHead->setRemark(!one.any || !why.isEmpty() ? why : one.shortest ? tr("the shortest possible") : tr("may not be the shortest"));
     for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::localized(step)}}};
     m_steps->setRows(rows);
 }

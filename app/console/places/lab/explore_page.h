@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The explorer at hand: a protocol or a counter-example, a budget, a run off this thread that tells how far it is and can be cancelled,
-// and what it found: states, whether that was all, violations with their steps, who is blocked where.
+// Runs the explorer on a preset or on custom settings, off the GUI thread and with progress and cancellation. It shows whether the search
+// was complete, the violations and blocked nodes that were found, and a trace to each of them.
 #pragma once
 #include <QElapsedTimer>
 #include <QTimer>
@@ -12,6 +12,7 @@
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
 
+class QButtonGroup;
 class QCheckBox;
 class QComboBox;
 class QPushButton;
@@ -39,7 +40,11 @@ class ExplorePage : public widgets::Surface {
         std::atomic<simulation::explore::Stage> stage{simulation::explore::Stage::nodes};
     };
     QWidget* makeBudget();
+    QWidget* makeSettings(QWidget* parent);
     QWidget* makeResults();
+    void applyPreset(int index);
+    void leavePreset();                      // a setting was changed by hand
+    void clearResults();
     simulation::explore::ExploreOptions options() const;
     void sayNothingYet();
     void suggest();                          // a budget in which a counter-example fails
@@ -48,7 +53,7 @@ class ExplorePage : public widgets::Surface {
     void showProgress();
     void showResult(const base::Result<simulation::explore::Exploration>& answer, bool cancelled);
     void showSteps();
-    void replay();                           // the way that is chosen, in a timeline of its own
+    void replay();                           // opens the selected trace in a lesson window
     void showPossible();
     struct Finding {                         // a violation, or who is blocked
         bool any = false;
@@ -60,11 +65,13 @@ class ExplorePage : public widgets::Surface {
     Finding chosen() const;
 
     feed::Context m_context;
+    QButtonGroup* m_presets;
+    bool m_applyingPreset = false;
     QComboBox *m_choice, *m_detector;
     QSpinBox *m_participants, *m_faults, *m_crashes, *m_restarts, *m_ballots, *m_memory, *m_states;
     QCheckBox *m_cooperative, *m_readOnly, *m_shortest, *m_classify;
     QPushButton *m_start, *m_cancel, *m_replay, *m_copy;
-    widgets::TextLabel *m_progress, *m_verdict, *m_remarks;
+    widgets::TextLabel *m_description, *m_progress, *m_verdict, *m_remarks;
     widgets::PaneHead* m_stepsHead;
     widgets::CellsModel *m_findings, *m_steps;
     widgets::DataTable *m_findingsTable, *m_stepsTable;

@@ -11,7 +11,9 @@
 #include <algorithm>
 
 #include "engine/commit/declared.h"
+#include "engine/runtime/impossible_faults.h"
 #include "feed/actions/may_order.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
@@ -60,7 +62,7 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     set->addRight(m_heal);
     outer->addWidget(set);
     m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
-                                       {"state", tr("state"), 96},
+                                       {"state", tr("state"), 128},
                                        {"rule", tr("rule"), -1},
                                        {"struck", tr("triggers"), 72, Qt::AlignRight},
                                        {"held_back", tr("held"), 80, Qt::AlignRight}},
@@ -68,6 +70,10 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     m_table = new widgets::DataTable("faultsTable", tr("Faults injected in this cluster"), m_model, this);
     m_table->sortByHead();
     outer->addWidget(m_table, 1);
+    m_impossible = widgets::wrappedLabel("faults.impossible", TextRole::Small, Ink::Text, this);
+    m_impossible->setContentsMargins(12, 6, 12, 6);
+    m_impossible->hide();
+    outer->addWidget(m_impossible);
     m_none = new widgets::EmptyState(m_table->viewport());
     m_none->setObjectName(QStringLiteral("noFaults"));
     m_none->setText(tr("Loading faults…"), {}, theme::Glyph::Undetermined);
@@ -110,7 +116,10 @@ QWidget* FaultsPane::makeRecipes() {
     int row = 0;
     for (const auto& recipe : list) {
         auto* words = new TextLabel({}, TextRole::Body, Ink::Text, box);
-        words->setMarkup(widgets::Markup::of(QStringLiteral("<span style='font-weight:600'>%1</span><br>%2"), recipe.name, recipe.see));
+        words->setObjectName(QStringLiteral("recipe.words.%1").arg(row));
+        words->setProperty("title", recipe.name);
+        words->setProperty("effect", recipe.see);
+        m_recipeWords << words;
         words->setWordWrap(true);
         auto* arm = widgets::secondaryButton(tr("Arm"), box);
         arm->setObjectName(QStringLiteral("recipe.%1").arg(row));
@@ -145,7 +154,10 @@ QWidget* FaultsPane::makeComposer() {
         return made;
     };
     m_what = combo(tr("Fault"), {QStringLiteral("drop"), QStringLiteral("hold"), QStringLiteral("delay 500ms"), QStringLiteral("duplicate"), QStringLiteral("crash before send"),
-                                 QStringLiteral("crash after send"), QStringLiteral("crash before receive"), QStringLiteral("crash after receive"), QStringLiteral("crash before force"), QStringLiteral("crash after force")});
+                                 QStringLiteral("crash after send"), QStringLiteral("crash before receive"), QStringLiteral("crash after receive"), QStringLiteral("crash before force"), QStringLiteral("crash after force"),
+                                 QStringLiteral("partition")});
+    m_what->setObjectName(QStringLiteral("faultKind"));
+    m_what->setMaxVisibleItems(m_what->count());
     m_message = combo(tr("Message or record"), {});
     m_from = combo(tr("From or at"), {});
     m_to = combo(tr("To"), {});
@@ -164,7 +176,6 @@ QWidget* FaultsPane::makeComposer() {
     line->addWidget(m_add);
     lines->addLayout(line);
     m_problem = widgets::wrappedLabel("faultProblem", TextRole::Small, Ink::Muted, box);
-    m_problem->setText(tr("Optional suffixes: times N, always, for XID."));
     lines->addWidget(m_problem);
     connect(m_add, &QPushButton::clicked, this, [this] { addRule(m_rule->text().trimmed()); });
     connect(m_rule, &QLineEdit::returnPressed, m_add, &QPushButton::click);
@@ -194,9 +205,16 @@ void FaultsPane::compose() {
     };
     fill(m_message, force ? records : messages);
     const QString any = tr("any");
-    fill(m_from, crash ? nodes : QStringList{any} + nodes);
+    const bool partition = what == QLatin1String("partition");
+    fill(m_from, crash || partition ? nodes : QStringList{any} + nodes);
     fill(m_to, QStringList{any} + nodes);
-    m_to->setVisible(!crash);
+    m_to->setVisible(!crash && !partition);
+    m_message->setVisible(!partition);
+    m_problem->setText(partition ? tr("Unlike a cut link, a partition makes each side suspect that the other has failed.") : tr("Optional suffixes: times N, always, for XID."));
+    if (partition) {
+        nodes.removeAll(m_from->currentText());
+        return m_rule->setText(QStringLiteral("partition %1 from %2").arg(m_from->currentText(), nodes.join(u',')));
+    }
     QString rule = what + u' ' + m_message->currentText();
     if (crash) rule += QStringLiteral(" at ") + m_from->currentText();
     else {
@@ -204,6 +222,11 @@ void FaultsPane::compose() {
         if (m_to->currentIndex() > 0) rule += QStringLiteral(" to ") + m_to->currentText();
     }
     m_rule->setText(rule);
+}
+
+QString FaultsPane::whyNeverFires(const QString& rule) const {
+    const auto* shape = m_context.feed->newest().shape();
+    return shape && !m_context.session->databases() ? feed::localized(runtime::why_never_fires(rule.toStdString(), *shape)) : QString();
 }
 
 void FaultsPane::addRule(const QString& rule) {
@@ -242,6 +265,10 @@ void FaultsPane::showPossible() {
     for (auto* button : m_recipes) {
         const QString rule = button->property("told").toString().replace(coordinator, lead);
         button->setProperty("rule", rule);
+        auto* words = m_recipeWords[m_recipes.indexOf(button)];
+        const QString never = whyNeverFires(rule);
+        words->setMarkup(widgets::Markup::of(QStringLiteral("<span style='font-weight:600'>%1</span><br>%2"), words->property("title").toString(),
+                                             never.isEmpty() ? words->property("effect").toString() : feed::ended(tr("Cannot trigger: %1").arg(never))));
         const bool armed = std::any_of(m_faults.begin(), m_faults.end(), [&](const client::Fault& f) { return f.active && qs(f.rule) == rule; });
         button->setText(armed ? tr("Armed") : tr("Arm"));
         if (armed && button->hasFocus()) m_table->setFocus();  // not on to the next: one more key would arm that too
@@ -284,14 +311,25 @@ void FaultsPane::reload() {
 void FaultsPane::show(const std::vector<client::Fault>& faults) {
     m_faults = faults;
     QList<CellRow> rows;
-    for (const auto& fault : faults)
+    QStringList impossible;
+    for (const auto& fault : faults) {
+        widgets::Cell state{fault.active ? tr("armed") : tr("triggered"), widgets::Tone::Text, fault.active ? theme::Glyph::FaultTag : theme::Glyph::Check};
+        // A payment that names another protocol can still trigger the fault, which the counter then shows.
+        if (const QString never = fault.active && fault.hits == 0 ? whyNeverFires(qs(fault.rule)) : QString(); !never.isEmpty()) {
+            state = {tr("cannot trigger"), widgets::Tone::Text, theme::Glyph::Undetermined};
+            impossible << feed::ended(tr("Fault %1 cannot trigger: %2").arg(fault.id).arg(never));
+        }
         rows << CellRow{{{QString::number(fault.id)},
-                         {fault.active ? tr("armed") : tr("triggered"), widgets::Tone::Text, fault.active ? theme::Glyph::FaultTag : theme::Glyph::Check},
+                         state,
                          {qs(fault.rule), widgets::Tone::Mono},
                          {feed::countText(fault.hits)},
                          {fault.held ? feed::countText(fault.held) : QString()}},
                         widgets::RowTint::None,
                         QString::number(fault.id)};
+    }
+    constexpr int reasons_shown = 3;  // the newest, so that the table keeps its room
+    m_impossible->setText(impossible.mid(std::max<qsizetype>(0, impossible.size() - reasons_shown)).join(u'\n'));
+    m_impossible->setVisible(!impossible.isEmpty());
     m_model->setRows(rows);
     m_none->setVisible(rows.isEmpty());
     m_none->setText(tr("No faults are injected."), tr("Arm a preset, cut a link or inject a custom fault."));

@@ -30,13 +30,15 @@ class FaultsPane : public widgets::Surface {
     QWidget* makeRecipes();
     QWidget* makeComposer();
     void compose();
+    QString whyNeverFires(const QString& rule) const;  // under the cluster's protocol; empty if it can fire
     void show(const std::vector<client::Fault>& faults);
     feed::Context m_context;
     QComboBox *m_what, *m_message, *m_from, *m_to;
     QLineEdit* m_rule;
     QPushButton *m_add, *m_clear, *m_heal, *m_pay, *m_traffic, *m_noTraffic;
     QList<QPushButton*> m_recipes;
-    widgets::TextLabel *m_problem, *m_otherwise;
+    QList<widgets::TextLabel*> m_recipeWords;
+    widgets::TextLabel *m_problem, *m_otherwise, *m_impossible;
     widgets::CellsModel* m_model;
     widgets::DataTable* m_table;
     widgets::EmptyState* m_none;

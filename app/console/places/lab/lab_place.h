@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lab, three pages: Faults (nodes to crash, restart, suspend; links to cut; faults to inject), which acts on the live cluster and says
-// so; Protocols and Explore, which run the same machines aside and touch no payment. Absent in production. Start page of the trainer.
+// The Lab has four pages. Faults acts on the live cluster: it crashes nodes, cuts links and injects faults. Lessons, Protocols and Explore
+// run the same state machines in simulations and touch no payment. The Lab is absent in production, and it is the trainer's start page.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
@@ -11,6 +11,7 @@ namespace indoubt::console::lab {
 
 class ExplorePage;
 class FaultsPane;
+class LessonsPage;
 class NodesPane;
 class ProtocolPage;
 
@@ -23,13 +24,16 @@ class LabPlace : public feed::Place {
     void activate() override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Break, Protocols, Explore };
+    enum Page { Lessons, Faults, Protocols, Explore };
     void openPage(Page page);
 
   private:
+    void addCommands();
     void pageChanged();
     widgets::SegmentedControl* m_pages;
     QStackedWidget* m_stack;
+    QWidget* m_changeProtocol;
+    LessonsPage* m_lessons;
     ProtocolPage* m_protocols;
     ExplorePage* m_explore;
     NodesPane* m_nodes;

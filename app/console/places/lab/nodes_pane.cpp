@@ -7,6 +7,7 @@
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
+#include "engine/runtime/faults.h"
 #include "events/event.h"
 #include "feed/actions/may_order.h"
 #include "feed/stream/nodes_shown.h"
@@ -170,10 +171,11 @@ void NodesPane::buildLinks(const std::vector<base::NodeId>& nodes) {
 void NodesPane::setFaults(const std::vector<client::Fault>& faults) {
     m_cuts.clear();
     for (const auto& fault : faults) {
-        const QStringList words = qs(fault.rule).split(u' ', Qt::SkipEmptyParts);
-        if (!fault.active || words.size() < 4 || words[0] != QLatin1String("cut")) continue;
-        m_cuts[QStringLiteral("%1 to %2").arg(words[1], words[3])] = fault.id;
-        if (words[2] == QLatin1String("and")) m_cuts[QStringLiteral("%1 to %2").arg(words[3], words[1])] = fault.id;
+        const auto rule = runtime::parse_fault(fault.rule);
+        if (!fault.active || !rule.ok() || rule->act != runtime::FaultAct::cut) continue;
+        for (const auto from : rule->nodes())
+            for (const auto to : rule->nodes())
+                if (from != to && rule->covers(from, to)) m_cuts[QStringLiteral("%1 to %2").arg(qs(from.name()), qs(to.name()))] = fault.id;
     }
     showLinks();
 }

@@ -272,7 +272,6 @@ void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens)
         const QString began = QDateTime::fromMSecsSinceEpoch(model.begin_hlc / 1'000'000, Qt::OffsetFromUTC, offset * 60).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
         second += tr("   started %1 %2").arg(began, feed::zoneText(model.begin_hlc, session->zone()));
     }
-    if (!m_remark.isEmpty()) second = m_remark + QStringLiteral("   ") + second;
     painter.fillRect(QRect(0, 0, size.width(), caption_height), tokens.surface);
     painter.setFont(theme::font(theme::TextRole::Strong));
     painter.setPen(tokens.text);

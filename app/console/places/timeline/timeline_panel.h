@@ -36,7 +36,6 @@ class TimelinePanel : public QWidget {
     void exportDialog();
     void exportTo(const QString& path);  // by suffix: svg, png, pdf, csv; says where it was written, or why not
     QString exportName() const;          // proposed, without an ending
-    void setRemark(const QString& words) { m_remark = words; }  // stands in every picture: what it shows is not live
     void copyPicture();
 
   signals:
@@ -55,7 +54,6 @@ class TimelinePanel : public QWidget {
     QSize pictureSize() const;
     void paintPicture(QPainter& painter, const theme::Tokens& tokens) const;
     feed::Context m_context;
-    QString m_remark;
     PanelStyle m_style;
     PaymentTimeline* m_payment;
     TimelineCanvas* m_canvas;

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "engine/commit/machine.h"
 #include "events/event.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/localized.h"
@@ -27,6 +28,11 @@ ClusterConnection::ClusterConnection(Options options, Parts& parts, std::functio
                              environment == theme::Environment::Sandbox || environment == theme::Environment::Drill);
     connect(m_host, &ClusterHost::started, this, &ClusterConnection::attach);
     connect(m_host, &ClusterHost::failed, this, [this](const base::Error& error) {
+        if (m_fallback && !m_closing) {
+            m_options = *std::exchange(m_fallback, std::nullopt);
+            emit restartFailed(error);
+            return start();
+        }
         m_failure = error;
         showProgress();
     });
@@ -109,6 +115,7 @@ void ClusterConnection::nameCluster() {
 }
 
 void ClusterConnection::attach() {
+    m_fallback.reset();
     nameCluster();
     const bool databases = view::has_databases(m_host->info().shape);
     m_parts.session.setDatabases(databases);
@@ -134,6 +141,34 @@ void ClusterConnection::restart() {
     m_live = false;
     detach();
     m_host->stop();
+}
+
+Options ClusterConnection::originalOptions() const {
+    if (m_original) return *m_original;
+    Options options = m_options;
+    options.dataDirectory = m_host->dataDirectory();
+    options.protocol = m_host->info().shape.protocol.name;
+    options.freshStory = false;
+    return options;
+}
+
+Options ClusterConnection::optionsFor(const std::string& protocol) const {
+    Options options = originalOptions();
+    if (protocol == options.protocol) return options;
+    const auto found = commit::find_protocol(protocol);
+    options.dataDirectory += QStringLiteral("/protocols/") + QString::fromStdString(protocol);
+    options.protocol = protocol;
+    options.faults = found.ok() && (*found)->declared.keepers == commit::Keepers::managers ? 1 : 0;
+    options.protocolGiven = options.faultsGiven = true;
+    options.participantsGiven = false;
+    return options;
+}
+
+void ClusterConnection::restartWith(const std::string& protocol) {
+    m_original = originalOptions();
+    m_fallback = optionsFor(m_host->info().shape.protocol.name);
+    m_options = optionsFor(protocol);
+    restart();
 }
 
 void ClusterConnection::shutDown() {

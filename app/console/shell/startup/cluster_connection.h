@@ -28,7 +28,11 @@ class ClusterConnection : public QObject {
 
     void offerOrStart();
     void restart();
-    void shutDown();  // exits the application once the cluster has stopped
+    // Each protocol of a sandbox has its own data directory, because the number of coordinator nodes is fixed when a directory is created.
+    // The protocol that the console started with keeps the original directory, and the others use protocols/NAME inside it.
+    Options optionsFor(const std::string& protocol) const;
+    void restartWith(const std::string& protocol);  // if that sandbox cannot start, the current one starts again
+    void shutDown();                                // exits the application once the cluster has stopped
     void showProgress();
     void nameCluster();  // in the session, in the current language
 
@@ -37,8 +41,10 @@ class ClusterConnection : public QObject {
     void clientChanged(const std::shared_ptr<indoubt::client::OperatorClient>& client);
     void kindChanged();  // the cluster has databases where payments were assumed, or the reverse
     void started();
+    void restartFailed(const indoubt::base::Error& error);  // of restartWith()
 
   private:
+    Options originalOptions() const;
     void start();
     void connectTo(const client::Connection& running);
     void openElsewhere();
@@ -46,6 +52,7 @@ class ClusterConnection : public QObject {
     void detach();
 
     Options m_options;
+    std::optional<Options> m_original, m_fallback;  // before the first restartWith(), and before the one under way
     Parts& m_parts;
     std::function<bool(Options&)> m_chooseServers;
     ClusterHost* m_host;

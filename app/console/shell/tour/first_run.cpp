@@ -347,7 +347,7 @@ void FirstRun::openDoor(const QString& door) {
         m_context.navigator->run(QStringLiteral("drill.stuck"));
         m_context.navigator->open(QStringLiteral("desk"));
     } else {
-        m_context.navigator->open(QStringLiteral("lab"));
+        m_context.navigator->run(QStringLiteral("open.lab.lessons"));
     }
 }
 

@@ -319,7 +319,7 @@ QWidget* StoryCard::doors() {
         QString title, words, id;
     } doors[] = {{theme::Glyph::Watch, tr("Monitor live traffic"), tr("Generate 2,000 payments"), QStringLiteral("traffic")},
                  {theme::Glyph::Desk, tr("Resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
-                 {theme::Glyph::Lab, tr("Experiment in the Lab"), tr("Inject faults and compare protocols"), QStringLiteral("lesson")},
+                 {theme::Glyph::Lab, tr("Take a lesson"), tr("Step through commit protocols in the Lab"), QStringLiteral("lesson")},
                  {theme::Glyph::InDoubt, tr("Inspect your databases"), tr("Stuck transactions in PostgreSQL and MariaDB"), QStringLiteral("databases")}};
     for (const auto& door : doors) {
         auto* button = new DoorButton(door.glyph, door.title, door.words, box);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -21,7 +22,7 @@ class LabPlaceTest : public QObject {
         m_place = std::make_unique<lab::LabPlace>(m_fed.context());
         m_place->resize(1368, 828);
         m_place->show();
-        m_place->activate();
+        m_place->openPage(lab::LabPlace::Faults);
         QTRY_COMPARE(table("labNodesTable")->rowCount(), 4);
     }
     void cleanup() {
@@ -69,6 +70,26 @@ class LabPlaceTest : public QObject {
         QVERIFY(!button("link.C to T")->isChecked());  // one direction only
         QTest::mouseClick(link, Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(link->text(), QStringLiteral("up"), 5000);
+    }
+
+    void a_partition_is_composed_and_shown_as_cut_links() {
+        auto* kind = m_place->findChild<QComboBox*>(QStringLiteral("faultKind"));
+        kind->setCurrentText(QStringLiteral("partition"));
+        QTest::mouseClick(button("addFault"), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(cell("faultsTable", 0, 2), QStringLiteral("partition T from A,B,C"), 5000);
+        for (const char* link : {"link.T to A", "link.C to T"}) QVERIFY2(button(link)->isChecked(), link);
+        QVERIFY(!button("link.A to B")->isChecked());
+        kind->setCurrentIndex(0);
+    }
+
+    void a_fault_that_cannot_trigger_under_this_protocol_says_why() {
+        for (const char* rule : {"drop PRE-COMMIT from T to A", "drop COMMIT from T to A"}) QVERIFY(m_fed.cluster().client().add_fault(rule, "test").ok());
+        m_place->activate();
+        QTRY_COMPARE_WITH_TIMEOUT(table("faultsTable")->rowCount(), 2, 5000);
+        QCOMPARE(cell("faultsTable", 0, 1), QStringLiteral("cannot trigger"));
+        QCOMPARE(cell("faultsTable", 1, 1), QStringLiteral("armed"));
+        const auto* reason = m_place->findChild<QLabel*>(QStringLiteral("faults.impossible"));
+        QVERIFY2(reason->isVisible() && reason->text().contains(QStringLiteral("PRE-COMMIT")), qPrintable(reason->text()));
     }
 
     void in_the_past_nothing_can_be_armed() {

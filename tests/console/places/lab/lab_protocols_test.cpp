@@ -14,16 +14,13 @@
 #include <map>
 
 #include "console/feed/feed_support.h"
-#include "console/support/barriers.h"
 #include "console/support/painted_text.h"
 #include "places/lab/explore_page.h"
 #include "places/lab/lab_place.h"
 #include "places/lab/phase_canvas.h"
 #include "places/lab/protocol_page.h"
-#include "places/lab/replay_window.h"
 #include "shell/startup/language.h"
 #include "support/test_main.h"
-#include "places/timeline/timeline_pane.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
@@ -146,6 +143,7 @@ class LabProtocolsTest : public QObject {
         auto* pages = m_place->findChild<widgets::SegmentedControl*>(QStringLiteral("labPages"));
         pages->setFocus();
         QTest::keyClick(pages, Qt::Key_Right);
+        QTest::keyClick(pages, Qt::Key_Right);
         QCOMPARE(pages->currentIndex(), int(lab::LabPlace::Protocols));
         auto* page = m_place->findChild<lab::ProtocolPage*>();
         QVERIFY(page->isVisible());
@@ -214,6 +212,8 @@ class LabProtocolsTest : public QObject {
             m_place->resize(size);
             m_place->openPage(lab::LabPlace::Explore);
             auto* choice = combo("explore.choice");
+            if (!choice->isVisible()) m_place->findChild<QPushButton*>(QStringLiteral("explore.showSettings"))->click();
+            QTest::qWait(0);
             choice->showPopup();
             QTest::qWait(0);
             auto* list = choice->view();
@@ -280,29 +280,6 @@ class LabProtocolsTest : public QObject {
         explore(QStringLiteral("x-majority-2pc"), 3, 0);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
         QVERIFY(says(QStringLiteral("the shortest possible")) && !says(QStringLiteral("A shorter trace may exist")));
-    }
-
-    void a_violation_is_simulated_again_and_opened_in_a_timeline_of_its_own() {
-        explore(QStringLiteral("x-premature-end"), 2, 1);
-        QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
-        const auto shared = m_fed.selection().xid();
-        auto* replay = m_place->findChild<QPushButton*>(QStringLiteral("explore.replay"));
-        QTRY_VERIFY(replay->isEnabled());
-        QTest::mouseClick(replay, Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(m_place->findChild<lab::ReplayWindow*>() != nullptr, 10000);
-        QPointer<lab::ReplayWindow> window = m_place->findChild<lab::ReplayWindow*>();
-        QVERIFY(window->windowTitle().contains(QStringLiteral("x-premature-end violates Consistency")));
-        QTRY_VERIFY_WITH_TIMEOUT(window->pane()->panel()->canvas()->scene().lanes.size() == 3, 10000);
-        QTRY_VERIFY_WITH_TIMEOUT(window->pane()->panel()->canvas()->scene().messages.size() >= 5, 5000);
-        QTRY_VERIFY_WITH_TIMEOUT(!window->feed().isLive(), 5000);  // what has ended does not age
-        QCOMPARE(window->feed().shownEvents(), window->feed().totalEvents());
-        const std::int64_t end = window->feed().nowHlc();
-        tests::drainEvents();  // a running clock is read again in each turn of the event loop
-        QCOMPARE(window->feed().liveHlc(), end);  // nor while somebody replays it
-        QCOMPARE(window->pane()->panel()->canvas()->scene().lanes.size(), std::size_t{3});
-        QCOMPARE(m_fed.selection().xid(), shared);  // what is selected in the console stays
-        QVERIFY(window->close());
-        QTRY_VERIFY(window.isNull());
     }
 
     void a_safe_protocol_is_complete_within_its_budget_and_who_is_blocked_is_named() {

@@ -249,7 +249,7 @@ class LogAuditTest : public QObject {
     void who_pays_by_hand_is_named_and_generated_payments_are_not() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        console.go(6);
+        console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QVERIFY(console.pay(QStringLiteral("INV-8")));
         console.context().navigator->run(QStringLiteral("log.audit"));
         QTRY_VERIFY(console.find<QTableView>(auditTable));

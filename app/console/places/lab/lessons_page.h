@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Lab's first page. It lists the built-in course and opens a lesson or a scenario file in a lesson window.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
+#include "ui/widgets/pane_head.h"
+
+namespace indoubt::console::lab {
+
+class LessonsPage : public widgets::Surface {
+    Q_OBJECT
+  public:
+    LessonsPage(const feed::Context& context, QWidget* parent);
+    void activate();
+    QList<QWidget*> regions() const;
+
+  private:
+    void listCourse();
+    void openSelected();
+    void chooseFile();
+    void open(const std::string& nameOrPath);
+
+    feed::Context m_context;
+    widgets::PaneHead* m_head;
+    widgets::TextLabel* m_problem;
+    widgets::CellsModel* m_model;
+    widgets::DataTable* m_table;
+    std::vector<std::string> m_names;  // of the listed lessons
+};
+
+}  // namespace indoubt::console::lab
