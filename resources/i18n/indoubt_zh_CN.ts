@@ -589,7 +589,7 @@
     </message>
     <message>
         <source>Compare</source>
-        <translation>对比</translation>
+        <translation>核对</translation>
     </message>
     <message>
         <source>Heuristic damage since %1</source>
@@ -2324,7 +2324,7 @@
     </message>
     <message>
         <source>Next</source>
-        <translation>下一页</translation>
+        <translation>下一步</translation>
     </message>
     <message>
         <source>Restart T</source>
