@@ -31,7 +31,8 @@ namespace indoubt::console::teaching {
 
 namespace {
 
-constexpr int textsHeight = 136;  // is kept free for captions, so that the figure does not jump from page to page
+constexpr QSize frameAllowance(8, 40);  // for the title bar and the border
+constexpr int textsHeight = 136;        // is kept free for captions, so that the figure does not jump from page to page
 
 QString moneyText(const base::Amount& amount) { return feed::amountText(amount.minor, amount.currency); }
 
@@ -67,7 +68,7 @@ LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(pa
     m_lessonPage = makeLessonPage();
     m_body->addWidget(m_lessonPage, 1);
     addShortcuts();
-    resize(QSize(1280, 720).boundedTo(screen()->availableSize()));
+    resize(QSize(1280, 720).boundedTo(screen()->availableSize() - frameAllowance));
     refresh();
     m_stage->setFocus();
 }
@@ -265,7 +266,7 @@ void LessonWindow::fillCompareMenu(QMenu* menu) {
     const auto addProtocol = [&](const commit::Protocol& protocol) {
         const std::string name(protocol.name);
         const QString text = tr("With %1 (%2)").arg(feed::localized(base::term(protocol.title)), feed::qs(name));
-        menu->addAction(text, this, [this, name] { showComparison(lessons::compare_with_protocol(m_player, name)); });
+        menu->addAction(widgets::buttonText(text), this, [this, name] { showComparison(lessons::compare_with_protocol(m_player, name)); });
     };
     const std::string& suggested = m_player.lesson().compare_with;
     if (const auto protocol = commit::find_protocol(suggested)) addProtocol(**protocol);
