@@ -5,6 +5,7 @@
 #include <QElapsedTimer>
 #include <algorithm>
 #include <ctime>
+#include <memory>
 
 #include "places/lessons/lesson_window.h"
 #include "support/test_main.h"
