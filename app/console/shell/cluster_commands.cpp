@@ -55,6 +55,8 @@ void ClusterCommands::follow() {
     for (const auto& row : m_context.feed->newest().nodes()) nodes.push_back(row.node);
     if (nodes == m_nodes) return;
     m_nodes = nodes;
+    delete m_nodeCommands;
+    m_nodeCommands = new QObject(this);
     for (const auto& row : m_context.feed->newest().nodes()) addNode(row);
 }
 
@@ -66,7 +68,7 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
         return now ? now->state : view::NodeState::unknown;
     };
     const auto add = [&](const char* word, const QString& text, theme::Glyph glyph, NodeAction action, const QString& done, std::function<QString()> whyNot) {
-        m_context.commands->add(this, {QStringLiteral("node.%1.%2").arg(QLatin1String(word), id), text.arg(id), title, {}, glyph,
+        m_context.commands->add(m_nodeCommands, {QStringLiteral("node.%1.%2").arg(QLatin1String(word), id), text.arg(id), title, {}, glyph,
                                        [this, node, action, done, id] { actOnNode(node, action, done.arg(id)); },
                                        [this, whyNot] {
                                            const QString gone = past();

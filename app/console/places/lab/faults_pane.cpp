@@ -62,10 +62,10 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     set->addRight(m_heal);
     outer->addWidget(set);
     m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
-                                       {"state", tr("state"), 128},
+                                       {"state", tr("state"), 120},
                                        {"rule", tr("rule"), -1},
                                        {"struck", tr("triggers"), 72, Qt::AlignRight},
-                                       {"held_back", tr("held"), 80, Qt::AlignRight}},
+                                       {"held_back", tr("held"), 60, Qt::AlignRight}},
                                       this);
     m_table = new widgets::DataTable("faultsTable", tr("Faults injected in this cluster"), m_model, this);
     m_table->sortByHead();
@@ -301,7 +301,7 @@ void FaultsPane::showPossible() {
 }
 
 void FaultsPane::reload() {
-    if (m_from->count() <= 1) compose();  // the nodes were not known yet
+    if (static_cast<std::size_t>(m_to->count()) != m_context.feed->view().nodes().size() + 1) compose();  // other nodes are known now
     m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.faults(); }, [this](const base::Result<std::vector<client::Fault>>& answer) {
         if (answer.ok()) show(*answer);
         else if (m_faults.empty()) m_none->setText(feed::errorText(answer.error()), {}, theme::Glyph::Undetermined);

@@ -3,7 +3,6 @@
 
 #include <QCoreApplication>
 #include <QFileDialog>
-#include <QPainter>
 #include <QPushButton>
 #include <QSettings>
 #include <QVBoxLayout>
@@ -12,12 +11,11 @@
 #include "feed/text/wording.h"
 #include "places/lab/play_lesson.h"
 #include "ui/theme/metrics.h"
-#include "ui/theme/theme.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
-#include "ui/widgets/delegates.h"
 #include "ui/widgets/file_columns.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::lab {
 
@@ -25,21 +23,6 @@ namespace {
 
 // The catalog of the console translates this text to its own name, such as "zh_CN".
 std::string lessonLanguage() { return QCoreApplication::translate("Said", "en").toStdString(); }
-
-constexpr int lesson_row_height = 36;  // two lines of the summary
-
-class SummaryDelegate : public widgets::RowDelegate {
-  public:
-    using RowDelegate::RowDelegate;
-
-  protected:
-    void paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem&, const QModelIndex& index,
-                   const theme::Tokens& tokens) const override {
-        painter.setFont(theme::font(theme::TextRole::Small));
-        painter.setPen(tokens.muted);
-        painter.drawText(cell, Qt::AlignVCenter | Qt::TextWordWrap, index.data().toString());
-    }
-};
 
 }  // namespace
 
@@ -70,9 +53,7 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surfac
                                        {"minutes", tr("minutes"), 72, Qt::AlignRight}},
                                       this);
     m_table = new widgets::DataTable("lessons.list", tr("Lessons"), m_model, this);
-    m_table->setItemDelegateForColumn(m_table->columnOf("summary"), new SummaryDelegate(m_table));
-    m_table->verticalHeader()->setMaximumSectionSize(lesson_row_height);
-    m_table->verticalHeader()->setDefaultSectionSize(lesson_row_height);
+    new widgets::WrappingDelegate(m_table, {m_table->columnOf("summary")});
     setFocusProxy(m_table);
     lines->addWidget(m_table, 1);
 
@@ -95,7 +76,7 @@ void LessonsPage::listCourse() {
         minutes += lesson.minutes;
         rows << widgets::CellRow{{{QString::number(m_names.size())},
                                   {feed::qs(lesson.title)},
-                                  {feed::qs(lesson.summary)},
+                                  {feed::qs(lesson.summary), widgets::Tone::Muted},
                                   {feed::qs(lesson.scenario.setup.protocol.name), widgets::Tone::Mono},
                                   {lesson.minutes > 0 ? QString::number(lesson.minutes) : QString()}}};
     }
