@@ -76,7 +76,6 @@ class Feed : public QObject {
     void detach();
     // Without a cluster: tests, simulation, a recording. May be called from any thread.
     void inject(std::vector<events::Event> batch);
-    void endAfterLastEvent(std::int64_t ns) { m_endsAfterNs = ns; }  // for what has ended: its time stands so long after its last event
     void setWallClock(std::function<std::int64_t()> utcNs) {  // tests: this computer's, which may jump, also within one turn
         m_wallNs = std::move(utcNs);
         m_standsInTurn = false;
@@ -236,7 +235,6 @@ class Feed : public QObject {
     bool m_attached = false, m_steps = false, m_reading = false, m_rejectedPayments = false;
     view::WatermarkClock m_watermark;                                      // what time it is, as the cluster says
     std::int64_t m_lastHlc = 0, m_lastHlcAtNs = 0, m_lagNs = 0; // where it does not
-    std::int64_t m_endsAfterNs = 0;                             // 0: time runs
     bool m_behind = false;
     std::function<std::int64_t()> m_wallNs;
 };

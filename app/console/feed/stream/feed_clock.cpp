@@ -16,7 +16,6 @@ constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000; 
 }  // namespace
 
 std::int64_t Feed::runningHlc() const {
-    if (m_endsAfterNs > 0) return m_lastHlc + m_endsAfterNs;
     if (m_attached && m_watermark.known()) return m_reading ? m_watermark.now(steadyNs()) : m_watermark.hlc(steadyNs());
     const std::int64_t wall = m_wallNs(), since = m_lastHlc ? m_lastHlc + (steadyNs() - m_lastHlcAtNs) : 0;
     // Simulated and recorded time is far from ours: follow the events alone. A cluster lives now, however long it has been idle.
