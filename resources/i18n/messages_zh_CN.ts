@@ -5305,7 +5305,7 @@
     </message>
     <message>
         <source>Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.</source>
-        <translation>每一行是一个节点，左侧是它当前的状态和余额。事件从左到右发生，距离不代表时长。本页的步骤突出显示。冻结的资金是为尚未结束的支付预留的。</translation>
+        <translation>每一行是一个节点，左侧是它当前的状态和余额。事件从左到右发生，距离不代表时长。本页的步骤突出显示。冻结的资金属于尚未结束的支付。</translation>
     </message>
     <message>
         <source>How to read the diagram</source>
@@ -8880,6 +8880,10 @@
         <translation>参与者 %1</translation>
     </message>
     <message>
+        <source>coordinator %1</source>
+        <translation>协调者 %1</translation>
+    </message>
+    <message>
         <source>Acceptor %1</source>
         <translation>接受者 %1</translation>
     </message>
@@ -8888,8 +8892,20 @@
         <translation>接受者 %1</translation>
     </message>
     <message>
-        <source>coordinator %1</source>
-        <translation>协调者 %1</translation>
+        <source>Replica %1</source>
+        <translation>副本 %1</translation>
+    </message>
+    <message>
+        <source>replica %1</source>
+        <translation>副本 %1</translation>
+    </message>
+    <message>
+        <source>Backup coordinator %1</source>
+        <translation>备用协调者 %1</translation>
+    </message>
+    <message>
+        <source>backup coordinator %1</source>
+        <translation>备用协调者 %1</translation>
     </message>
     <message>
         <source>Time out: stop waiting for votes</source>
@@ -9042,6 +9058,14 @@
     <message>
         <source>%1 resumes where it paused.</source>
         <translation>%1 从挂起处恢复运行。</translation>
+    </message>
+    <message>
+        <source>Remove the faults</source>
+        <translation>移除故障</translation>
+    </message>
+    <message>
+        <source>All faults are removed.</source>
+        <translation>所有故障均已移除。</translation>
     </message>
     <message>
         <source>Heal the network</source>
@@ -10604,6 +10628,10 @@
         <translation>强制结果曾与决定不一致，现已补偿</translation>
     </message>
     <message>
+        <source>mixed outcome: %1 committed, but %2 aborted</source>
+        <translation>分支结果不一致：%1 已提交，但 %2 已中止</translation>
+    </message>
+    <message>
         <source>blocked at %1: no response from %2</source>
         <translation>在 %1 阻塞：%2 无响应</translation>
     </message>
@@ -11390,14 +11418,6 @@
     <message>
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
-    </message>
-    <message>
-        <source>"crash", "drop", "hold", "delay", "duplicate" or "cut"</source>
-        <translation type="vanished">“crash”、“drop”、“hold”、“delay”、“duplicate”或“cut”</translation>
-    </message>
-    <message>
-        <source>mixed outcome: %1 committed, but %2 aborted</source>
-        <translation>分支结果不一致：%1 已提交，但 %2 已中止</translation>
     </message>
 </context>
 </TS>
