@@ -4928,10 +4928,6 @@
         <translation>%1 步</translation>
     </message>
     <message>
-        <source>%1, and still blocked</source>
-        <translation>%1，且仍然阻塞</translation>
-    </message>
-    <message>
         <source>Outcome at %1</source>
         <translation>%1 的结果</translation>
     </message>
@@ -11418,6 +11414,38 @@
     <message>
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
+    </message>
+    <message>
+        <source>until the failure is repaired</source>
+        <translation>直到故障修复</translation>
+    </message>
+    <message>
+        <source>"%1" is only checked together with "%2"</source>
+        <translation>“%1”只有与“%2”一起使用时才会被检查</translation>
+    </message>
+    <message>
+        <source>"account" needs "balance" or "on_hold"</source>
+        <translation>“account”需要“balance”或“on_hold”</translation>
+    </message>
+    <message>
+        <source>"%1" describes the whole payment and cannot be combined with "node"</source>
+        <translation>“%1”描述整笔支付，不能与“node”一起使用</translation>
+    </message>
+    <message>
+        <source>the expectation checks nothing; add a field such as "outcome" or "state"</source>
+        <translation>该预期没有检查任何内容；请添加“outcome”或“state”等字段</translation>
+    </message>
+    <message>
+        <source>%1 (a payment is still in progress)</source>
+        <translation>%1（有一笔支付仍在进行中）</translation>
+    </message>
+    <message>
+        <source>%1 can post its part and starts to log PREPARED.</source>
+        <translation>%1 可以记账，并开始将 PREPARED 写入日志。</translation>
+    </message>
+    <message>
+        <source>%1 writes %2 to disk and sends YES.</source>
+        <translation>%1 将 %2 写盘并发送 YES。</translation>
     </message>
 </context>
 </TS>

@@ -93,6 +93,7 @@ class HtmlExportTest(unittest.TestCase):
 
             Path(folder, "own.lesson.textproto").write_text(LESSON, encoding="utf-8")
             course = {name: export(name) for name in ("paxos-commit", "deadlock", "majority-voting")}
+            cls.half_posted = export("cooperative-termination")
             course["chinese"] = export("3pc-splits", "--language", "zh_CN")
             cls.files = {"own": export(f"{folder}/own.lesson.textproto"), "course": course}
             host = Path(folder, "host.html")
@@ -155,6 +156,11 @@ class HtmlExportTest(unittest.TestCase):
         views = self.report["course"]["majority-voting"]
         self.assertNotIn("Violated", views[0]["text"])
         self.assertRegex(views[-2]["text"], r"Violated invariants: .*\bConsistency")
+
+    def test_only_a_finished_run_reports_a_changed_total(self):
+        self.assertIn("a payment is still in progress", self.half_posted)
+        self.assertNotIn("at the start:", self.half_posted)
+        self.assertIn("at the start:", self.report["course"]["majority-voting"][-2]["text"])
 
     def test_a_chinese_lesson_has_no_english_words(self):
         for view in self.report["course"]["chinese"]:

@@ -2,12 +2,15 @@
 // lesson list, lesson run NAME|FILE, lesson export NAME|FILE --output FILE.html.
 #include <fmt/format.h>
 
+#include <filesystem>
+
 #include "cli/common/context.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
 #include "lessons/course/lesson_check.h"
 #include "lessons/figure/built_in_catalog.h"
 #include "lessons/figure/html_export.h"
+#include "lessons/figure/lettering.h"
 
 namespace indoubt::cli {
 
@@ -27,6 +30,10 @@ void list_lessons(Context& context, const LessonOptions& options) {
     context.json ? context.print({{"lessons", list}}) : table.print();
 }
 
+std::string in_language(const lessons::Lesson& lesson, const Text& text) {
+    return lessons::translated(text, lessons::built_in_catalog(lesson.language));
+}
+
 void print_lesson(const lessons::Lesson& lesson, const lessons::LessonCheck& check) {
     say("{}  {}\n", lesson.title, lesson.scenario.setup.protocol.name);
     if (!lesson.summary.empty() && lesson.summary != lesson.pages.front().say) say("{}\n", Lines{lesson.summary});
@@ -34,7 +41,7 @@ void print_lesson(const lessons::Lesson& lesson, const lessons::LessonCheck& che
     for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
         const lessons::Page& page = lesson.pages[i];
         say("\nPage {} of {}: {}\n", i + 1, lesson.pages.size(), page.id);
-        for (const Text& move : check.pages[i].moves) say("  {:>3}. {}\n", ++moves, move);
+        for (const Text& move : check.pages[i].moves) say("  {:>3}. {}\n", ++moves, in_language(lesson, move));
         if (!page.say.empty()) say("  {}\n", Lines{page.say});
         if (page.question) {
             say("  Question: {}\n", page.question->ask);
@@ -50,7 +57,8 @@ void print_lesson(const lessons::Lesson& lesson, const lessons::LessonCheck& che
 Json lesson_json(const lessons::Lesson& lesson, const lessons::LessonCheck& check) {
     Json pages = Json::array();
     for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
-        Json question, expectations = Json::array();
+        Json question, moves = Json::array(), expectations = Json::array();
+        for (const Text& move : check.pages[i].moves) moves.push_back(in_language(lesson, move));
         if (const auto& asked = lesson.pages[i].question) {
             question = {{"ask", asked->ask}, {"answers", Json::array()}};
             for (const auto& answer : asked->answers)
@@ -59,8 +67,8 @@ Json lesson_json(const lessons::Lesson& lesson, const lessons::LessonCheck& chec
         for (const auto& one : check.pages[i].expectations)
             expectations.push_back({{"text", one.text}, {"holds", one.holds}, {"found", one.found}});
         pages.push_back({{"id", lesson.pages[i].id},
-                         {"moves", check.pages[i].moves},
-                         {"caption", check.pages[i].caption},
+                         {"moves", moves},
+                         {"caption", in_language(lesson, check.pages[i].caption)},
                          {"question", question},
                          {"expectations", expectations}});
     }
@@ -96,6 +104,8 @@ void run_lesson(Context& context, const LessonOptions& options) {
 
 void export_lesson(Context& context, const LessonOptions& options) {
     if (options.output.empty()) return context.fail(base::invalid_argument("--output: a file name is required"));
+    if (std::error_code ignored; std::filesystem::equivalent(options.lesson, options.output, ignored))
+        return context.fail(base::invalid_argument("--output: " + options.output + " is the lesson file itself; choose another name"));
     const auto lesson = lesson_in_language(context, options);
     if (!context.take(lesson)) return;
     const auto html = lessons::lesson_html(*lesson, lessons::built_in_catalog(lesson->language));

@@ -16,14 +16,6 @@ namespace {
 using simulation::PlannedMove;
 using simulation::Stepper;
 
-base::Result<Stepper> replayed(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
-    auto stepper = Stepper::start(plan);
-    if (!stepper) return stepper;
-    for (const PlannedMove& move : moves)
-        if (const auto made = stepper->apply(move); !made) return made.error();
-    return stepper;
-}
-
 // A protocol that replicates its decision gets three managers, because with one it would block like two-phase commit.
 base::Result<simulation::ScenarioPlan> plan_under(const simulation::ScenarioPlan& plan, const commit::Protocol& protocol) {
     v1::Scenario scenario = *plan.source;
@@ -38,6 +30,15 @@ simulation::ScenarioPlan without_later_steps(simulation::ScenarioPlan plan, cons
     for (simulation::PlannedStep& step : plan.steps)
         if (step.at_ns > 0 && --taken < 0) step.at_ns = std::numeric_limits<std::int64_t>::max() / 2;
     return plan;
+}
+
+base::Result<Stepper> played_to_end(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
+    auto stepper = Stepper::start(without_later_steps(plan, moves));
+    if (!stepper) return stepper;
+    for (const PlannedMove& move : moves)
+        if (const auto made = stepper->apply(move); !made) return made.error();
+    play_to_end(*stepper, Steps::stop_before);
+    return stepper;
 }
 
 // Whether the next move changes the conditions of the run, so that the comparison would be false without it. Timers and failure reports
@@ -143,9 +144,9 @@ base::Result<Comparison> compare_with_protocol(const Player& player, const std::
 
 base::Result<Comparison> compare_with_undone(const Player& player) {
     if (player.moves_before_undo().empty()) return base::failed_precondition(msg("no move has been undone"));
-    auto first = replayed(player.lesson().scenario, player.moves_before_undo());
+    auto first = played_to_end(player.lesson().scenario, player.moves_before_undo());
     if (!first) return first.error();
-    auto second = replayed(player.lesson().scenario, moves_of(player.stepper()));
+    auto second = played_to_end(player.lesson().scenario, moves_of(player.stepper()));
     if (!second) return second.error();
     return Comparison{msg("Before undo"), msg("After undo"), std::move(first).value(), std::move(second).value()};
 }

@@ -13,7 +13,7 @@ struct Comparison {
 // The same payments and failures under the player's protocol and under another one. Both runs have the failures up to the player's last
 // move, and then play on without further ones. Moves belong to one protocol, so an error says when the failures cannot be carried over.
 base::Result<Comparison> compare_with_protocol(const Player& player, const std::string& protocol);
-// The run before the latest series of undos, and the player's run, both as they stand.
+// The run before the latest series of undos, and the player's run, both played on without further failures.
 base::Result<Comparison> compare_with_undone(const Player& player);
 
 struct ComparisonRow {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The table under two compared runs.
 #include <algorithm>
+#include <utility>
 
 #include "lessons/course/comparison.h"
 
@@ -15,32 +16,54 @@ struct RunFigure {
     Text name, value;
 };
 
+bool is_decided(const simulation::PaymentAtNode& payment) {
+    return payment.progress == simulation::Progress::committed || payment.progress == simulation::Progress::aborted;
+}
+
 Text outcome_at(const NodeSituation& node) {
     std::vector<Text> parts;
     for (const auto& payment : node.payments) {
+        if (!node.up && !is_decided(payment)) continue;
         const Text progress = simulation::progress_text(payment.progress);
         parts.push_back(node.payments.size() > 1 ? payment.reference + " " + progress : progress);
         if (payment.heuristic != events::Heuristic::none) parts.push_back(msg("forced by an operator"));
         if (payment.blocked) parts.push_back(msg("blocked"));
     }
-    if (parts.empty()) parts.push_back(simulation::progress_text(simulation::Progress::none));
     if (!node.up) parts.push_back(msg("down"));
-    return base::join(parts);
+    return parts.empty() ? simulation::progress_text(simulation::Progress::none) : base::join(parts);
 }
 
+// The acceptors or replicas that have decided. Those with the same outcome share a row, so that the table fits a projector.
+std::vector<RunFigure> manager_outcomes(const Situation& situation) {
+    std::vector<std::pair<Text, std::vector<Text>>> groups;
+    for (const NodeSituation& node : situation.nodes) {
+        if (node.role != NodeSituation::Role::manager || std::ranges::none_of(node.payments, is_decided)) continue;
+        const Text outcome = outcome_at(node);
+        auto group = std::find_if(groups.begin(), groups.end(), [&](const auto& known) { return known.first == outcome; });
+        if (group == groups.end()) group = groups.insert(group, {outcome, {}});
+        group->second.push_back(base::verbatim(node.node.name()));
+    }
+    std::vector<RunFigure> figures;
+    for (const auto& [outcome, nodes] : groups) figures.push_back({msg("Outcome at %1", base::join(nodes)), outcome});
+    return figures;
+}
+
+// The number of steps of a run that is still blocked only says when the stepper gave up on the timers.
 Text blocked_time(const Situation& situation) {
     const bool still = std::ranges::any_of(
         situation.nodes, [](const NodeSituation& node) { return std::ranges::any_of(node.payments, &simulation::PaymentAtNode::blocked); });
-    const std::size_t moves = situation.blocked_moves;
-    if (moves == 0 && !still) return msg("never blocked");
-    const Text steps = moves == 1 ? msg("1 step") : msg("%1 steps", moves);
-    return still ? msg("%1, and still blocked", steps) : steps;
+    if (still) return msg("until the failure is repaired");
+    if (situation.blocked_moves == 0) return msg("never blocked");
+    return situation.blocked_moves == 1 ? msg("1 step") : msg("%1 steps", situation.blocked_moves);
 }
 
 std::vector<RunFigure> figures_of(const Situation& situation) {
     std::vector<RunFigure> figures;
-    for (const NodeSituation& node : situation.nodes)
+    for (const NodeSituation& node : situation.nodes) {
         if (node.role != NodeSituation::Role::manager) figures.push_back({msg("Outcome at %1", node.node.name()), outcome_at(node)});
+        if (&node == &situation.nodes.front())
+            for (RunFigure& figure : manager_outcomes(situation)) figures.push_back(std::move(figure));
+    }
     figures.push_back({msg("Blocked time"), blocked_time(situation)});
     for (const NodeSituation& node : situation.nodes)
         for (const auto& account : node.accounts) {
@@ -56,17 +79,21 @@ std::vector<RunFigure> figures_of(const Situation& situation) {
 
 }  // namespace
 
-// One run may have an account that the other has not opened yet, and one holder may have several accounts.
+// A row that only the second run has, such as that of an acceptor, follows the row that precedes it there. One holder may have several
+// accounts, so names can repeat.
 std::vector<ComparisonRow> comparison_rows(const Comparison& comparison) {
     const Text absent = base::verbatim("–");
-    std::vector<RunFigure> second = figures_of(comparison.second.situation());
     std::vector<ComparisonRow> rows;
-    for (RunFigure& figure : figures_of(comparison.first.situation())) {
-        const auto match = std::find_if(second.begin(), second.end(), [&](const RunFigure& other) { return other.name == figure.name; });
-        rows.push_back({std::move(figure.name), std::move(figure.value), match == second.end() ? absent : match->value});
-        if (match != second.end()) second.erase(match);
+    for (RunFigure& figure : figures_of(comparison.first.situation()))
+        rows.push_back({std::move(figure.name), std::move(figure.value), absent});
+    auto next = rows.begin();
+    for (RunFigure& figure : figures_of(comparison.second.situation())) {
+        auto row = std::find_if(rows.begin(), rows.end(),
+                                [&](const ComparisonRow& known) { return known.name == figure.name && known.second == absent; });
+        if (row == rows.end()) row = rows.insert(next, {std::move(figure.name), absent, absent});
+        row->second = std::move(figure.value);
+        next = row + 1;
     }
-    for (RunFigure& figure : second) rows.push_back({std::move(figure.name), absent, std::move(figure.value)});
     return rows;
 }
 

@@ -92,8 +92,8 @@ Page read_page(TextReader& reader, const FieldPath& path, const v1::Lesson::Page
         reader.fail(path / FieldStep{"expect", expectations_max}, msg("a page can have at most %1 expectations", expectations_max));
     for (const auto& message : given.expect()) {
         const auto expectation = simulation::expectation_of(plan, message);
-        if (!expectation) {
-            reader.fail(path / FieldStep{"expect", page.expectations.size()}, expectation.error().message);
+        if (const Text cause = expectation ? why_not_judged(message) : expectation.error().message; !cause.empty()) {
+            reader.fail(path / FieldStep{"expect", page.expectations.size()}, cause);
             break;
         }
         page.expectations.push_back(*expectation);
@@ -138,8 +138,7 @@ base::Result<Lesson> read_lesson(std::shared_ptr<const v1::Lesson> given, const 
     for (const auto& page : given->pages()) {
         const FieldPath path{{"pages", lesson.pages.size()}};
         moves += static_cast<std::size_t>(page.moves_size());
-        if (moves > lesson_moves_max || lesson.pages.size() == lesson_moves_max)
-            return file.invalid(path, msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max));
+        if (moves > lesson_moves_max || lesson.pages.size() == lesson_moves_max) return file.invalid(path, move_limit_text());
         lesson.pages.push_back(read_page(reader, path, page, lesson.scenario));
         if (!ids.insert(page.id()).second) reader.fail(path / FieldStep{"id"}, msg("the page id \"%1\" is used twice", page.id()));
         if (reader.error()) return *reader.error();
@@ -176,7 +175,40 @@ void translate_page(TextReader& reader, const FieldPath& path, const v1::Lesson:
 Text locate(const Lesson& lesson, FieldPath path, const Text& cause) {
     if (!lesson.source) return lesson.name + ": " + cause;
     if (lesson.source->is_scenario && !path.empty()) path.erase(path.begin());
+    if (lesson.source->is_scenario && path.empty()) return lesson.source->file.name() + ": " + cause;
     return lesson.source->file.locate(path, cause);
+}
+
+Text move_limit_text() { return msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max); }
+
+Text why_not_judged(const v1::Scenario::Expectation& given) {
+    const auto needs = [](const char* field, const char* other) {
+        return msg("\"%1\" is only checked together with \"%2\"", field, other);
+    };
+    const bool has_amount = !given.balance().empty() || !given.on_hold().empty();
+    if (has_amount && given.account().empty()) return needs(given.balance().empty() ? "on_hold" : "balance", "account");
+    if (!has_amount && !given.account().empty()) return msg("\"account\" needs \"balance\" or \"on_hold\"");
+    if (!given.state().empty() && given.node().empty()) return needs("state", "node");
+
+    struct PaymentField {
+        const char* name;
+        bool present, allows_node;
+    };
+    bool checks_something = has_amount || !given.violates().empty();
+    for (const PaymentField& field : {PaymentField{"outcome", !given.outcome().empty(), false},
+                                      {"refusal", !given.refusal().empty(), false},
+                                      {"cost", given.has_cost(), false},
+                                      {"state", !given.state().empty(), true},
+                                      {"blocked", !given.blocked().empty(), true},
+                                      {"heuristic", !given.heuristic().empty(), true},
+                                      {"order_refused", !given.order_refused().empty(), true}}) {
+        if (!field.present) continue;
+        if (given.reference().empty()) return needs(field.name, "reference");
+        if (!field.allows_node && !given.node().empty())
+            return msg("\"%1\" describes the whole payment and cannot be combined with \"node\"", field.name);
+        checks_something = true;
+    }
+    return checks_something ? Text() : msg("the expectation checks nothing; add a field such as \"outcome\" or \"state\"");
 }
 
 std::string lesson_name(const std::string& path) {

@@ -8,7 +8,8 @@
 
 namespace indoubt::v1 {
 class Lesson;
-}
+class Scenario_Expectation;
+}  // namespace indoubt::v1
 
 namespace indoubt::lessons {
 
@@ -19,7 +20,13 @@ struct LessonSource {
 };
 
 // "NAME:LINE:COLUMN: cause". `path` is in terms of a lesson file, also if the lesson was made from a scenario file.
+// What has no place in a scenario file, such as a page, is reported as "NAME: cause".
 Text locate(const Lesson& lesson, FieldPath path, const Text& cause);
+
+Text move_limit_text();
+
+// Why the expectation, or a part of it, would never be judged. Empty: all of it is judged.
+Text why_not_judged(const v1::Scenario_Expectation& given);
 
 // The name of a file without its folder and its suffix.
 std::string lesson_name(const std::string& path);

@@ -32,6 +32,15 @@ bool is_quiet(const Stepper& stepper) {
     return !next || next->kind == PlannedMove::Kind::timer || next->kind == PlannedMove::Kind::step;
 }
 
+bool all_branches_finished(const simulation::Situation& situation) {
+    using enum simulation::Progress;
+    for (const simulation::NodeSituation& node : situation.nodes)
+        for (const simulation::PaymentAtNode& payment : node.payments)
+            if (!node.accounts.empty() && payment.progress != none && payment.progress != committed && payment.progress != aborted)
+                return false;
+    return true;
+}
+
 bool play_pending(Stepper& stepper) { return !is_quiet(stepper) && make_move(stepper, stepper.default_move()); }
 
 void play_until_quiet(Stepper& stepper) {

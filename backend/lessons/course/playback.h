@@ -16,6 +16,9 @@ std::vector<simulation::PlannedMove> moves_of(const simulation::Stepper& stepper
 
 // No vote, sync, delivery or true failure report is pending. Only timers and the scenario's later steps are left.
 bool is_quiet(const simulation::Stepper& stepper);
+// No participant is in the middle of a payment. Until then, one bank may have posted its leg and another not, so that the total of all
+// accounts differs for a good reason.
+bool all_branches_finished(const simulation::Situation& situation);
 // Makes one pending move. False: the run is quiet.
 bool play_pending(simulation::Stepper& stepper);
 void play_until_quiet(simulation::Stepper& stepper);

@@ -40,8 +40,7 @@ base::Result<> Player::rehearse() {
             play_to_end(m_stepper, Steps::take);
         else if (!page.until.empty())
             reached = play_until_event(m_stepper, page.until, first_event);
-        if (!page.until.empty() && m_stepper.history().size() >= lesson_moves_max)
-            reached = base::failed_precondition(msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max));
+        if (!page.until.empty() && m_stepper.history().size() >= lesson_moves_max) reached = base::failed_precondition(move_limit_text());
         if (!reached)
             return base::failed_precondition(
                 locate(m_lesson, path / FieldStep{"until"}, msg("page \"%1\" is never reached: %2", page.id, reached.error().message)));
@@ -68,6 +67,12 @@ void Player::follow_moves() {
 }
 
 std::size_t Player::page() const { return m_page; }
+
+std::size_t Player::first_move_of_page() const {
+    for (std::size_t i = m_page; i-- > 0;)
+        if (m_pages[i].end < m_pages[m_page].end) return m_pages[i].end;
+    return 0;
+}
 
 bool Player::at_page() const { return m_stepper.history().size() == m_pages[m_page].end && follows_lesson(); }
 
@@ -139,8 +144,7 @@ bool Player::step() {
 
 base::Result<> Player::apply(const simulation::PlannedMove& move) {
     // With the page for its start, a saved run has one page more than it has moves.
-    if (m_stepper.history().size() + 1 >= lesson_moves_max)
-        return base::failed_precondition(msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max));
+    if (m_stepper.history().size() + 1 >= lesson_moves_max) return base::failed_precondition(move_limit_text());
     if (auto made = m_stepper.apply(move); !made) return made;
     m_undoing = false;
     follow_moves();
@@ -159,9 +163,10 @@ bool Player::undo() {
 const std::vector<simulation::PlannedMove>& Player::moves_before_undo() const { return m_before_undo; }
 
 std::string Player::lesson_text() const {
-    const bool passed = shared_moves() >= m_pages[m_page].end;
-    const std::vector<simulation::PlannedMove> moves = moves_of(m_stepper);
-    return write_lesson(m_lesson, passed ? m_page + 1 : 0, std::span(moves).subspan(passed ? m_pages[m_page].end : 0));
+    std::vector<std::size_t> page_ends;
+    if (shared_moves() >= m_pages[m_page].end)
+        for (std::size_t i = 0; i <= m_page; ++i) page_ends.push_back(m_pages[i].end);
+    return write_lesson(m_lesson, page_ends, m_stepper);
 }
 
 }  // namespace indoubt::lessons

@@ -16,6 +16,8 @@ class Player {
 
     // The page that is shown, or the last one that was passed.
     std::size_t page() const;
+    // The first of the moves that page() emphasises. A page without moves comments on those of the page before.
+    std::size_t first_move_of_page() const;
     // The moves are exactly those up to the end of page(). Otherwise the caption describes the last move.
     bool at_page() const;
     // The moves are a beginning of the lesson's own moves.
@@ -38,7 +40,8 @@ class Player {
     // The moves as they were before the latest series of undos, for a comparison. Empty: nothing was undone.
     const std::vector<simulation::PlannedMove>& moves_before_undo() const;
 
-    // The run so far as a lesson file: the pages that were passed, and further pages for the moves after them.
+    // The run so far as a lesson file: the pages that were passed, and further pages for the moves after them. It passes
+    // check_lesson: faults that have not fired are left out, and violated invariants are expected.
     std::string lesson_text() const;
 
   private:

@@ -50,7 +50,7 @@ base::Result<Lesson> lesson_of_scenario(const v1::Scenario& scenario, const Text
         if (!base::valid_utf8(*text))
             return file.invalid({{field}}, msg("\"%1\" contains an escape sequence that is not valid UTF-8", field));
     if (static_cast<std::size_t>(scenario.moves_size()) >= lesson_moves_max)
-        return file.invalid({{"moves", lesson_moves_max - 1}}, msg("a lesson can have at most %1 pages and %1 moves", lesson_moves_max));
+        return file.invalid({{"moves", lesson_moves_max - 1}}, move_limit_text());
     simulation::ScenarioElement wrong;
     const auto plan = simulation::plan_of(scenario, name, {}, &wrong);
     if (!plan) return file.invalid({{wrong.field, static_cast<std::size_t>(std::max(wrong.index, 0))}}, plan.error().message);

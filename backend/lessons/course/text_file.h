@@ -25,6 +25,7 @@ class TextFile {
     // Checks the size, and converts the text to UTF-8 with line feeds.
     static base::Result<TextFile> decode(std::string_view bytes, const std::string& name);
 
+    const std::string& name() const { return m_name; }
     base::Result<> parse(google::protobuf::Message& message);
     // The line and column of the last syntax error. They tell which of two message types fits the file better.
     std::pair<int, int> stopped_at() const { return m_stopped_at; }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "lessons/course/comparison.h"
+#include "lessons/course/playback.h"
 #include "lessons/figure/html_assets.h"
 #include "lessons/figure/lettering.h"
 #include "lessons/figure/svg.h"
@@ -24,13 +25,9 @@ class HtmlWriter {
     std::string document(Player& player) const {
         const Lesson& lesson = player.lesson();
         std::string pages;
-        std::size_t moves_before = 0, current_from = 0;
         for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
             player.go_to(i);
-            // A page without moves comments on those of the page before.
-            if (player.stepper().history().size() > moves_before) current_from = moves_before;
-            moves_before = player.stepper().history().size();
-            pages += page(player, i, current_from);
+            pages += page(player, i);
         }
         if (!lesson.compare_with.empty()) pages += comparison(player);
         std::string html = "<!DOCTYPE html>\n<html lang=\"" + std::string(lesson.language == "zh_CN" ? "zh-CN" : "en") + "\">\n";
@@ -44,7 +41,8 @@ class HtmlWriter {
   private:
     std::string html_of(const Text& text) const { return escaped(translated(text, m_catalog)); }
 
-    std::string page(const Player& player, std::size_t index, std::size_t current_from) const {
+    std::string page(const Player& player, std::size_t index) const {
+        const std::size_t current_from = player.first_move_of_page();
         const simulation::Stepper& stepper = player.stepper();
         const auto& question = player.lesson().pages[index].question;
         const std::string shown = figure(stepper, current_from, false) + totals(stepper);
@@ -73,7 +71,9 @@ class HtmlWriter {
         std::string html;
         for (const simulation::CurrencyTotal& total : stepper.situation().totals) {
             Text line = msg("Total of all accounts: %1", base::text(total.balance, true));
-            if (total.balance != total.initial) line = msg("%1 (at the start: %2)", line, base::text(total.initial, true));
+            if (total.balance != total.initial)
+                line = all_branches_finished(stepper.situation()) ? msg("%1 (at the start: %2)", line, base::text(total.initial, true))
+                                                                  : msg("%1 (a payment is still in progress)", line);
             if (total.on_hold.minor != 0) line = msg("%1, %2", line, msg("%1 on hold", base::text(total.on_hold, true)));
             html += element("p", "totals", html_of(line));
         }

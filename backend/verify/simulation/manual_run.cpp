@@ -211,7 +211,7 @@ std::optional<PlannedMove> ManualRun::default_move() const {
         if (!m_world.up(work.node)) move.kind = Kind::drop;
         return move;
     }
-    for (const NodeId node : m_world.nodes())  // nobody waits for these records
+    for (const NodeId node : m_world.nodes())  // unforced records
         if (m_world.running(node) && m_world.disk(node).unsynced() > 0) return move_at(Kind::sync, node);
     return timed_move();
 }

@@ -129,6 +129,12 @@ MoveWords message_words(const PlannedMove& move, bool again, const World& world)
             again ? msg("%1 receives %2 from %3 again.", to.subject, kind, from) : msg("%1 receives %2 from %3.", to.subject, kind, from)};
 }
 
+// A YES leaves only when the PREPARED record is on disk, which is a later move.
+Text vote_description(const Text& who, events::Vote vote) {
+    if (vote == events::Vote::yes) return msg("%1 can post its part and starts to log PREPARED.", who);
+    return msg("%1 votes %2.", who, events::word(vote));
+}
+
 MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const World& world) {
     using Kind = PlannedMove::Kind;
     const PlannedMove& move = offered.move;
@@ -142,7 +148,7 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
             return timer_words(move, who, world);
         case Kind::vote:
             if (move.vote == events::Vote::none) return {msg("Check the accounts and vote"), msg("%1 checks its accounts and votes.", who)};
-            return {msg("Vote %1", events::word(move.vote)), msg("%1 votes %2.", who, events::word(move.vote))};
+            return {msg("Vote %1", events::word(move.vote)), vote_description(who, move.vote)};
         case Kind::sync:
             if (facts.records.empty()) return {msg("Write the log to disk"), msg("%1 writes its log to disk.", who)};
             return {msg("Write %1 to disk", facts.records), msg("%1 writes %2 to disk.", who, facts.records)};
@@ -185,15 +191,22 @@ void name_move(OfferedMove& offered, const MoveFacts& facts, const World& world)
 void tell_outcome(OfferedMove& made, const MoveFacts& facts, std::span<const Event> caused, const World& world) {
     using events::EventKind;
     const bool voted = made.move.kind == PlannedMove::Kind::vote;
+    const bool sends_yes = std::ranges::any_of(
+        caused, [](const Event& event) { return event.kind == EventKind::send && event.message()->kind == events::MessageKind::vote_yes; });
+    if (sends_yes && made.move.kind == PlannedMove::Kind::sync && !facts.records.empty())
+        made.description =
+            about_payment(facts, msg("%1 writes %2 to disk and sends YES.", role_words(made.move.node, world).subject, facts.records));
     for (const Event& event : caused) {
         const auto who = [&] { return role_words(event.node, world).subject; };
         if (voted && event.kind == EventKind::wait) {
             made.description = about_payment(facts, msg("%1 cannot vote yet and waits for a lock.", who()));
+        } else if (voted && event.kind == EventKind::vote && sends_yes) {  // a protocol that does not wait for its disk
+            made.description = about_payment(facts, msg("%1 votes %2.", who(), events::word(events::Vote::yes)));
         } else if (voted && event.kind == EventKind::vote) {
             const events::Note& note = *event.note();
             const bool refused = note.vote == events::Vote::no && !note.text.empty();
-            made.description = about_payment(
-                facts, refused ? msg("%1 votes NO: %2.", who(), note.text) : msg("%1 votes %2.", who(), events::word(note.vote)));
+            made.description =
+                about_payment(facts, refused ? msg("%1 votes NO: %2.", who(), note.text) : vote_description(who(), note.vote));
         } else if (event.kind == EventKind::crash && event.fault != 0) {
             made.description = msg("%1 Then %2 crashes.", made.description, role_words(event.node, world).object);
         } else if (event.kind == EventKind::hold) {

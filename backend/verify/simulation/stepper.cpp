@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <utility>
 
 #include "base/check.h"
@@ -54,7 +55,20 @@ std::vector<CurrencyTotal> totals_of(const std::vector<NodeSituation>& nodes, co
     return list;
 }
 
-bool somebody_blocked(const MoveRecord& record) {
+// The cost of a single payment leaves out what belongs to no payment, such as a Raft election. This counts everything from the first
+// submit on, so that protocols can be compared.
+checks::Cost cost_of_run(const std::vector<Event>& trace) {
+    checks::Cost cost;
+    for (const Event& event : std::span(std::ranges::find(trace, events::EventKind::submit, &Event::kind), trace.end())) {
+        if (event.kind == events::EventKind::send && event.message()->to != event.node) ++cost.messages;
+        if (event.kind == events::EventKind::append && event.durable) ++cost.forced_writes;
+    }
+    const checks::Trace indexed(trace);
+    for (const checks::Story& story : indexed.stories()) cost.delays = std::max(cost.delays, checks::cost_of(indexed, story).delays);
+    return cost;
+}
+
+bool any_participant_blocked(const MoveRecord& record) {
     return std::ranges::any_of(record.nodes,
                                [](const NodeSituation& node) { return std::ranges::any_of(node.payments, &PaymentAtNode::blocked); });
 }
@@ -109,9 +123,8 @@ const Situation& Stepper::situation() const {
     for (NodeSituation& node : situation.nodes) node.accounts = m_run->pass->states().accounts(node.node);
     situation.in_flight = m_run->pass->in_flight();
     situation.totals = totals_of(situation.nodes, trace());
-    const checks::Trace indexed(trace());
-    for (const checks::Story& story : indexed.stories()) situation.cost += checks::cost_of(indexed, story);
-    situation.blocked_moves = static_cast<std::size_t>(std::ranges::count_if(history(), somebody_blocked));
+    situation.cost = cost_of_run(trace());
+    situation.blocked_moves = static_cast<std::size_t>(std::ranges::count_if(history(), any_participant_blocked));
     return situation;
 }
 

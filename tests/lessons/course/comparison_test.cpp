@@ -36,8 +36,34 @@ class ComparisonTest : public QObject {
             const auto comparison = required(compared(crash_lesson(), 1, protocol));
             QCOMPARE(row_of(comparison, "Outcome at A"), "prepared, blocked | committed");
             QCOMPARE(row_of(comparison, "Balance of mara at A"), "200.00 EUR, 120.00 EUR on hold | 80.00 EUR");
-            QCOMPARE(row_of(comparison, "Blocked time").count("still blocked"), 1);
+            QVERIFY(row_of(comparison, "Blocked time").startsWith("until the failure is repaired | "));
+            QCOMPARE(row_of(comparison, "Blocked time").count("until"), 1);
         }
+    }
+
+    void the_cost_of_a_raft_failover_includes_the_election() {
+        const auto comparison = required(compared(crash_lesson(), 1, "raft-2pc"));
+        std::uint32_t sent = 0, election = 0;
+        bool submitted = false;
+        for (const events::Event& event : comparison.second.trace()) {
+            submitted = submitted || event.kind == events::EventKind::submit;
+            if (!submitted || event.kind != events::EventKind::send || event.peer == event.node) continue;
+            ++sent;
+            if (event.message()->kind == events::MessageKind::raft_request_vote) ++election;
+        }
+        QVERIFY(election > 0);
+        QCOMPARE(comparison.second.situation().cost.messages, sent);
+    }
+
+    void the_acceptor_that_took_over_is_shown_below_the_crashed_coordinator() {
+        const auto comparison = required(
+            compared(lesson_head() + R"(pages { id: "a" until: "node:B kind:send" } pages { id: "b" moves { crash { node: "T" } } })", 1,
+                     "paxos-commit"));
+        QCOMPARE(row_of(comparison, "Outcome at T"), "down | down");
+        const auto row = lessons::comparison_rows(comparison).at(1);
+        QVERIFY2(row.name.english().starts_with("Outcome at T2"), row.name.c_str());
+        QCOMPARE(row.first.english(), "–");
+        QVERIFY(row_of(comparison, "Outcome at A").endsWith(" | " + QString::fromStdString(row.second.english())));
     }
 
     void a_restart_is_carried_over_once_its_page_is_shown() {
@@ -46,7 +72,7 @@ class ComparisonTest : public QObject {
         QVERIFY(comparison.second.situation().nodes.front().up);
         QCOMPARE(row_of(comparison, "Outcome at B"), "committed | committed");
         QVERIFY(comparison.first.situation().blocked_moves > 0);
-        QVERIFY(!row_of(comparison, "Blocked time").contains("still"));
+        QVERIFY(row_of(comparison, "Blocked time").startsWith(QString("%1 step").arg(comparison.first.situation().blocked_moves)));
     }
 
     void a_crash_by_hand_comes_after_the_same_messages() {
@@ -92,7 +118,8 @@ class ComparisonTest : public QObject {
         QVERIFY(player.apply(move_at(simulation::PlannedMove::Kind::crash, "B")).ok());
         const auto comparison = required(lessons::compare_with_undone(player));
         QCOMPARE(row_of(comparison, "Balance of shop at B"), "120.00 EUR | 0.00 EUR");
-        QVERIFY(row_of(comparison, "Outcome at B").endsWith(", down"));
+        QCOMPARE(row_of(comparison, "Outcome at B"), "committed | down");
+        QCOMPARE(row_of(comparison, "Outcome at T"), "committed | aborted");  // the new run has played on to its timeout
     }
 };
 

@@ -58,6 +58,16 @@ pages { id: "recovery" say: "双方提交。" }
         row("no correct answer", head + page + "question { ask: \"q\" answers { text: \"1\" } answers { text: \"2\" } } }",
             "x:8:26: the question has no correct answer");
         row("unknown payment", head + page + "expect { reference: \"P2\" } }", "x:8:26: no payment has the reference \"P2\"");
+        const auto expecting = [&](const std::string& fields) { return head + page + "expect { " + fields + " } }"; };
+        row("state without a node", expecting("reference: 'P1' state: 'aborted'"),
+            "x:8:26: \"state\" is only checked together with \"node\"");
+        row("outcome at a node", expecting("reference: 'P1' node: 'A' outcome: 'aborted'"),
+            "x:8:26: \"outcome\" describes the whole payment");
+        row("account without an amount", expecting("node: 'A' account: 'mara'"), "x:8:26: \"account\" needs");
+        row("amount without an account", expecting("reference: 'P1' balance: '1.00'"), "x:8:26: \"balance\" is only checked together with");
+        row("state without a payment", expecting("node: 'A' account: 'mara' balance: '200.00' state: 'aborted'"),
+            "x:8:26: \"state\" is only checked together with \"reference\"");
+        row("only a payment", expecting("reference: 'P1'"), "x:8:26: the expectation checks nothing");
         row("impossible move", head + page + "moves { restart: \"T\" } }", "x:8:26: impossible move: ");
         row("unreached page", head + page + "until: \"kind:crash\" }", "x:8:26: page \"a\" is never reached: the run ends");
         row("event of an earlier page", head + page + "until: \"end\" }\npages { id: \"b\" until: \"kind:decide\" }",

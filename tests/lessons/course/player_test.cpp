@@ -19,6 +19,9 @@ class PlayerTest : public QObject {
     static std::uint64_t hash_when_reopened(const lessons::Player& player) {
         return required(lessons::check_lesson(lesson_of(player.lesson_text()))).trace_hash;
     }
+    static std::string failures_when_reopened(const lessons::Player& player) {
+        return base::join(required(lessons::check_lesson(lesson_of(player.lesson_text()))).failures).english();
+    }
 
   private slots:
     void one_key_runs_the_lesson_and_reveals_the_answer_first() {
@@ -97,7 +100,6 @@ class PlayerTest : public QObject {
 
     void a_saved_run_opens_as_the_same_run() {
         auto player = player_of(crash_lesson());
-        QCOMPARE(hash_when_reopened(player), hash_of(player));
         player.go_to(2);
         QVERIFY(player.apply(move_at(MoveKind::crash, "A")).ok() && player.apply(move_at(MoveKind::restart, "T")).ok() && player.step());
         QCOMPARE(hash_when_reopened(player), hash_of(player));
@@ -110,6 +112,50 @@ class PlayerTest : public QObject {
         QCOMPARE(again.lesson_text(), player.lesson_text());
         QVERIFY(again.step());
         QCOMPARE(hash_when_reopened(again), hash_of(again));
+    }
+
+    void a_saved_run_leaves_out_the_faults_that_never_fired() {
+        auto player = player_of(crash_lesson());
+        QVERIFY(player.apply(move_at(MoveKind::crash, "T")).ok() && player.apply(move_at(MoveKind::restart, "T")).ok());
+        QCOMPARE(failures_when_reopened(player), "");
+        auto again = player_of(player.lesson_text());
+        again.go_to(2);
+        QVERIFY(lessons::moves_of(again.stepper()) == lessons::moves_of(player.stepper()));
+
+        auto later = player_of(lesson_head("steps { at_ms: 50 fault: 'drop ABORT' } steps { at_ms: 60 crash: 'B' }") +
+                               "pages { id: 'a' until: 'end' } pages { id: 'b' moves { heal: true } }");
+        later.go_to(1);
+        QCOMPARE(failures_when_reopened(later), "");
+        auto reopened = player_of(later.lesson_text());
+        reopened.go_to(1);
+        QVERIFY(!reopened.stepper().situation().nodes.back().up);
+    }
+
+    void a_page_emphasises_its_own_moves_from_either_direction() {
+        auto player = player_of(crash_lesson());
+        player.go_to(2);
+        const std::size_t at_crash = player.stepper().history().size();
+        player.go_to(3);
+        QCOMPARE(player.first_move_of_page(), at_crash);
+        QVERIFY(player.back());
+        QCOMPARE(player.first_move_of_page(), 0U);  // a remark on the page before
+    }
+
+    void a_yes_is_sent_only_when_prepared_is_on_disk() {
+        std::vector<std::string> of_a;
+        const auto check = required(lessons::check_lesson(lesson_of(crash_lesson())));
+        for (const Text& move : check.pages.at(1).moves)
+            if (move.english().starts_with("Participant A")) of_a.emplace_back(move.english());
+        QCOMPARE(of_a.at(1), "Participant A can post its part and starts to log PREPARED.");
+        QCOMPARE(of_a.at(2), "Participant A writes PREPARED to disk and sends YES.");
+    }
+
+    void an_abort_after_false_failure_reports_does_not_violate_non_triviality() {
+        auto player = player_of(lesson_head("protocol: '3pc'") + R"(pages { id: "a" until: "node:A kind:send" }
+            pages { id: "b" moves { report { node: "A" down: "T" } } moves { report { node: "A" down: "B" } } until: "quiet" })");
+        player.go_to(1);
+        QVERIFY(player.stepper().situation().nodes.at(1).payments.at(0).progress == simulation::Progress::aborted);
+        for (const auto& invariant : player.stepper().invariants()) QVERIFY(invariant.holds || invariant.name != "Non-triviality");
     }
 
     void a_run_that_leaves_the_first_page_can_be_saved() {
@@ -152,6 +198,9 @@ class PlayerTest : public QObject {
         QCOMPARE(lesson.pages.at(2).expectations.size(), 1U);
         while (player.next()) QVERIFY(!player.caption().empty());
         QCOMPARE(player.stepper().situation().totals.at(0).balance.minor, 1200);
+        const auto check = required(lessons::check_lesson(lesson));
+        QVERIFY2(check.failures.at(0).english().starts_with("x.lesson.textproto: unexpected violation"), check.failures.at(0).c_str());
+        QCOMPARE(failures_when_reopened(player), "");
         QCOMPARE(hash_when_reopened(player), hash_of(player));
     }
 };

@@ -66,6 +66,10 @@ class StepperTest : public QObject {
         QCOMPARE(stepper.situation().blocked_moves, std::size_t{0});
         // The same scenario in virtual time is the independent measure.
         const checks::Cost timed = must(simulation::run_scenario(text, "timed")).cost;
+        if (protocol.startsWith("raft")) {  // the stepper also counts the group's own messages and records
+            QVERIFY(stepper.situation().cost.messages > timed.messages && stepper.situation().cost.forced_writes >= timed.forced_writes);
+            return;
+        }
         QCOMPARE(stepper.situation().cost.messages, timed.messages);
         QCOMPARE(stepper.situation().cost.forced_writes, timed.forced_writes);
     }
@@ -99,7 +103,7 @@ class StepperTest : public QObject {
 
     void a_crash_loses_what_is_not_on_disk() {
         Stepper stepper = opened(banks("2pc-pa") + pay());
-        play(stepper, "Participant A votes YES.");
+        play(stepper, "Participant A can post its part and starts to log PREPARED.");
         QVERIFY(make(stepper, "crash { node: 'A' }").ok());
         QVERIFY2(participants(stepper).startsWith("A down idle 200.00"), qPrintable(state(stepper)));
         QCOMPARE(stepper.situation().totals.at(0).on_hold.minor, 0);

@@ -17,6 +17,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
+#include "lessons/course/playback.h"
 #include "lessons/figure/html_export.h"
 #include "places/lessons/comparison_view.h"
 #include "places/lessons/partition_dialog.h"
@@ -35,16 +36,6 @@ constexpr QSize frameAllowance(8, 40);  // for the title bar and the border
 constexpr int textsHeight = 136;        // is kept free for captions, so that the figure does not jump from page to page
 
 QString moneyText(const base::Amount& amount) { return feed::amountText(amount.minor, amount.currency); }
-
-// Until then, one bank may have posted its leg and another not, so that the total differs for a good reason.
-bool allBranchesFinished(const simulation::Situation& situation) {
-    using enum simulation::Progress;
-    for (const simulation::NodeSituation& node : situation.nodes)
-        for (const simulation::PaymentAtNode& payment : node.payments)
-            if (!node.accounts.empty() && payment.progress != none && payment.progress != committed && payment.progress != aborted)
-                return false;
-    return true;
-}
 
 // The focus would otherwise pass to a neighbour, which the next Enter presses by accident.
 void releaseFocus(const QWidget* going, QWidget* to) {
@@ -195,7 +186,10 @@ void LessonWindow::play(const std::function<void()>& change) {
     m_notice->announce({}, false);
     change();
     const std::size_t after = m_player.stepper().history().size();
-    if (after != before) m_currentFrom = std::min(before, after > 0 ? after - 1 : 0);
+    if (m_player.at_page())
+        m_currentFrom = m_player.first_move_of_page();
+    else if (after != before)
+        m_currentFrom = std::min(before, after > 0 ? after - 1 : 0);
     refresh();
 }
 
@@ -251,7 +245,7 @@ void LessonWindow::showMoney() {
         const QString now = moneyText(total.balance), initial = moneyText(total.initial), onHold = moneyText(total.on_hold);
         const bool changed = total.balance != total.initial;
         totals << (changed ? tr("Total %1 (was %2), %3 on hold").arg(now, initial, onHold) : tr("Total %1, %2 on hold").arg(now, onHold));
-        if (changed && allBranchesFinished(situation)) warnings << tr("The total has changed from %1 to %2.").arg(initial, now);
+        if (changed && lessons::all_branches_finished(situation)) warnings << tr("The total has changed from %1 to %2.").arg(initial, now);
     }
     QStringList violated;
     for (const checks::CheckResult& result : m_player.stepper().invariants())
