@@ -4916,6 +4916,10 @@
         <translation>宕机</translation>
     </message>
     <message>
+        <source>until the failure is repaired</source>
+        <translation>直到故障修复</translation>
+    </message>
+    <message>
         <source>never blocked</source>
         <translation>从未阻塞</translation>
     </message>
@@ -4930,6 +4934,10 @@
     <message>
         <source>Outcome at %1</source>
         <translation>%1 的结果</translation>
+    </message>
+    <message>
+        <source>Acceptors or replicas</source>
+        <translation>接受者或副本</translation>
     </message>
     <message>
         <source>Blocked time</source>
@@ -5004,10 +5012,6 @@
         <translation>课程至少需要一页</translation>
     </message>
     <message>
-        <source>a lesson can have at most %1 pages and %1 moves</source>
-        <translation>一节课程最多可有 %1 页和 %1 步</translation>
-    </message>
-    <message>
         <source>the page id "%1" is used twice</source>
         <translation>页面标识“%1”重复</translation>
     </message>
@@ -5018,6 +5022,26 @@
     <message>
         <source>page "%1" needs a question with %2 answers, as in the lesson</source>
         <translation>页面“%1”需要一个有 %2 个答案的问题，与原课程一致</translation>
+    </message>
+    <message>
+        <source>a lesson can have at most %1 pages and %1 moves</source>
+        <translation>一节课程最多可有 %1 页和 %1 步</translation>
+    </message>
+    <message>
+        <source>"%1" is only checked together with "%2"</source>
+        <translation>“%1”只有与“%2”一起使用时才会被检查</translation>
+    </message>
+    <message>
+        <source>"account" needs "balance" or "on_hold"</source>
+        <translation>“account”需要“balance”或“on_hold”</translation>
+    </message>
+    <message>
+        <source>"%1" describes the whole payment and cannot be combined with "node"</source>
+        <translation>“%1”描述整笔支付，不能与“node”一起使用</translation>
+    </message>
+    <message>
+        <source>the expectation checks nothing; add a field such as "outcome" or "state"</source>
+        <translation>该预期没有检查任何内容；请添加“outcome”或“state”等字段</translation>
     </message>
     <message>
         <source>the lesson has no page "%1"</source>
@@ -5182,6 +5206,10 @@
     <message>
         <source>%1 (at the start: %2)</source>
         <translation>%1（开始时：%2）</translation>
+    </message>
+    <message>
+        <source>%1 (a payment is still in progress)</source>
+        <translation>%1（有一笔支付仍在进行中）</translation>
     </message>
     <message>
         <source>%1 on hold</source>
@@ -9128,6 +9156,14 @@
         <translation>%1 收到%3 发来的 %2。</translation>
     </message>
     <message>
+        <source>%1 can post its part and starts to log PREPARED.</source>
+        <translation>%1 可以记账，并开始将 PREPARED 写入日志。</translation>
+    </message>
+    <message>
+        <source>%1 votes %2.</source>
+        <translation>%1 投 %2。</translation>
+    </message>
+    <message>
         <source>Check the accounts and vote</source>
         <translation>检查账户并投票</translation>
     </message>
@@ -9138,10 +9174,6 @@
     <message>
         <source>Vote %1</source>
         <translation>投 %1</translation>
-    </message>
-    <message>
-        <source>%1 votes %2.</source>
-        <translation>%1 投 %2。</translation>
     </message>
     <message>
         <source>Write the log to disk</source>
@@ -9190,6 +9222,10 @@
     <message>
         <source>Payment %1: %2</source>
         <translation>支付 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 writes %2 to disk and sends YES.</source>
+        <translation>%1 将 %2 写盘并发送 YES。</translation>
     </message>
     <message>
         <source>%1 cannot vote yet and waits for a lock.</source>
@@ -11414,38 +11450,6 @@
     <message>
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
-    </message>
-    <message>
-        <source>until the failure is repaired</source>
-        <translation>直到故障修复</translation>
-    </message>
-    <message>
-        <source>"%1" is only checked together with "%2"</source>
-        <translation>“%1”只有与“%2”一起使用时才会被检查</translation>
-    </message>
-    <message>
-        <source>"account" needs "balance" or "on_hold"</source>
-        <translation>“account”需要“balance”或“on_hold”</translation>
-    </message>
-    <message>
-        <source>"%1" describes the whole payment and cannot be combined with "node"</source>
-        <translation>“%1”描述整笔支付，不能与“node”一起使用</translation>
-    </message>
-    <message>
-        <source>the expectation checks nothing; add a field such as "outcome" or "state"</source>
-        <translation>该预期没有检查任何内容；请添加“outcome”或“state”等字段</translation>
-    </message>
-    <message>
-        <source>%1 (a payment is still in progress)</source>
-        <translation>%1（有一笔支付仍在进行中）</translation>
-    </message>
-    <message>
-        <source>%1 can post its part and starts to log PREPARED.</source>
-        <translation>%1 可以记账，并开始将 PREPARED 写入日志。</translation>
-    </message>
-    <message>
-        <source>%1 writes %2 to disk and sends YES.</source>
-        <translation>%1 将 %2 写盘并发送 YES。</translation>
     </message>
 </context>
 </TS>

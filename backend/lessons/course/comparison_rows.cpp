@@ -33,8 +33,8 @@ Text outcome_at(const NodeSituation& node) {
     return parts.empty() ? simulation::progress_text(simulation::Progress::none) : base::join(parts);
 }
 
-// The acceptors or replicas that have decided. Those with the same outcome share a row, so that the table fits a projector.
-std::vector<RunFigure> manager_outcomes(const Situation& situation) {
+// The acceptors or replicas that have decided. They share one row, so that the table fits a projector. Empty: none has.
+Text manager_outcomes(const Situation& situation) {
     std::vector<std::pair<Text, std::vector<Text>>> groups;
     for (const NodeSituation& node : situation.nodes) {
         if (node.role != NodeSituation::Role::manager || std::ranges::none_of(node.payments, is_decided)) continue;
@@ -43,9 +43,9 @@ std::vector<RunFigure> manager_outcomes(const Situation& situation) {
         if (group == groups.end()) group = groups.insert(group, {outcome, {}});
         group->second.push_back(base::verbatim(node.node.name()));
     }
-    std::vector<RunFigure> figures;
-    for (const auto& [outcome, nodes] : groups) figures.push_back({msg("Outcome at %1", base::join(nodes)), outcome});
-    return figures;
+    std::vector<Text> parts;
+    for (const auto& [outcome, nodes] : groups) parts.push_back(base::join(nodes) + " " + outcome);
+    return parts.empty() ? Text() : base::join(parts);
 }
 
 // The number of steps of a run that is still blocked only says when the stepper gave up on the timers.
@@ -58,11 +58,11 @@ Text blocked_time(const Situation& situation) {
 }
 
 std::vector<RunFigure> figures_of(const Situation& situation) {
+    const Text managers = manager_outcomes(situation);
     std::vector<RunFigure> figures;
     for (const NodeSituation& node : situation.nodes) {
         if (node.role != NodeSituation::Role::manager) figures.push_back({msg("Outcome at %1", node.node.name()), outcome_at(node)});
-        if (&node == &situation.nodes.front())
-            for (RunFigure& figure : manager_outcomes(situation)) figures.push_back(std::move(figure));
+        if (&node == &situation.nodes.front() && !managers.empty()) figures.push_back({msg("Acceptors or replicas"), managers});
     }
     figures.push_back({msg("Blocked time"), blocked_time(situation)});
     for (const NodeSituation& node : situation.nodes)

@@ -61,9 +61,10 @@ class ComparisonTest : public QObject {
                      "paxos-commit"));
         QCOMPARE(row_of(comparison, "Outcome at T"), "down | down");
         const auto row = lessons::comparison_rows(comparison).at(1);
-        QVERIFY2(row.name.english().starts_with("Outcome at T2"), row.name.c_str());
+        QCOMPARE(row.name.english(), "Acceptors or replicas");
         QCOMPARE(row.first.english(), "–");
-        QVERIFY(row_of(comparison, "Outcome at A").endsWith(" | " + QString::fromStdString(row.second.english())));
+        const QString at_a = row_of(comparison, "Outcome at A").section(" | ", 1), decided = QString::fromStdString(row.second.english());
+        QVERIFY2(decided.startsWith("T2") && decided.endsWith(at_a), qPrintable(decided));
     }
 
     void a_restart_is_carried_over_once_its_page_is_shown() {
