@@ -804,6 +804,13 @@
     </message>
 </context>
 <context>
+    <name>Diagram</name>
+    <message>
+        <source>FAULT</source>
+        <translation>故障</translation>
+    </message>
+</context>
+<context>
     <name>Facts</name>
     <message>
         <source>%1, %2</source>
@@ -7062,6 +7069,69 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::lab::LessonsPage</name>
+    <message>
+        <source>Course</source>
+        <translation>课程目录</translation>
+    </message>
+    <message>
+        <source>each lesson runs on its own simulated cluster</source>
+        <translation>每节课都在各自的模拟集群上运行</translation>
+    </message>
+    <message>
+        <source>Open file...</source>
+        <translation>打开文件…</translation>
+    </message>
+    <message>
+        <source>Open a lesson or scenario file</source>
+        <translation>打开课程或场景文件</translation>
+    </message>
+    <message>
+        <source>#</source>
+        <translation>#</translation>
+    </message>
+    <message>
+        <source>lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>summary</source>
+        <translation>简介</translation>
+    </message>
+    <message>
+        <source>protocol</source>
+        <translation>协议</translation>
+    </message>
+    <message>
+        <source>minutes</source>
+        <translation>分钟</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Open lesson</source>
+        <translation>打开课程</translation>
+    </message>
+    <message>
+        <source>%1 minutes in total</source>
+        <translation>共 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Lessons and scenarios (*.textproto)</source>
+        <translation>课程和场景 (*.textproto)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Cannot open the lesson: %1</source>
+        <translation>无法打开课程：%1</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::lab::NodesPane</name>
     <message>
         <source>Nodes</source>
@@ -11140,6 +11210,77 @@ It is kept in memory only.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::SandboxRestart</name>
+    <message>
+        <source>Restart the sandbox with another protocol</source>
+        <translation>用其他协议重启沙箱</translation>
+    </message>
+    <message>
+        <source>Paxos Commit, Raft, 3PC and others</source>
+        <translation>Paxos Commit、Raft、3PC 等</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>available only in the sandbox</source>
+        <translation>仅在沙箱中可用</translation>
+    </message>
+    <message>
+        <source>this console did not start the cluster; restart the cluster with the --protocol option</source>
+        <translation>该集群不是由本控制台启动的；请使用 --protocol 选项重启集群</translation>
+    </message>
+    <message>
+        <source>a payment file is being imported</source>
+        <translation>正在导入支付文件</translation>
+    </message>
+    <message>
+        <source>a bulk action is running</source>
+        <translation>正在执行批量操作</translation>
+    </message>
+    <message>
+        <source>Each protocol has its own accounts and payments. Nothing is deleted: to see the current ones again, switch back to %1.</source>
+        <translation>每种协议都有各自的账户和支付。不会删除任何数据：切换回 %1 即可再次看到当前的账户和支付。</translation>
+    </message>
+    <message>
+        <source>The sandbox continues with the data in %1</source>
+        <translation>沙箱将继续使用此目录中的数据：%1</translation>
+    </message>
+    <message>
+        <source>The sandbox starts with new demo accounts in %1</source>
+        <translation>沙箱将在此目录中使用新的演示账户启动：%1</translation>
+    </message>
+    <message>
+        <source>The coordinator runs on %1 nodes, as acceptors or replicas.</source>
+        <translation>协调者以接受者或副本的形式运行在 %1 个节点上。</translation>
+    </message>
+    <message>
+        <source>Generated traffic stops, injected faults are removed, and other clients are disconnected. Scheduled payments wait until you switch back.</source>
+        <translation>生成的流量将停止，已注入的故障将被移除，其他客户端将断开连接。预约支付要等到切换回来后才会执行。</translation>
+    </message>
+    <message>
+        <source>1 payment stays in doubt until you switch back.</source>
+        <translation>在切换回来之前，1 笔支付将保持存疑。</translation>
+    </message>
+    <message>
+        <source>%1 payments stay in doubt until you switch back.</source>
+        <translation>在切换回来之前，%1 笔支付将保持存疑。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Not available: %1.</source>
+        <translation>不可用：%1。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::StartPage</name>
     <message>
         <source>Not connected to %1</source>
@@ -11971,6 +12112,215 @@ It is kept in memory only.</source>
     <message>
         <source>Resume the tour</source>
         <translation>继续导览</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::ComparisonView</name>
+    <message>
+        <source>Results of both runs</source>
+        <translation>两次运行的结果</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::FigureView</name>
+    <message>
+        <source>Diagram of the run</source>
+        <translation>运行图</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::LessonWindow</name>
+    <message>
+        <source>SIMULATED: %1</source>
+        <translation>模拟：%1</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Close comparison</source>
+        <translation>关闭对比</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Save as a lesson…</source>
+        <translation>保存为课程…</translation>
+    </message>
+    <message>
+        <source>Save as a scenario…</source>
+        <translation>保存为场景…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Export the lesson as HTML</source>
+        <translation>将课程导出为 HTML</translation>
+    </message>
+    <message>
+        <source>Full screen</source>
+        <translation>全屏</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Show answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>Total %1, %2 on hold</source>
+        <translation>总额 %1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>The total has changed from %1 to %2.</source>
+        <translation>总额从 %1 变成了 %2。</translation>
+    </message>
+    <message>
+        <source>Violated: %1.</source>
+        <translation>违反的不变量：%1。</translation>
+    </message>
+    <message>
+        <source>With %1 (%2)</source>
+        <translation>与%1对比（%2）</translation>
+    </message>
+    <message>
+        <source>Before and after undo</source>
+        <translation>撤销前后</translation>
+    </message>
+    <message>
+        <source>Save as a lesson</source>
+        <translation>保存为课程</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Save as a scenario</source>
+        <translation>保存为场景</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Web page</source>
+        <translation>网页</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>Total %1 (was %2), %3 on hold</source>
+        <translation>总额 %1（原为 %2），冻结 %3</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::MoveRow</name>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Drop or duplicate %1</source>
+        <translation>丢弃或复制 %1</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>复制</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::PartitionDialog</name>
+    <message>
+        <source>Partition the network</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Select the nodes to cut off from the others.</source>
+        <translation>请选择要与其他节点断开的节点。</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>断开</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::QuestionPanel</name>
+    <message>
+        <source>Correct: %1</source>
+        <translation>正确：%1</translation>
+    </message>
+    <message>
+        <source>Wrong: %1</source>
+        <translation>错误：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::Stage</name>
+    <message>
+        <source>Nodes and their possible moves</source>
+        <translation>节点及其可选动作</translation>
+    </message>
+    <message>
+        <source>The possible moves appear with the answer.</source>
+        <translation>可选动作将与答案一起显示。</translation>
+    </message>
+    <message>
+        <source>Partition…</source>
+        <translation>分区…</translation>
+    </message>
+    <message>
+        <source>Moves of the whole cluster</source>
+        <translation>整个集群的动作</translation>
+    </message>
+    <message>
+        <source>Moves of %1</source>
+        <translation>%1 的动作</translation>
     </message>
 </context>
 <context>
@@ -14320,356 +14670,6 @@ It is kept in memory only.</source>
     <message>
         <source>Events of this payment in causal order</source>
         <translation>该支付的事件（按因果顺序）</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::ComparisonView</name>
-    <message>
-        <source>Results of both runs</source>
-        <translation>两次运行的结果</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::FigureView</name>
-    <message>
-        <source>Diagram of the run</source>
-        <translation>运行图</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::LessonWindow</name>
-    <message>
-        <source>SIMULATED: %1</source>
-        <translation>模拟：%1</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>对比</translation>
-    </message>
-    <message>
-        <source>Close comparison</source>
-        <translation>关闭对比</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>Save as a lesson…</source>
-        <translation>保存为课程…</translation>
-    </message>
-    <message>
-        <source>Save as a scenario…</source>
-        <translation>保存为场景…</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Export the lesson as HTML</source>
-        <translation>将课程导出为 HTML</translation>
-    </message>
-    <message>
-        <source>Full screen</source>
-        <translation>全屏</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>上一页</translation>
-    </message>
-    <message>
-        <source>Show answer</source>
-        <translation>显示答案</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>单步</translation>
-    </message>
-    <message>
-        <source>Back to the lesson</source>
-        <translation>回到课程</translation>
-    </message>
-    <message>
-        <source>Page %1 of %2</source>
-        <translation>第 %1 页，共 %2 页</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一页</translation>
-    </message>
-    <message>
-        <source>Total %1, %2 on hold</source>
-        <translation>总额 %1，冻结 %2</translation>
-    </message>
-    <message>
-        <source>The total has changed from %1 to %2.</source>
-        <translation>总额从 %1 变成了 %2。</translation>
-    </message>
-    <message>
-        <source>Violated: %1.</source>
-        <translation>违反的不变量：%1。</translation>
-    </message>
-    <message>
-        <source>With %1 (%2)</source>
-        <translation>与%1对比（%2）</translation>
-    </message>
-    <message>
-        <source>Before and after undo</source>
-        <translation>撤销前后</translation>
-    </message>
-    <message>
-        <source>Save as a lesson</source>
-        <translation>保存为课程</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>Save as a scenario</source>
-        <translation>保存为场景</translation>
-    </message>
-    <message>
-        <source>Scenario</source>
-        <translation>场景</translation>
-    </message>
-    <message>
-        <source>Web page</source>
-        <translation>网页</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>已保存 %1</translation>
-    </message>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
-        <source>Total %1 (was %2), %3 on hold</source>
-        <translation>总额 %1（原为 %2），冻结 %3</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::MoveRow</name>
-    <message>
-        <source>More</source>
-        <translation>更多</translation>
-    </message>
-    <message>
-        <source>Drop or duplicate %1</source>
-        <translation>丢弃或复制 %1</translation>
-    </message>
-    <message>
-        <source>Deliver</source>
-        <translation>送达</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>复制</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::PartitionDialog</name>
-    <message>
-        <source>Partition the network</source>
-        <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>Select the nodes to cut off from the others.</source>
-        <translation>请选择要与其他节点断开的节点。</translation>
-    </message>
-    <message>
-        <source>Cut off</source>
-        <translation>断开</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::QuestionPanel</name>
-    <message>
-        <source>Correct: %1</source>
-        <translation>正确：%1</translation>
-    </message>
-    <message>
-        <source>Wrong: %1</source>
-        <translation>错误：%1</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::teaching::Stage</name>
-    <message>
-        <source>Nodes and their possible moves</source>
-        <translation>节点及其可选动作</translation>
-    </message>
-    <message>
-        <source>The possible moves appear with the answer.</source>
-        <translation>可选动作将与答案一起显示。</translation>
-    </message>
-    <message>
-        <source>Partition…</source>
-        <translation>分区…</translation>
-    </message>
-    <message>
-        <source>Moves of the whole cluster</source>
-        <translation>整个集群的动作</translation>
-    </message>
-    <message>
-        <source>Moves of %1</source>
-        <translation>%1 的动作</translation>
-    </message>
-</context>
-<context>
-    <name>Diagram</name>
-    <message>
-        <source>FAULT</source>
-        <translation>故障</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::lab::LessonsPage</name>
-    <message>
-        <source>Course</source>
-        <translation>课程目录</translation>
-    </message>
-    <message>
-        <source>each lesson runs on its own simulated cluster</source>
-        <translation>每节课都在各自的模拟集群上运行</translation>
-    </message>
-    <message>
-        <source>Open file...</source>
-        <translation>打开文件…</translation>
-    </message>
-    <message>
-        <source>Open a lesson or scenario file</source>
-        <translation>打开课程或场景文件</translation>
-    </message>
-    <message>
-        <source>#</source>
-        <translation>#</translation>
-    </message>
-    <message>
-        <source>lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>summary</source>
-        <translation>简介</translation>
-    </message>
-    <message>
-        <source>protocol</source>
-        <translation>协议</translation>
-    </message>
-    <message>
-        <source>minutes</source>
-        <translation>分钟</translation>
-    </message>
-    <message>
-        <source>Lessons</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>Open lesson</source>
-        <translation>打开课程</translation>
-    </message>
-    <message>
-        <source>%1 minutes in total</source>
-        <translation>共 %1 分钟</translation>
-    </message>
-    <message>
-        <source>Lessons and scenarios (*.textproto)</source>
-        <translation>课程和场景 (*.textproto)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Cannot open the lesson: %1</source>
-        <translation>无法打开课程：%1</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::SandboxRestart</name>
-    <message>
-        <source>Restart the sandbox with another protocol</source>
-        <translation>用其他协议重启沙箱</translation>
-    </message>
-    <message>
-        <source>Paxos Commit, Raft, 3PC and others</source>
-        <translation>Paxos Commit、Raft、3PC 等</translation>
-    </message>
-    <message>
-        <source>not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>available only in the sandbox</source>
-        <translation>仅在沙箱中可用</translation>
-    </message>
-    <message>
-        <source>this console did not start the cluster; restart the cluster with the --protocol option</source>
-        <translation>该集群不是由本控制台启动的；请使用 --protocol 选项重启集群</translation>
-    </message>
-    <message>
-        <source>a payment file is being imported</source>
-        <translation>正在导入支付文件</translation>
-    </message>
-    <message>
-        <source>a bulk action is running</source>
-        <translation>正在执行批量操作</translation>
-    </message>
-    <message>
-        <source>Each protocol has its own accounts and payments. Nothing is deleted: to see the current ones again, switch back to %1.</source>
-        <translation>每种协议都有各自的账户和支付。不会删除任何数据：切换回 %1 即可再次看到当前的账户和支付。</translation>
-    </message>
-    <message>
-        <source>The sandbox continues with the data in %1</source>
-        <translation>沙箱将继续使用此目录中的数据：%1</translation>
-    </message>
-    <message>
-        <source>The sandbox starts with new demo accounts in %1</source>
-        <translation>沙箱将在此目录中使用新的演示账户启动：%1</translation>
-    </message>
-    <message>
-        <source>The coordinator runs on %1 nodes, as acceptors or replicas.</source>
-        <translation>协调者以接受者或副本的形式运行在 %1 个节点上。</translation>
-    </message>
-    <message>
-        <source>Generated traffic stops, injected faults are removed, and other clients are disconnected. Scheduled payments wait until you switch back.</source>
-        <translation>生成的流量将停止，已注入的故障将被移除，其他客户端将断开连接。预约支付要等到切换回来后才会执行。</translation>
-    </message>
-    <message>
-        <source>1 payment stays in doubt until you switch back.</source>
-        <translation>在切换回来之前，1 笔支付将保持存疑。</translation>
-    </message>
-    <message>
-        <source>%1 payments stay in doubt until you switch back.</source>
-        <translation>在切换回来之前，%1 笔支付将保持存疑。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Not available: %1.</source>
-        <translation>不可用：%1。</translation>
     </message>
 </context>
 </TS>
