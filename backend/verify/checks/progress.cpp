@@ -22,8 +22,6 @@ bool undisturbed(const Trace& trace, const Story& story, Index first_trouble_aft
         sent += kind == EventKind::send ? 1 : 0;
         received += kind == EventKind::receive ? 1 : 0;
         if (kind == EventKind::timer || kind == EventKind::order || kind == EventKind::wait || kind == EventKind::drop || kind == EventKind::hold) return false;
-        // A failure report is no event. Without a timeout, only such a report makes a node take over or terminate the payment.
-        if (kind == EventKind::elect || (kind == EventKind::decide && trace[i].note()->refusal == events::Refusal::terminated)) return false;
         if (kind == EventKind::vote && trace[i].note()->vote == events::Vote::no) return false;
         if (kind == EventKind::send && (trace[i].message()->kind == MessageKind::vote_no || trace[i].message()->repeat)) return false;
     }

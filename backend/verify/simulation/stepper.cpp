@@ -13,6 +13,22 @@
 
 namespace indoubt::simulation {
 
+namespace {
+
+// Non-triviality speaks of runs without a fault. A false failure report is a fault, but it leaves no event for the checker to see.
+std::vector<checks::CheckResult> given_reports(std::vector<checks::CheckResult> results, const std::vector<MoveRecord>& history) {
+    if (std::ranges::none_of(history, [](const MoveRecord& record) { return record.offered.mistaken; })) return results;
+    for (checks::CheckResult& result : results) {
+        if (result.name != "Non-triviality") continue;
+        checks::CheckResult unexercised;
+        unexercised.name = result.name;
+        result = unexercised;
+    }
+    return results;
+}
+
+}  // namespace
+
 struct Stepper::Run {
     ScenarioPlan plan;
     std::unique_ptr<ManualRun> pass;
@@ -95,7 +111,7 @@ std::vector<OfferedMove> Stepper::offered() const { return m_run->pass->offered(
 std::optional<PlannedMove> Stepper::default_move() const { return m_run->pass->default_move(); }
 const std::vector<MoveRecord>& Stepper::history() const { return m_run->history; }
 const std::vector<events::Event>& Stepper::trace() const { return m_run->pass->scenario().world().trace(); }
-std::vector<checks::CheckResult> Stepper::invariants() const { return m_run->pass->scenario().invariants({}); }
+std::vector<checks::CheckResult> Stepper::invariants() const { return given_reports(m_run->pass->scenario().invariants({}), history()); }
 std::vector<std::string> Stepper::unfired_faults() const { return m_run->pass->scenario().unfired_faults(); }
 
 base::Result<> Stepper::apply(const PlannedMove& move) {
@@ -134,6 +150,7 @@ std::vector<ExpectationResult> Stepper::judge(const std::vector<PlannedExpectati
 
 ScenarioResult Stepper::result(std::optional<std::uint64_t> repeated_hash) const {
     ScenarioResult result = m_run->pass->scenario().result(plan().expectations, repeated_hash);
+    result.invariants = given_reports(std::move(result.invariants), history());
     result.situation = situation();
     return result;
 }
