@@ -49,10 +49,10 @@ struct Figure {
 };
 
 struct FigureOptions {
-    double width = 960, height = 420;  // the height grows if the lanes do not fit
-    std::size_t current_from = 0;      // the moves from this one on are new: they are emphasised, and their labels are drawn first
-    bool hide_answer = false;          // a question is open: no states, no "blocked", no decision of a crashed node
-    const base::Catalog* catalog = nullptr;                                // null: English
+    double width = 960, height = 420;        // the height grows if the lanes do not fit
+    std::size_t current_from = 0;            // the moves from this one on are new: they are emphasised, and their labels are drawn first
+    bool hide_answer = false;                // a question is open: no states, no "blocked", no decision of a crashed node
+    const base::Catalog* catalog = nullptr;  // null: English
     std::function<double(const std::string& text, bool bold)> text_width;  // null: an estimate that errs on the wide side
 };
 

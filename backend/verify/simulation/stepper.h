@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A simulated cluster in which nothing happens until the caller makes a move. Its whole state is a scenario and a list of moves, so the same
-// list always gives the same trace, and undo replays a shorter list. One thread at a time may use it.
+// A simulated cluster in which nothing happens until the caller makes a move. Its whole state is a scenario and a list of moves, so the
+// same list always gives the same trace, and undo replays a shorter list. One thread at a time may use it.
 #pragma once
 #include <memory>
 #include <optional>
@@ -15,10 +15,10 @@ namespace indoubt::simulation {
 // A move that is possible now. It belongs to the lane of `move.node`, which is empty for a partition, a heal and a step.
 struct OfferedMove {
     PlannedMove move;
-    Text label;            // for a button in that lane: "PREPARE from T", "Time out: ask for the outcome", "Crash"
-    Text description;      // a whole sentence: "A receives PREPARE from T."
-    int sent = -1;         // a move that delivers, drops or duplicates a message: its send event in trace()
-    bool mistaken = false; // a failure report about a node that is up
+    Text label;             // for a button in that lane: "PREPARE from T", "Time out: ask for the outcome", "Crash"
+    Text description;       // a whole sentence: "A receives PREPARE from T."
+    int sent = -1;          // a move that delivers, drops or duplicates a message: its send event in trace()
+    bool mistaken = false;  // a failure report about a node that is up
 };
 
 struct MoveRecord {
@@ -29,8 +29,8 @@ struct MoveRecord {
 
 class Stepper {
   public:
-    // Starts the nodes, opens the accounts and takes the steps at 0 ms. The plan's own moves are not made. Everything that a Stepper returns
-    // by reference, except plan(), is valid until the next move or rewind.
+    // Starts the nodes, opens the accounts and takes the steps at 0 ms. The plan's own moves are not made. Everything that a Stepper
+    // returns by reference, except plan(), is valid until the next move or rewind.
     static base::Result<Stepper> start(ScenarioPlan plan);
     Stepper(Stepper&& other) noexcept;
     Stepper& operator=(Stepper&& other) noexcept;
