@@ -104,7 +104,9 @@ std::optional<Box> LabelSpace::take_nearest(Point target, double width, double r
     constexpr double stride = 8;
     std::optional<Box> best;
     double least = 0;
-    for (double y = std::max(m_area.top + line_px / 2, target.y - reach); y <= std::min(m_area.bottom, target.y + reach); y += stride) {
+    const double top = std::max(m_area.top + line_px / 2, target.y - reach), bottom = std::min(m_area.bottom, target.y + reach);
+    for (int row = 0; top + row * stride <= bottom; ++row) {
+        const double y = top + row * stride;
         for (int side = -2; side <= 2; ++side) {
             const auto box = free_box({target.x + side * (width / 4 + stride), y}, width);
             if (!box) continue;

@@ -7,8 +7,8 @@
 #include "verify/simulation/scenario_plan.h"
 
 namespace indoubt::v1 {
-class Scenario_Expectation;
-class Scenario_Move;
+class Scenario_Expectation;  // NOLINT(readability-identifier-naming): protoc names it
+class Scenario_Move;         // NOLINT(readability-identifier-naming)
 }  // namespace indoubt::v1
 
 namespace indoubt::simulation {
