@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <span>
+#include <tuple>
 #include <utility>
 
 #include "events/notes.h"
@@ -83,7 +84,8 @@ class DiagramBuilder {
   private:
     enum Track : std::uint8_t { state_track, wait_track, partition_track };
     struct Lane {
-        double at = 0;  // of its latest event
+        double at = 0;       // of its latest event
+        double lost_at = 0;  // where the latest message to it was lost
         std::array<std::optional<std::size_t>, 3> open_bands;
         std::string lazy_record;  // the latest record that was not forced
     };
@@ -97,6 +99,19 @@ class DiagramBuilder {
     bool only_writes_lazily(const simulation::MoveRecord& record) const {
         const auto made = std::span(m_stepper.trace()).subspan(record.first_event, record.end_event - record.first_event);
         return record.offered.move.kind == MoveKind::sync && std::ranges::count(made, EventKind::durable, &Event::kind) == 0;
+    }
+
+    // Messages with the same key are drawn alike.
+    using MessageKey = std::tuple<base::NodeId, base::NodeId, base::Xid, std::string>;
+    static MessageKey key_of(const Event& send) {
+        return {send.message()->from, send.message()->to, send.xid, message_name(*send.message()).english()};
+    }
+
+    bool says_nothing_new(const simulation::MoveRecord& record) const {
+        const auto made = std::span(m_stepper.trace()).subspan(record.first_event, record.end_event - record.first_event);
+        return std::ranges::all_of(made, [&](const Event& event) {
+            return event.message() && (event.kind != EventKind::send || m_last_arrival.contains(key_of(event)));
+        });
     }
 
     std::size_t lane_of(base::NodeId node) const {
@@ -130,6 +145,7 @@ class DiagramBuilder {
         const simulation::PlannedMove& move = record.offered.move;
         const std::size_t lane = lane_of(move.node);
         m_synced = false;
+        m_says_nothing_new = says_nothing_new(record);
         m_latest = m_lanes[lane].at;
         m_in_heartbeat = move.kind == MoveKind::timer && move.timer == commit::TimerKind::heartbeat;
         if (Sent* sent = move.kind == MoveKind::drop ? find_sent(record.offered.sent) : nullptr) drop(*sent);
@@ -201,6 +217,7 @@ class DiagramBuilder {
             const bool heartbeat = says && ((message.kind == MessageKind::raft_append && says->entries.empty()) ||
                                             (message.kind == MessageKind::raft_append_reply && (m_in_heartbeat || says->attempt == 1)));
             m_sent[event.ref()] = {index, m_lanes[lane].at, m_recency, heartbeat};
+            m_last_arrival.try_emplace(key_of(event), 0);
             return;
         }
         Sent* sent = event.causes.empty() ? nullptr : find_sent(event.causes.front());
@@ -208,7 +225,11 @@ class DiagramBuilder {
         if (event.kind == EventKind::drop) drop(*sent);
         if (event.kind != EventKind::receive) return;
         m_in_heartbeat = sent->heartbeat;
-        if (add_arrow(*sent, sent->received ? Fate::duplicate : Fate::delivered, m_recency)) move_to(lane, m_diagram.arrows.back().arrives);
+        // Retries queue up behind a partition. Of those that were under way together, only the first is drawn, unless a later one matters.
+        const bool follows_twin = std::exchange(m_last_arrival[key_of(m_stepper.trace()[sent->event])], index) > sent->event;
+        const bool left_out = follows_twin && m_says_nothing_new && !sent->received && m_recency == Recency::earlier;
+        if (!left_out && add_arrow(*sent, sent->received ? Fate::duplicate : Fate::delivered, m_recency))
+            move_to(lane, m_diagram.arrows.back().arrives);
         sent->received = true;
     }
 
@@ -232,6 +253,7 @@ class DiagramBuilder {
         if (fate == Fate::lost) name = msg("%1 lost", name);
         if (fate == Fate::duplicate || (fate == Fate::pending && sent.received)) name = msg("%1 (duplicate)", name);
         const double arrives = std::max(sent.at + flight, fate == Fate::lost ? 0 : m_lanes[to].at + next_arrival);
+        if (fate == Fate::lost) m_lanes[to].lost_at = std::max(m_lanes[to].lost_at, arrives);
         m_diagram.arrows.push_back({from, to, sent.at, arrives, fate, ink, std::move(name), recency});
         return true;
     }
@@ -291,6 +313,7 @@ class DiagramBuilder {
                 set_band(lane, wait_track, {}, {});
                 return set_band(lane, state_track, BandStyle::down, msg("down"));
             case EventKind::restart:
+                m_diagram.length = std::max(m_diagram.length, m_lanes[lane].lost_at);  // those messages found the node down
                 outside_mark(lane, Symbol::restart, Ink::text, msg("restarts"));
                 return set_band(lane, state_track, {}, {});
             case EventKind::suspend:
@@ -369,7 +392,9 @@ class DiagramBuilder {
     std::map<events::EventRef, Sent> m_sent;
     std::set<events::EventRef> m_on_disk;  // the appends that became durable
     std::map<base::Xid, std::string> m_references;
+    std::map<MessageKey, std::size_t> m_last_arrival;  // of each message sent so far: an index into the trace, or 0 if none has arrived
     // Of the move that is being read:
+    bool m_says_nothing_new = false;  // it only receives, and sends what was sent before
     Recency m_recency = Recency::earlier;
     double m_latest = 0;          // the position of its latest event
     bool m_synced = false;        // it has a forced write already; the records of one sync share a symbol

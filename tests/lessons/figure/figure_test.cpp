@@ -170,6 +170,27 @@ class FigureTest : public QObject {
         QVERIFY(says(draw_figure(stepper, projector()), "PREPARE (duplicate)"));
     }
 
+    void a_message_to_a_crashed_node_is_lost_before_its_restart() {
+        Player player = Player::start(open_lesson("coordinator-crash").value()).value();
+        player.go_to(4);
+        const Diagram diagram = make_diagram(player.stepper(), 0, false);
+        const auto lost = std::ranges::find(diagram.arrows, Fate::lost, &DiagramArrow::fate);
+        const auto restart = std::ranges::find(diagram.marks, Symbol::restart, &DiagramMark::symbol);
+        QVERIFY(lost != diagram.arrows.end() && restart != diagram.marks.end());
+        QVERIFY(lost->arrives < restart->at);
+    }
+
+    void retries_that_arrive_together_are_drawn_once_when_they_are_past() {
+        Stepper stepper = transfer("2pc-pa", 2);
+        while (fates(stepper, "COMMIT").empty()) QVERIFY(stepper.apply(stepper.default_move().value()).ok());
+        for (int i = 0; i < 3; ++i) QVERIFY(make(stepper, Kind::timer, "A"));
+        for (int i = 0; i < 3; ++i) QVERIFY(make(stepper, Kind::deliver, "T"));
+        QVERIFY(make(stepper, Kind::crash, "B"));
+        QCOMPARE(fates(stepper, "INQUIRY"), std::vector(3, Fate::delivered));
+        const Diagram diagram = make_diagram(stepper, stepper.history().size() - 1, false);
+        QCOMPARE(std::ranges::count_if(diagram.arrows, [](const DiagramArrow& arrow) { return arrow.label == "INQUIRY"; }), 1);
+    }
+
     void a_long_run_says_that_its_beginning_is_left_out() {
         Stepper stepper = transfer("2pc-pa", 2);
         FigureOptions options = projector();
