@@ -2,6 +2,7 @@
 #include "lessons/course/comparison.h"
 
 #include <algorithm>
+#include <cctype>
 #include <limits>
 
 #include "engine/commit/machine.h"
@@ -100,7 +101,12 @@ base::Result<std::size_t> chosen_moves(const simulation::ScenarioPlan& plan, con
     return chosen;
 }
 
-Text title_of(const commit::Protocol& protocol) { return base::verbatim(protocol.name) + ": " + base::term(protocol.title); }
+// The name is left out if the title only spells it differently, as "Paxos Commit" does.
+Text title_of(const commit::Protocol& protocol) {
+    const auto as_in_a_name = [](unsigned char letter) { return letter == ' ' ? '-' : std::tolower(letter); };
+    if (std::ranges::equal(protocol.title, protocol.name, {}, as_in_a_name)) return base::term(protocol.title);
+    return base::verbatim(protocol.name) + ": " + base::term(protocol.title);
+}
 
 }  // namespace
 

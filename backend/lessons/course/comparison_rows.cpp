@@ -23,14 +23,15 @@ bool is_decided(const simulation::PaymentAtNode& payment) {
 Text outcome_at(const NodeSituation& node) {
     std::vector<Text> parts;
     for (const auto& payment : node.payments) {
-        if (!node.up && !is_decided(payment)) continue;
-        const Text progress = simulation::progress_text(payment.progress);
+        if (payment.progress == simulation::Progress::none || (!node.up && !is_decided(payment))) continue;
+        const Text progress =
+            payment.progress == simulation::Progress::active ? msg("no outcome") : simulation::progress_text(payment.progress);
         parts.push_back(node.payments.size() > 1 ? payment.reference + " " + progress : progress);
         if (payment.heuristic != events::Heuristic::none) parts.push_back(msg("forced by an operator"));
         if (payment.blocked) parts.push_back(msg("blocked"));
     }
     if (!node.up) parts.push_back(msg("down"));
-    return parts.empty() ? simulation::progress_text(simulation::Progress::none) : base::join(parts);
+    return parts.empty() ? msg("no outcome") : base::join(parts);
 }
 
 // The acceptors or replicas that have decided. They share one row, so that the table fits a projector. Empty: none has.
@@ -72,6 +73,12 @@ std::vector<RunFigure> figures_of(const Situation& situation) {
                 {msg("Balance of %1 at %2", account.holder.empty() ? account.account : account.holder, node.node.name()),
                  account.on_hold.minor == 0 ? base::verbatim(balance) : msg("%1, %2 on hold", balance, base::text(account.on_hold, true))});
         }
+    for (const simulation::CurrencyTotal& total : situation.totals) {
+        const std::string now = base::text(total.balance, true);
+        figures.push_back({msg("Total of all accounts"), total.balance == total.initial
+                                                             ? base::verbatim(now)
+                                                             : msg("%1 (was %2)", now, base::text(total.initial, true))});
+    }
     figures.push_back({msg("Messages"), base::verbatim(std::to_string(situation.cost.messages))});
     figures.push_back({msg("Forced writes"), base::verbatim(std::to_string(situation.cost.forced_writes))});
     return figures;

@@ -60,6 +60,7 @@ class ComparisonTest : public QObject {
             compared(lesson_head() + R"(pages { id: "a" until: "node:B kind:send" } pages { id: "b" moves { crash { node: "T" } } })", 1,
                      "paxos-commit"));
         QCOMPARE(row_of(comparison, "Outcome at T"), "down | down");
+        QCOMPARE(comparison.second_title.english(), "Paxos Commit");
         const auto row = lessons::comparison_rows(comparison).at(1);
         QCOMPARE(row.name.english(), "Acceptors or replicas");
         QCOMPARE(row.first.english(), "–");
@@ -92,6 +93,7 @@ class ComparisonTest : public QObject {
         const auto comparison = required(lessons::compare_with_protocol(player, "3pc"));
         QCOMPARE(row_of(comparison, "Outcome at A"), "aborted | committed");
         QCOMPARE(row_of(comparison, "Outcome at B"), "aborted | aborted");
+        QCOMPARE(row_of(comparison, "Total of all accounts"), "200.00 EUR | 80.00 EUR (was 200.00 EUR)");
     }
 
     void a_failure_without_a_counterpart_is_refused() {
