@@ -6786,10 +6786,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>多数表决破坏原子性</translation>
     </message>
     <message>
-        <source>The coordinator commits as soon as two of three participants have voted YES, although the third may vote NO.</source>
-        <translation>三个参与者中只要有两个投了 YES，协调者就提交，而第三个仍可能投 NO。</translation>
-    </message>
-    <message>
         <source>An unfenced backup splits the decision</source>
         <translation>未隔离的备用协调者导致决定分歧</translation>
     </message>
@@ -6800,6 +6796,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The following pages show the trace that the explorer found, and then continue the run to its end.</source>
         <translation>接下来的页面显示探索器找到的轨迹，然后继续运行直至结束。</translation>
+    </message>
+    <message>
+        <source>The coordinator commits as soon as two of three participants have voted YES. It does not wait for the third, which can still abort.</source>
+        <translation>三个参与者中只要有两个投了 YES，协调者就提交。它不等第三个，而第三个仍可能中止。</translation>
     </message>
 </context>
 <context>
@@ -12246,6 +12246,10 @@ It is kept in memory only.</source>
         <source>Total %1 (was %2), %3 on hold</source>
         <translation>总额 %1（原为 %2），冻结 %3</translation>
     </message>
+    <message>
+        <source>Exit full screen</source>
+        <translation>退出全屏</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::teaching::MoveRow</name>
@@ -12296,8 +12300,12 @@ It is kept in memory only.</source>
         <translation>正确：%1</translation>
     </message>
     <message>
-        <source>Wrong: %1</source>
-        <translation>错误：%1</translation>
+        <source>Incorrect: %1</source>
+        <translation>不正确：%1</translation>
+    </message>
+    <message>
+        <source>%1 (your answer)</source>
+        <translation>%1（你的回答）</translation>
     </message>
 </context>
 <context>

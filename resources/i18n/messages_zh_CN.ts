@@ -4904,6 +4904,10 @@
         <translation>撤销后</translation>
     </message>
     <message>
+        <source>no outcome</source>
+        <translation>无结果</translation>
+    </message>
+    <message>
         <source>forced by an operator</source>
         <translation>由操作员强制</translation>
     </message>
@@ -4950,6 +4954,14 @@
     <message>
         <source>%1, %2 on hold</source>
         <translation>%1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>Total of all accounts</source>
+        <translation>所有账户合计</translation>
+    </message>
+    <message>
+        <source>%1 (was %2)</source>
+        <translation>%1（原为 %2）</translation>
     </message>
     <message>
         <source>Messages</source>
@@ -9084,12 +9096,12 @@
         <translation>%1 从挂起处恢复运行。</translation>
     </message>
     <message>
-        <source>Remove the faults</source>
-        <translation>移除故障</translation>
+        <source>Cancel the planned faults</source>
+        <translation>取消预设的故障</translation>
     </message>
     <message>
-        <source>All faults are removed.</source>
-        <translation>所有故障均已移除。</translation>
+        <source>The planned faults are cancelled.</source>
+        <translation>预设的故障已取消。</translation>
     </message>
     <message>
         <source>Heal the network</source>

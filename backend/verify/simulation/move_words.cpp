@@ -90,7 +90,7 @@ MoveWords node_act_words(const NodeAct& act, const World& world) {
 }
 
 MoveWords heal_words(bool partitioned) {
-    if (!partitioned) return {msg("Remove the faults"), msg("All faults are removed.")};
+    if (!partitioned) return {msg("Cancel the planned faults"), msg("The planned faults are cancelled.")};
     return {msg("Heal the network"), msg("The network is healed, and all faults are removed.")};
 }
 

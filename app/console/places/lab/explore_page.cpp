@@ -414,7 +414,13 @@ void ExplorePage::replay() {
     const Finding one = chosen();
     if (one.scenario.isEmpty()) return;
     const QString introduction = tr("The following pages show the trace that the explorer found, and then continue the run to its end.");
-    const auto read = [text = one.scenario.toStdString(), title = one.words.toStdString(), introduction = introduction.toStdString()] {
+    // The scenario is part of the explorer's JSON output and keeps its English words there. The stepper shows names that suit any language.
+    QString scenario = one.scenario;
+    scenario.replace(QStringLiteral("reference: \"explored\""), QStringLiteral("reference: \"P1\""))
+        .replace(QStringLiteral("\"Payer\""), QStringLiteral("\"Mara\""))
+        .replace(QStringLiteral("\"Payee\""), QStringLiteral("\"Velo Atelier\""))
+        .replace(QStringLiteral("\"Guarantor\""), QStringLiteral("\"Noor\""));
+    const auto read = [text = scenario.toStdString(), title = one.words.toStdString(), introduction = introduction.toStdString()] {
         auto lesson = lessons::parse_lesson(text, "explored.scenario.textproto");
         if (lesson.ok()) {  // the scenario's own texts are in English
             lesson->title = title;

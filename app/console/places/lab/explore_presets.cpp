@@ -41,8 +41,8 @@ QList<ExplorePreset> explorePresets() {
          .ballots = 1},
         {.id = "majority-voting",
          .title = ExplorePage::tr("Majority voting breaks atomicity"),
-         .description = ExplorePage::tr("The coordinator commits as soon as two of three participants have voted YES, although the "
-                                        "third may vote NO."),
+         .description = ExplorePage::tr("The coordinator commits as soon as two of three participants have voted YES. It does not "
+                                        "wait for the third, which can still abort."),
          .protocol = "x-majority-2pc",
          .participants = 3},
         {.id = "unfenced-backup",

@@ -42,6 +42,21 @@ void releaseFocus(const QWidget* going, QWidget* to) {
     if (going->isAncestorOf(QApplication::focusWidget())) to->setFocus();
 }
 
+// Names what the button does next, also when the window manager has changed the state of the window.
+class FullScreenLabeller : public QObject {
+  public:
+    FullScreenLabeller(QPushButton* button, QWidget* window) : QObject(button), m_button(button) { window->installEventFilter(this); }
+
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() == QEvent::WindowStateChange)
+            m_button->setText(m_button->window()->isFullScreen() ? LessonWindow::tr("Exit full screen") : LessonWindow::tr("Full screen"));
+        return false;
+    }
+
+  private:
+    QPushButton* m_button;
+};
+
 }  // namespace
 
 LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(parent, Qt::Window), m_player(std::move(player)) {
@@ -85,6 +100,7 @@ QBoxLayout* LessonWindow::makeHeader() {
     html->setAccessibleName(tr("Export the lesson as HTML"));
     connect(html, &QPushButton::clicked, this, &LessonWindow::exportHtml);
     auto* full = projectorButton("lesson.fullScreen", tr("Full screen"), this);
+    new FullScreenLabeller(full, this);
     connect(full, &QPushButton::clicked, this, [this] { setFullScreen(!isFullScreen()); });
 
     auto* header = theme::tight<QHBoxLayout>(nullptr, 8);

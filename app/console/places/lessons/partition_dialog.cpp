@@ -6,6 +6,8 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "events/event.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/lessons/projector.h"
 #include "ui/theme/metrics.h"
@@ -25,7 +27,8 @@ PartitionDialog::PartitionDialog(const simulation::Situation& situation, QWidget
     layout->addWidget(request);
     auto* confirm = projectorButton("partition.confirm", tr("Cut off"), this);
     for (const simulation::NodeSituation& node : situation.nodes) {
-        auto* box = new QCheckBox(widgets::buttonText(feed::qs(node.node.name() + "  " + node.title)), this);
+        const QString title = feed::localized(events::stored_name(node.title));
+        auto* box = new QCheckBox(widgets::buttonText(feed::qs(node.node.name()) + QStringLiteral("  ") + title), this);
         box->setObjectName(QStringLiteral("partition.") + feed::qs(node.node.name()));
         box->setFont(projectorFont());
         connect(box, &QCheckBox::toggled, this, [this, confirm, id = node.node, nodes = situation.nodes.size()](bool checked) {

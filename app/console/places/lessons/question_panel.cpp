@@ -64,10 +64,8 @@ QuestionPanel::QuestionPanel(const lessons::Player& player, QWidget* parent) : Q
         const auto choice = static_cast<std::size_t>(i);
         const lessons::Answer& answer = question.answers[choice];
         QString text = feed::qs(answer.text);
-        if (revealed && answer.correct)
-            text = tr("Correct: %1").arg(text);
-        else if (revealed && player.chosen_answer() == choice)
-            text = tr("Wrong: %1").arg(text);
+        if (revealed) text = answer.correct ? tr("Correct: %1").arg(text) : tr("Incorrect: %1").arg(text);
+        if (revealed && player.chosen_answer() == choice) text = tr("%1 (your answer)").arg(text);
         auto* button = new AnswerButton(QStringLiteral("%1  %2").arg(i + 1).arg(text), revealed ? feed::qs(answer.why) : QString(),
                                         revealed && answer.correct, this);
         connect(button, &QPushButton::clicked, this, [this, choice] { emit answered(choice); });

@@ -148,6 +148,10 @@ steps { pay { reference: "P1" currency: "EUR"
             for (int page = 0; page < 40; ++page) QTest::keyClick(lessonWindow(), Qt::Key_PageDown);
             const auto total = lessonWindow()->player().stepper().situation().totals.at(0);
             QCOMPARE(total.balance.minor != total.initial.minor, wrongBalance);
+            for (const auto& node : lessonWindow()->player().stepper().situation().nodes) {
+                for (const auto& account : node.accounts) QVERIFY(account.holder == "Mara" || account.holder == "Velo Atelier");
+                for (const auto& payment : node.payments) QCOMPARE(payment.reference, std::string("P1"));
+            }
         }
         QVERIFY(ui.press(QStringLiteral("explore.showSettings")));
         ui.find<QSpinBox>(QStringLiteral("explore.crashes"))->stepUp();

@@ -278,8 +278,22 @@ class LessonWindowTest : public QObject {
         QVERIFY(m_window->player().question_open());
         press(Qt::Key_1);
         for (const QString& text : revealing) QVERIFY2(painted().contains(text), qPrintable(text));
-        QVERIFY(painted().contains(QStringLiteral("Wrong: Abort")));
+        QVERIFY(painted().contains(QStringLiteral("Incorrect: Abort (your answer)")));
         QCOMPARE(textOf("lesson.totals"), QStringLiteral("Total 200.00 EUR, 120.00 EUR on hold"));
+    }
+
+    void every_answer_gets_a_verdict() {
+        openCrashLesson();
+        for (int i = 0; i < 2; ++i) press(Qt::Key_Space);
+        QVERIFY(painted().contains(QStringLiteral("Incorrect: Abort")) && painted().contains(QStringLiteral("Correct: Wait")));
+        QVERIFY(!painted().contains(QStringLiteral("your answer")));
+    }
+
+    void the_partition_dialog_names_the_coordinator_as_its_lane_does() {
+        shell::speak(shell::Language::Chinese);
+        openCrashLesson();
+        click("lesson.partition");
+        QCOMPARE(visible<QCheckBox>("partition.T").first()->text(), QStringLiteral("T  协调者"));
     }
 
     void only_a_wrong_result_gives_a_warning() {
@@ -375,8 +389,10 @@ class LessonWindowTest : public QObject {
         activate();
         press(Qt::Key_Escape);
         QVERIFY(!m_window->isFullScreen());
+        QCOMPARE(visible("lesson.fullScreen").first()->text(), QStringLiteral("Full screen"));
         press(Qt::Key_F11);
         QVERIFY(m_window->isFullScreen());
+        QCOMPARE(visible("lesson.fullScreen").first()->text(), QStringLiteral("Exit full screen"));
     }
 
     void pictures_for_the_manual() {
