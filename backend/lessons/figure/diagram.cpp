@@ -68,7 +68,7 @@ class DiagramBuilder {
         while (begin < first_move && trace[begin].kind != EventKind::submit && trace[begin].kind != EventKind::crash) ++begin;
         m_recency = history.empty() ? Recency::last_move : m_current_from == 0 ? Recency::current : Recency::earlier;
         read_events(begin, first_move);
-        // Writes that nobody waits for often end a page, but they are not what it is about.
+        // Unforced writes often end a page, but they are not what it is about.
         std::size_t end = history.size();
         while (end > 1 && end - 1 > m_current_from && only_writes_lazily(history[end - 1])) --end;
         for (std::size_t i = 0; i < history.size(); ++i) {

@@ -11,7 +11,7 @@ namespace {
 // What would be wrong with the one word alone, by what the source says.
 const std::unordered_map<std::string_view, const char*>& others() {
     static const std::unordered_map<std::string_view, const char*> texts{
-        {"reference, IBAN tail, amount, xid, command", QT_TRANSLATE_NOOP("DatabaseWords", "transaction, manager, server, command")},
+        {"reference, IBAN tail, amount, XID, command", QT_TRANSLATE_NOOP("DatabaseWords", "transaction, manager, server, command")},
         {"reference, party, amount, is:stuck", QT_TRANSLATE_NOOP("DatabaseWords", "transaction, manager, is:stuck")},
         {"Select one from the list, or press Ctrl+K and enter a reference, the last digits of an IBAN or an amount.",
          QT_TRANSLATE_NOOP("DatabaseWords", "Select a transaction on the left, or press Ctrl+K and type part of its name.")},
