@@ -11463,5 +11463,9 @@
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
     </message>
+    <message>
+        <source>It was declined: please contact us before you try again.</source>
+        <translation>该支付已被拒绝：再次尝试前请先联系我们。</translation>
+    </message>
 </context>
 </TS>

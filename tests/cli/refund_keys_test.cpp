@@ -80,7 +80,8 @@ class RefundKeysTest : public QObject {
             return bank.run("tx advise --json " + xid).json().value("tell_customer").toString();
         };
         const QString by_key = aborted("--key RENT"), by_reference = aborted("--reference INV-9"), alone = aborted("--key OTHER");
-        QTRY_VERIFY(advice(by_key).contains("may pay again"));
+        QTRY_VERIFY(advice(by_key).contains("It was declined"));
+        QVERIFY2(!advice(by_key).contains("may pay again") && !advice(by_key).contains("released"), qPrintable(advice(by_key)));
         VERIFY_EXIT(bank.submit("--type deposit --to PAYER --amount 1400.00"), 0);
         VERIFY_EXIT(bank.pay("--amount 1200.00 --key RENT"), 0);
         VERIFY_EXIT(bank.pay("--amount 1200.00 --reference INV-9"), 0);
@@ -88,9 +89,10 @@ class RefundKeysTest : public QObject {
             if (restarted) bank.restart();
             for (const QString& xid : {by_key, by_reference}) {
                 QTRY_VERIFY_WITH_TIMEOUT(advice(xid).contains("Another attempt, for "), 60'000);
-                QVERIFY(!bank.run("report payment " + xid).out.contains("may pay again"));
+                const auto report = bank.run("report payment " + xid);
+                QVERIFY2(!report.out.contains("may pay again") && !report.out.contains("It was declined"), report.text());
             }
-            QVERIFY2(advice(alone).contains("may pay again"), qPrintable(advice(alone)));
+            QVERIFY2(advice(alone).contains("It was declined"), qPrintable(advice(alone)));
         }
     }
 
@@ -114,14 +116,15 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.submit("--type return --of RENT"), 1);
         VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 60.00 --key R-2"), 1);
         QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 94200, 120'000);  // once the authorisation has expired
-        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("may pay again"), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("It was declined"), 30'000);
         VERIFY_EXIT(bank.run("node crash T"), 0);  // the history still reads its log
-        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("may pay again"), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("It was declined"), 30'000);
         QVERIFY(QFile::rename(bank.data() + "/T.db", bank.file("T.db")));  // now it could hold a later attempt
         QVERIFY(bank.run("node start T").code != 0);
         QTRY_VERIFY_WITH_TIMEOUT(!bank.run("tx list --json --limit 1").json().value("complete").toBool(), 30'000);
         const auto advice = bank.run("tx advise " + aborted);
-        QVERIFY2(advice.out.contains("ABORT") && !advice.out.contains("may pay again"), advice.text());
+        QVERIFY2(advice.out.contains("ABORT") && !advice.out.contains("may pay again") && !advice.out.contains("It was declined"),
+                 advice.text());
     }
 
     void a_scheduled_payment_that_lacks_funds_is_not_to_be_repeated() {

@@ -2,6 +2,7 @@
 #include "view/advice/customer.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include "base/text.h"
@@ -160,10 +161,37 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
     return words;
 }
 
+// Whether the refusal concerns the payment or an account, so that the same payment would be refused again.
+bool declines(events::Refusal refusal) {
+    using enum events::Refusal;
+    static constexpr std::array lasting{insufficient_funds, unknown_account,     wrong_currency,   over_limit,     balance_overflow,
+                                        paid_before,        suspected_duplicate, bank_unclear,     account_closed, account_frozen,
+                                        over_ceiling,       over_day_limit,      type_not_allowed, over_cap,       beyond_rest};
+    return std::ranges::find(lasting, refusal) != lasting.end();
+}
+
+// `released`: the payer's bank had the amount on hold. The reason for a refusal is withheld, because it may concern the payee's account.
+Sentences not_carried_out(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts, bool released) {
+    Text why = reason_not_to_repeat(view, t, attempts);
+    const auto declined = [](const view::Branch& branch) { return declines(branch.refusal); };
+    if (why.empty() && (declines(t.refusal) || std::ranges::any_of(t.branches, declined)))
+        why = msg("It was declined: please contact us before you try again.");
+    if (why.empty())
+        return {released ? msg("Your payment was not carried out. The amount is released; you may pay again.")
+                         : msg("Your payment was not carried out. You may pay again.")};
+    return {released ? msg("Your payment was not carried out. The amount is released.") : msg("Your payment was not carried out."),
+            std::move(why)};
+}
+
+bool was_held_at_payer(const view::Transaction& t) {
+    return t.payment && std::ranges::any_of(t.branches, [&](const view::Branch& branch) {
+               return branch.prepared_hlc != 0 && takes_from_payer(*t.payment, branch.node);
+           });
+}
+
 Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
-    if (Text why = reason_not_to_repeat(view, t, attempts); !why.empty()) return {msg("Your payment was not carried out."), std::move(why)};
-    return {msg("Your payment was not carried out. You may pay again.")};
+    return not_carried_out(view, t, attempts, false);
 }
 
 Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
@@ -185,9 +213,7 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
             if (hold_at_payer(view, t) == Hold::unknown)
                 return {msg(
                     "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm.")};
-            if (Text why = reason_not_to_repeat(view, t, attempts); !why.empty())
-                return {msg("Your payment was not carried out. The amount is released."), std::move(why)};
-            return {msg("Your payment was not carried out. The amount is released; you may pay again.")};
+            return not_carried_out(view, t, attempts, was_held_at_payer(t));
         case commit::Verdict::settled:
             break;
     }
