@@ -389,7 +389,8 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
                unanswered, (counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
     if (unanswered == 0) return;
     const char* rest = now.indexing ? "still being indexed" : now.exact ? "unknown to the reachable nodes" : "not counted (these counts are lower bounds)";
-    say("Current state: {} committed, {} aborted, {} open{}\n", now.committed, now.aborted, now.open,
+    say("Current state: {} committed, {} aborted, {} open{}{}\n", now.committed, now.aborted, now.open,
+        now.open > 0 ? " (including payments whose decision is not yet delivered)" : "",
         now.all() < counts.sent ? fmt::format(", {} {}", counts.sent - now.all(), rest) : "");
     say("To list them: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
 }
