@@ -59,6 +59,10 @@
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>done</source>
+        <translation>完成</translation>
+    </message>
 </context>
 <context>
     <name>CauseFilter</name>
@@ -2537,6 +2541,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Operator action</source>
         <translation>操作员的操作</translation>
     </message>
+    <message>
+        <source>acceptor</source>
+        <translation>接受者</translation>
+    </message>
 </context>
 <context>
     <name>VoteTime</name>
@@ -2617,6 +2625,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>decided</source>
         <translation>已决定</translation>
+    </message>
+    <message>
+        <source>Replica %1</source>
+        <translation>副本 %1</translation>
+    </message>
+    <message>
+        <source>Acceptor %1</source>
+        <translation>接受者 %1</translation>
     </message>
 </context>
 <context>
@@ -3959,6 +3975,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Not resolved at %1 (%2).</source>
         <translation>%1 上未能处置（%2）。</translation>
     </message>
+    <message>
+        <source>&quot;%1&quot;</source>
+        <translation>“%1”</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AnswerDialog</name>
@@ -4068,10 +4088,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>event</source>
         <translation>事件</translation>
-    </message>
-    <message>
-        <source>on disk</source>
-        <translation>落盘</translation>
     </message>
     <message>
         <source>Events of this payment</source>
@@ -4450,6 +4466,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>reminder when finished</source>
         <translation>结束后提醒</translation>
+    </message>
+    <message>
+        <source>details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -6670,10 +6690,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>steps, states</source>
-        <translation>步数或状态数</translation>
-    </message>
-    <message>
         <source>Copy scenario</source>
         <translation>复制场景</translation>
     </message>
@@ -6800,6 +6816,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The coordinator commits as soon as two of three participants have voted YES. It does not wait for the third, which can still abort.</source>
         <translation>三个参与者中只要有两个投了 YES，协调者就提交。它不等第三个，而第三个仍可能中止。</translation>
+    </message>
+    <message>
+        <source>extent</source>
+        <translation>规模</translation>
+    </message>
+    <message>
+        <source>depth %1, %2</source>
+        <translation>深度 %1，%2</translation>
+    </message>
+    <message>
+        <source>%1 s: %2 states, %3 generated, %4/s, %5</source>
+        <translation>%1 秒：%2 个状态，已生成 %3，每秒 %4，%5</translation>
+    </message>
+    <message>
+        <source>1 state</source>
+        <translation>1 个状态</translation>
+    </message>
+    <message>
+        <source>%1 states</source>
+        <translation>%1 个状态</translation>
     </message>
 </context>
 <context>
@@ -8604,14 +8640,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>时间</translation>
     </message>
     <message>
-        <source>%1 on hold (oldest %2 shown), %3 waiting</source>
-        <translation>%1 笔冻结（显示最早的 %2 笔），%3 笔等待</translation>
-    </message>
-    <message>
-        <source>%1 on hold, %2 waiting</source>
-        <translation>%1 笔冻结，%2 笔等待</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>另外 %1 笔</translation>
     </message>
@@ -8731,6 +8759,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>posted at</source>
         <translation>入账时间</translation>
+    </message>
+    <message>
+        <source>1 lock</source>
+        <translation>1 个锁</translation>
+    </message>
+    <message>
+        <source>%1 locks</source>
+        <translation>%1 个锁</translation>
+    </message>
+    <message>
+        <source>%1 (oldest %2 shown), %3 waiting</source>
+        <translation>%1（显示最早的 %2 个），%3 笔等待</translation>
+    </message>
+    <message>
+        <source>%1, %2 waiting</source>
+        <translation>%1，%2 笔等待</translation>
     </message>
 </context>
 <context>
@@ -10944,6 +10988,10 @@ It is kept in memory only.</source>
         <source>Expires: enter a time in the future, such as 7d or tomorrow 9:00.</source>
         <translation>到期时间：请输入将来的时间，例如 7d 或 明天 9:00。</translation>
     </message>
+    <message>
+        <source>A fee is proposed so that the armed fault is shown with three banks.</source>
+        <translation>已预填手续费，以便用三家银行演示待触发的故障。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::NotificationList</name>
@@ -12451,6 +12499,10 @@ It is kept in memory only.</source>
     <message>
         <source>caused by</source>
         <translation>起因</translation>
+    </message>
+    <message>
+        <source>details</source>
+        <translation>详情</translation>
     </message>
 </context>
 <context>
@@ -14678,6 +14730,13 @@ It is kept in memory only.</source>
     <message>
         <source>Events of this payment in causal order</source>
         <translation>该支付的事件（按因果顺序）</translation>
+    </message>
+</context>
+<context>
+    <name>CountRow</name>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
     </message>
 </context>
 </TS>

@@ -41,9 +41,9 @@ class StoryTest : public QObject {
     }
     // Money, in front: three locks of that payment with the amounts of its legs, Mara's 120.00 on hold, and the sums agree.
     static bool holds(tests::ConsoleUnderTest& console, const QString& reference, const QString& posted = QStringLiteral("2,480.00"), const QString& available = QStringLiteral("2,360.00")) {
-        const auto leg = [&](const char* begins, const char* amount) { return console.row(QStringLiteral("holdsTable"), QLatin1String(begins)).contains(QStringLiteral(" | %1 | %2 | ").arg(reference, QLatin1String(amount))); };
+        const auto leg = [&](const char* begins, const char* amount) { return console.row(QStringLiteral("holdsTable"), QLatin1String(begins)).contains(QStringLiteral(" | %1 | %2 | ").arg(reference, QString::fromUtf8(amount))); };
         const auto all = [&] {
-            return console.rows(QStringLiteral("holdsTable")).size() == 3 && leg("A | DE37", "120.00 EUR") && leg("B | LU28", "119.40 EUR") && leg("C | NL36", "0.60 EUR") &&
+            return console.rows(QStringLiteral("holdsTable")).size() == 3 && leg("A | DE37", "−120.00 EUR") && leg("B | LU28", "+119.40 EUR") && leg("C | NL36", "+0.60 EUR") &&
                    console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 120.00 EUR | %2 EUR").arg(posted, available)) &&
                    console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 120.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };

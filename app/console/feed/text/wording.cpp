@@ -11,6 +11,7 @@
 
 #include "base/duration_text.h"
 #include "base/shown_text.h"
+#include "engine/commit/declared.h"
 #include "engine/commit/machine.h"
 #include "events/references.h"
 #include "feed/text/localized.h"
@@ -263,7 +264,14 @@ QString referenceText(const events::References& refs) { return qs(refs.reference
 
 QString nodeTitle(const view::View& view, base::NodeId node) {
     const view::NodeRow* row = view.node(node);
-    return row && !row->title.empty() ? localized(events::stored_name(row->title)) : qs(node.name());
+    if (!row || row->title.empty()) return qs(node.name());
+    // A manager that has its default title is named after what it does in the cluster's protocol.
+    if (const std::string number = row->title.substr(row->title.rfind(' ') + 1); view.shape() && row->title == "Manager " + number) {
+        const commit::Declared declared = commit::declared_of(view.shape()->protocol.name);
+        if (declared.replicates) return Wording::tr("Replica %1").arg(qs(number));
+        if (declared.acceptors) return Wording::tr("Acceptor %1").arg(qs(number));
+    }
+    return localized(events::stored_name(row->title));
 }
 
 QString otherProtocol(const view::View& view) {

@@ -310,7 +310,7 @@ void AdvicePane::refresh() {
     const QString muted = theme::tokensOf(this).muted.name();
     mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Needed to resolve:</span> %2"), muted, words.settles));
     m_customer->setProperty("plain", words.customer);
-    mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>\"%1\"</span>"), words.customer));
+    mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>%1</span>"), tr("\"%1\"").arg(words.customer)));
     m_informed->show(*transaction);
     m_informed->parentWidget()->setVisible(!words.customer.isEmpty());  // databases have none
     mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));

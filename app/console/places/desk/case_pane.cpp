@@ -518,7 +518,7 @@ QWidget* CasePane::makeEvidence() {
                                  {"node", {}, 36},
                                  {"time", tr("time"), 108},
                                  {"event", tr("event"), -1},
-                                 {"on_disk", tr("on disk"), 104}},
+                                 {"on_disk", tr("details"), 104}},
                                 {}, 1));
     m_stack->addWidget(addTable("caseReferencesTable", tr("References of this payment"),
                                 {{"reference", tr("reference"), 168}, {"value", tr("value"), -1}}));

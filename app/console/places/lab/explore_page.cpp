@@ -193,7 +193,7 @@ QWidget* ExplorePage::makeResults() {
     m_remarks = text("explore.remarks", TextRole::Small, Ink::Muted);
     sayNothingYet();
     lines->addSpacing(8);
-    m_findings = new widgets::CellsModel({{"finding", tr("type"), 120}, {"what", tr("description"), -1}, {"count", tr("steps, states"), 110, Qt::AlignRight}}, this);
+    m_findings = new widgets::CellsModel({{"finding", tr("type"), 120}, {"what", tr("description"), -1}, {"count", tr("extent"), 110, Qt::AlignRight}}, this);
     m_findingsTable = new widgets::DataTable("explore.findings", tr("Violations and blocked nodes"), m_findings, box);
     m_findingsTable->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
     lines->addWidget(m_findingsTable);
@@ -369,8 +369,11 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     }
     m_found = *answer;
     const auto& report = m_found.report;
-    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4/s, depth %5, %6")
-                            .arg(report.seconds, 0, 'f', 2).arg(feed::countText(report.states), feed::countText(report.generated), perSecond(report.generated, report.seconds)).arg(report.depth).arg(mebibytes(report.memory_bytes)));
+    // The depth that was searched is not the length of a violation's trace, so the two are not shown together.
+    const QString memory = mebibytes(report.memory_bytes);
+    const QString rest = m_found.violations.empty() ? tr("depth %1, %2").arg(report.depth).arg(memory) : memory;
+    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4/s, %5")
+                            .arg(report.seconds, 0, 'f', 2).arg(feed::countText(report.states), feed::countText(report.generated), perSecond(report.generated, report.seconds), rest));
     const QString counts = tr("%1 states, %2 generated.").arg(feed::countText(report.states), feed::countText(report.generated));
     if (!m_found.violations.empty()) m_verdict->setText(tr("Violated: %1, after %2. %3").arg(violationName(m_found.violations.front().invariant), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
     else if (report.complete) m_verdict->setText(tr("No violations. The search is complete within this budget: %1").arg(counts));
@@ -388,11 +391,11 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     if (m_found.beyond_states > 0) remarks << tr("In %1 more states, a decision needs a ballot above the limit, which was not searched.").arg(feed::countText(m_found.beyond_states));
     m_remarks->setText(remarks.join(QStringLiteral("\n")));
     QList<CellRow> rows;
-    const auto add = [&](theme::Glyph glyph, const QString& kind, const QString& what, std::uint64_t count) {
-        rows << CellRow{{{kind, widgets::Tone::Text, glyph}, {what}, {feed::countText(count)}}};
+    const auto add = [&](theme::Glyph glyph, const QString& kind, const QString& what, const QString& extent) {
+        rows << CellRow{{{kind, widgets::Tone::Text, glyph}, {what}, {extent}}};
     };
-    for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), violationName(one.invariant), one.steps.size());
-    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, unblocked by: %2").arg(qs(one.who), feed::localized(one.freed_by)), one.states);
+    for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), violationName(one.invariant), feed::counted(one.steps.size(), tr("1 step"), tr("%1 steps")));
+    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, unblocked by: %2").arg(qs(one.who), feed::localized(one.freed_by)), feed::counted(one.states, tr("1 state"), tr("%1 states")));
     m_findings->setRows(rows);
     if (!rows.isEmpty()) m_findingsTable->setCurrentIndex(m_findings->index(0, 0));
     showSteps();

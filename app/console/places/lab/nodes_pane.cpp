@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QVBoxLayout>
+#include <algorithm>
 
 #include "engine/runtime/faults.h"
 #include "events/event.h"
@@ -96,13 +97,15 @@ void NodesPane::refresh() {
     const auto& view = m_context.feed->view();
     QList<CellRow> rows;
     std::vector<base::NodeId> nodes;
-    for (const auto& node : feed::nodesShown(*m_context.feed)) {
+    auto shown = feed::nodesShown(*m_context.feed);
+    std::ranges::stable_partition(shown, [&](const view::NodeRow& row) { return view.shape() && view.shape()->coordinator == row.node; });
+    for (const auto& node : shown) {
         nodes.push_back(node.node);
         CellRow row;
         const auto number = [](quint64 n) { return Cell{feed::countText(n)}; };
         Cell plate, name, state;
         plate.plate = qs(node.node.name());
-        name.text = node.title.empty() ? plate.plate : feed::localized(events::stored_name(node.title));
+        name.text = feed::nodeTitle(view, node.node);
         if (const QString role = tr("coordinator"); node.leads_term > 0) name.tail = tr("leader, term %1").arg(node.leads_term);
         else if (view.shape() && view.shape()->coordinator == node.node && name.text.compare(role, Qt::CaseInsensitive) != 0) name.tail = role;
         switch (node.state) {

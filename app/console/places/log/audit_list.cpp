@@ -200,8 +200,11 @@ AuditColumns auditColumns() {
             {{"ticket", Audit::tr("ticket"), 56, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return qs(order.ticket); }},
             {{"node", Audit::tr("node"), 52}, [](const Order& order, const AuditLook&) { return qs(view::node_of(order).name()); }},
-            {{"outcome", Audit::tr("outcome"), 90, left, Tone::Muted, false, true},
-             [](const Order& order, const AuditLook&) { return feed::localized(view::shown_result(order)); }}};
+            {{"outcome", Audit::tr("outcome"), 90, left, Tone::Muted, false, true}, [](const Order& order, const AuditLook&) {
+                 // The reported outcome of opening several accounts only repeats the action.
+                 const Text result = view::shown_result(order);
+                 return result == "several accounts" ? Audit::tr("done") : feed::localized(result);
+             }}};
 }
 
 view::CsvCells auditHeads() {

@@ -216,7 +216,7 @@ QWidget* MoneyPlace::makeHolds() {
     m_holdsTable->sortByHead();
     m_holdsTable->setGivingWay({m_holdsTable->columnOf("account"), m_holdsTable->columnOf("age")});
     m_holdsTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_holdsTable));
-    m_holdsTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_holdsTable));
+    m_holdsTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_holdsTable, true, false, true));
     m_noHolds = new widgets::EmptyState(m_holdsTable->viewport());
     m_noHolds->followParent(8, 100);
     const auto choose = [this](const QModelIndex& index) {
@@ -281,8 +281,8 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
     const bool narrow = width < 1300, wide = width >= 1600;
     m_accountsTable->setColumnHidden(AccountsModel::Changed, !wide);  // a name is read before a time is
     const bool small = width < 1060;
-    m_accountsTable->setColumnHidden(AccountsModel::Available, width < 1190);  // posted less what is on hold
-    m_accounts->setNarrow(width < 1190);
+    m_accountsTable->setColumnHidden(AccountsModel::Available, narrow);  // posted less what is on hold
+    m_accounts->setNarrow(narrow);
     showSettingsColumn();
     m_accountsTable->setWidths({{"held", narrow ? 96 : 104}});
     m_sumsTable->setWidths(small ? Widths{{"held", 112}, {"under_way", 112}, {"difference", -1}, {"remark", 0}} : Widths());
@@ -322,7 +322,16 @@ void MoneyPlace::refresh() {
 
 void MoneyPlace::showHeld() {
     const QString wait = feed().isFar() ? QStringLiteral("?") : QString::number(m_waiting);  // no log tells of waits
-    m_holdsHead->setRight(m_held == 0 && feed().partly() ? QString() : m_held > held_shown_most ? tr("%1 on hold (oldest %2 shown), %3 waiting").arg(m_held).arg(held_shown_most).arg(wait) : tr("%1 on hold, %2 waiting").arg(m_held).arg(wait));
+    const QString locks = feed::counted(m_held, tr("1 lock"), tr("%1 locks"));
+    m_holdsHead->setRight(m_held == 0 && feed().partly() ? QString() : m_held > held_shown_most ? tr("%1 (oldest %2 shown), %3 waiting").arg(locks).arg(held_shown_most).arg(wait) : tr("%1, %2 waiting").arg(locks, wait));
+}
+
+// Negative for a debit, which has the money on hold, and positive for a credit.
+static std::int64_t signedMinor(const view::LockRow& lock, const view::TransactionPtr& holder) {
+    if (holder && holder->payment)
+        for (const events::Leg& leg : holder->payment->legs)
+            if (leg.moves_money() && leg.node == lock.node && leg.amount == lock.amount && leg.name() == lock.account) return leg.signed_minor();
+    return lock.amount.minor;
 }
 
 void MoneyPlace::showHolds() {
@@ -346,7 +355,7 @@ void MoneyPlace::showHolds() {
         line.cells = {{feed::nodeTitle(view, lock.node), Tone::Muted, theme::Glyph::None, qs(lock.node.name())},
                       {qs(events::mask_account(lock.account)), Tone::Mono},  // short: the list at the left has it in full
                       {holder ? feed::referenceText(*holder) : qs(lock.holder.short_text()), Tone::Reference},
-                      amountCell(lock.amount.minor, lock.amount.currency),
+                      amountCell(signedMinor(lock, holder), lock.amount.currency, true),
                       {feed::ageText(now - lock.since_hlc), Tone::Muted, theme::Glyph::None, {}, {}, {}, now - lock.since_hlc},
                       {waiters.isEmpty() && feed().isFar() ? QStringLiteral("?") : waiters.join(QStringLiteral(" → ")), Tone::Text, waiters.isEmpty() ? theme::Glyph::None : theme::Glyph::Lock}};
         lines.push_back(std::move(line));

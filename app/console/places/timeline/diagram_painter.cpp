@@ -369,11 +369,16 @@ void paintLaneHeads(QPainter& p, const DiagramFrame& f, const Tokens& t, bool cl
     if (!f.scene.origin.isEmpty())
         theme::drawTabular(p, QRectF(12, 3, g.head - 24, g.ruler - 4), Qt::AlignLeft | Qt::AlignVCenter, f.scene.origin);
     p.setClipRect(QRectF(0, g.ruler, g.head - 1, g.size.height()), Qt::IntersectClip);
+    // A head is drawn whole or not at all. The notes about hidden lanes need room of their own.
+    constexpr double headAbove = 8, headBelow = 25, noteHeight = 19;
+    const auto middle = [&](int lane) { return g.laneY(lane) + g.nameY; };  // of the first line
+    const bool cutAbove = g.scrollY > 0 && middle(0) - headAbove < g.ruler;
+    const bool cutBelow = g.scrollY + g.size.height() < g.contentHeight() - 1 && middle(g.lanes - 1) + headBelow > g.size.height();
+    int above = 0, below = 0;
     for (int i = 0; i < static_cast<int>(f.scene.lanes.size()); ++i) {
-        const SceneLane& lane = f.scene.lanes[static_cast<std::size_t>(i)];
-        const double y = g.laneY(i) + g.nameY;  // middle of the first line
-        if (y < -40 || y > g.size.height() + 40) continue;
-        paintLaneHead(p, lane, y, g.head - (g.compact ? 7 : 12), t, clocks);
+        if (cutAbove && middle(i) - headAbove < g.ruler + noteHeight) ++above;
+        else if (cutBelow && middle(i) + headBelow > g.size.height() - noteHeight) ++below;
+        else paintLaneHead(p, f.scene.lanes[static_cast<std::size_t>(i)], middle(i), g.head - (g.compact ? 7 : 12), t, clocks);
     }
     // Lanes out of sight are said, never cut in silence.
     const auto more = [&](int count, double y, const QString& text) {
@@ -383,11 +388,6 @@ void paintLaneHeads(QPainter& p, const DiagramFrame& f, const Tokens& t, bool cl
         p.setPen(t.muted);
         theme::drawTabular(p, QRectF(34, y, g.head - 46, 18), Qt::AlignLeft | Qt::AlignVCenter, count == 1 ? text : text.arg(count));
     };
-    int above = 0, below = 0;
-    for (int i = 0; i < g.lanes; ++i) {
-        above += g.laneY(i) < g.ruler + 4;
-        below += g.laneY(i) > g.size.height() - 6;
-    }
     more(above, g.ruler, above == 1 ? QCoreApplication::translate("Timeline", "1 more lane above") : QCoreApplication::translate("Timeline", "%1 more lanes above"));
     more(below, g.size.height() - 19, below == 1 ? QCoreApplication::translate("Timeline", "1 more lane below") : QCoreApplication::translate("Timeline", "%1 more lanes below"));
     p.restore();

@@ -151,7 +151,7 @@ EventsModel::Columns EventsModel::describe() const {
             {{"node", {}, 34}, [this](int row) { return qs(at(row).node.name()); }},
             {{"since", m_short ? tr("ms") : tr("elapsed"), 100, right, Tone::Mono}, [this](int row) { return sinceText(at(row).hlc - m_model->begin_hlc); }},
             {{"event", tr("event"), 214}, [this](int row) { return title(at(row)); }},
-            {{"on_disk", tr("on disk"), -1, left, Tone::Muted}, [this](int row) { return onDisk(row); }},
+            {{"on_disk", tr("details"), -1, left, Tone::Muted}, [this](int row) { return onDisk(row); }},
             {{"bytes", tr("bytes"), 72, right, Tone::Muted}, bytes},
             {{"caused_by", tr("caused by"), 170, left, Tone::Muted}, [this](int row) { return causes(at(row)); }}};
 }

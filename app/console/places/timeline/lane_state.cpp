@@ -43,6 +43,9 @@ const events::Record* syncingRecord(const view::TimelineModel& model, int lane) 
 LaneState branchState(const view::TimelineModel& model, const view::TimelineLane& lane, int index) {
     if (lane.damage) return stateOfGlyph(Glyph::Damage);
     if (inBand(model, index, view::BandKind::heuristic)) return stateOfGlyph(Glyph::Heuristic);
+    const bool branch = lane.role != view::LaneRole::coordinator && lane.role != view::LaneRole::manager;
+    if (branch && lane.outcome == events::Outcome::abort && lane.vote != events::Vote::no)
+        return {Glyph::Aborted, LaneWords::tr("rolled back")};
     if (lane.outcome != events::Outcome::none)
         return stateOfGlyph(lane.outcome == events::Outcome::commit ? Glyph::Committed : Glyph::Aborted);
     if (lane.heuristic != events::Heuristic::none) return stateOfGlyph(Glyph::Heuristic);

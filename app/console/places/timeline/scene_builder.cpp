@@ -5,6 +5,7 @@
 #include <QMap>
 #include <map>
 
+#include "engine/commit/declared.h"
 #include "events/clearing_leg.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -63,7 +64,8 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
             out.word = Words::tr("ABORT");
         }
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
-        out.role = feed::localized(base::term(view::word(lane.role)));
+        const bool accepts = commit::declared_of(model.protocol.name).acceptors;
+        out.role = accepts ? Words::tr("acceptor") : feed::localized(base::term(view::word(lane.role)));
     } else if (!databases) {
         out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())
@@ -241,8 +243,11 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
     scene->open = model.end_hlc > model.events.back().hlc;
     if (scene->open) scene->tail = feed::timeText(model.end_hlc, zone, feed::Precision::Seconds);
 
-    for (const view::TimelineLane& lane : model.lanes)
-        scene->lanes.push_back(laneOf(lane, model, cluster ? cluster->node(lane.node) : nullptr, session && session->databases()));
+    for (const view::TimelineLane& lane : model.lanes) {
+        const view::NodeRow* node = cluster ? cluster->node(lane.node) : nullptr;
+        scene->lanes.push_back(laneOf(lane, model, node, session && session->databases()));
+        if (node && node->title == lane.title) scene->lanes.back().name = feed::nodeTitle(*cluster, lane.node);
+    }
 
     std::map<events::EventRef, int> index;
     for (std::size_t i = 0; i < model.events.size(); ++i) index.emplace(model.events[i].ref(), static_cast<int>(i));

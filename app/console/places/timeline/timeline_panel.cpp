@@ -4,13 +4,17 @@
 #include <QClipboard>
 #include <QDateTime>
 #include <QDir>
+#include <QEvent>
 #include <QGuiApplication>
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
+#include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
+#include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -31,6 +35,48 @@
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::timeline {
+
+namespace {
+
+// Enlarges the panel in its splitter until all lanes fit, as far as the pane below can spare the room. It acts only when the number of
+// lanes or the splitter's height has changed, so the user can still move the handle.
+class LaneRoom : public QObject {
+  public:
+    LaneRoom(QWidget* panel, TimelineCanvas* canvas, int leastBelow)
+        : QObject(canvas), m_panel(panel), m_canvas(canvas), m_leastBelow(leastBelow) {
+        canvas->installEventFilter(this);
+    }
+
+  protected:
+    bool eventFilter(QObject*, QEvent* event) override {
+        if (event->type() != QEvent::Paint || !splitter()) return false;
+        const std::pair now{m_canvas->scene().lanes.size(), splitter()->height()};
+        if (std::exchange(m_fitted, now) != now) QMetaObject::invokeMethod(this, [this] { fit(); }, Qt::QueuedConnection);
+        return false;
+    }
+
+  private:
+    QSplitter* splitter() const { return qobject_cast<QSplitter*>(m_panel->parentWidget()); }
+
+    void fit() {
+        constexpr int lanes_in_minimum = 4;  // see TimelineCanvas::minimumSizeHint()
+        const int further = static_cast<int>(m_canvas->scene().lanes.size()) - lanes_in_minimum;
+        if (further <= 0 || !splitter() || splitter()->count() != 2) return;
+        const QList<int> sizes = splitter()->sizes();
+        const int missing = m_canvas->minimumSizeHint().height() + further * theme::grid::lanePitchDesk - m_canvas->height();
+        if (const int more = std::min(missing, sizes[1] - m_leastBelow); more > 0) splitter()->setSizes({sizes[0] + more, sizes[1] - more});
+    }
+
+    QWidget* m_panel;
+    TimelineCanvas* m_canvas;
+    int m_leastBelow;
+    std::pair<std::size_t, int> m_fitted;
+};
+
+// What stays below the diagram: three events in the Timeline, and the evidence of four nodes on the Desk.
+constexpr int least_for_events = 132, least_for_evidence = 190;
+
+}  // namespace
 
 void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others) {
     table->setProperty("eventsColumns", QVariant::fromValue(others));
@@ -71,6 +117,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     : QWidget(parent), m_context(context), m_style(style), m_payment(new PaymentTimeline(context, this)) {
     setObjectName(QStringLiteral("timelinePanel"));
     m_canvas = new TimelineCanvas(this);
+    new LaneRoom(this, m_canvas, style == PanelStyle::Embedded ? least_for_evidence : least_for_events);
     m_canvas->setCompact(style == PanelStyle::Embedded);
     m_canvas->setSingleKeys(context.session->singleKeys());
     m_events = new EventsModel(context.session, this);

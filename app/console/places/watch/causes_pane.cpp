@@ -283,7 +283,7 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
         const bool past = !m_context.feed->actable();
         // What would be best next is asked of now: of then, only what was wrong is told.
         // Muted figures share what lines they need: each on its own would push the last one out of sight.
-        const QString figures = words.due.isEmpty() || words.detail.isEmpty() ? words.due + words.detail : words.due + QStringLiteral(" · ") + words.detail;
+        const QString figures = words.due.isEmpty() || words.detail.isEmpty() ? words.due + words.detail : words.due + u'\n' + words.detail;
         entry.text = {words.glyph, words.title, words.age, words.size, figures, {}, past ? QString() : words.best, past ? QString() : words.remark, words.spare, {}};
         QStringList lines{entry.text.bestStep, entry.text.remark, words.size, figures};
         lines.removeAll(QString());

@@ -121,9 +121,16 @@ void ClusterMap::layOut() {
     const int participants = static_cast<int>(m_nodes.size()) - m_managers;
     // Below the design's width the names need what the margins have.
     const qreal left = width() < design_width ? 6 : 12, gap = width() < design_width ? 5 : 8, w = width() - 2 * left, cardHeight = 60;
-    const qreal managerW = std::min(116.0, (w - gap * (m_managers - 1)) / m_managers);
-    for (int i = 0; i < m_managers; ++i)
-        m_boxes << QRectF(std::floor(left + (w - m_managers * managerW - (m_managers - 1) * gap) / 2 + i * (managerW + gap)), 18, std::floor(managerW), m_managers <= full_max ? cardHeight : 32);
+    // The managers share their row by what the plate and the longest word of each name need.
+    const qreal managersRoom = std::min(116.0 * m_managers, w - gap * (m_managers - 1));
+    QList<qreal> needs;
+    for (int i = 0; i < m_managers; ++i) needs << longestWord(m_nodes[i].name) + 34;
+    const qreal needed = std::accumulate(needs.begin(), needs.end(), 0.0);
+    qreal managerX = left + (w - managersRoom - (m_managers - 1) * gap) / 2;
+    for (const qreal need : std::as_const(needs)) {
+        m_boxes << QRectF(std::floor(managerX), 18, std::floor(managersRoom * need / needed), m_managers <= full_max ? cardHeight : 32);
+        managerX += managersRoom * need / needed + gap;
+    }
     if (participants == 0) return;
     const bool full = participants <= full_max;
     const int columns = full ? participants : participants == 5 ? 3 : 4;
@@ -188,7 +195,8 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     painter.setPen(tokens.text);
     const bool stacked = static_cast<int>(box.height()) == stacked_height;
-    const qreal nameLeft = stacked ? box.left() + 5 : plate.right() + 4, nameWidth = box.right() - nameLeft - 2, lineHeight = 13;
+    const qreal nameLeft = stacked ? box.left() + 5 : plate.right() + 4, lineHeight = 13;
+    const qreal nameWidth = box.right() - nameLeft - (node.coordinator ? 5 : 2);
     // When a status icon replaces the plate, the node's letter precedes the name.
     const QString prefix = down || suspended ? node.id + u' ' : QString();
     if (stacked) painter.drawText(plate.translated(plate.width() + 4, 0), Qt::AlignLeft | Qt::AlignVCenter, prefix);

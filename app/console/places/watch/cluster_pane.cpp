@@ -190,7 +190,7 @@ void ClusterPane::refresh() {
         MapNode node;
         node.node = row.node;
         node.id = qs(row.node.name());
-        node.name = row.coordinator && row.title.empty() ? tr("Coordinator") : row.title.empty() ? node.id : feed::localized(events::stored_name(row.title));
+        node.name = row.coordinator && row.title.empty() ? tr("Coordinator") : feed::nodeTitle(view, row.node);
         node.coordinator = row.coordinator;
         node.leads = managers > 1 && row.node == leader;
         node.state = lost || partly ? view::NodeState::unknown : row.state;

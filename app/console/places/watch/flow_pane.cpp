@@ -31,6 +31,7 @@ plots::MarkerKind markerOf(feed::TimeBarMark::Kind kind) {
 std::pair<QString, QString> lengthParts(double ms) {
     const QString text = feed::ageText(static_cast<std::int64_t>(ms * 1e6));
     const auto space = text.indexOf(u' ');
+    if (space != text.lastIndexOf(u' ')) return {text, {}};  // both numbers of "1 min 3 s" have the same size
     return {text.left(space), text.mid(space + 1)};
 }
 

@@ -252,7 +252,9 @@ void NewPaymentDialog::fillAccounts(const Accounts& last) {
         auto* box = i == 0 ? m_to : m_feeTo;
         box->setCurrentIndex(box->findData(placeOf(std::pair{others[i].node, others[i].account})));
     }
-    if (others.size() > 1) m_fee->setText(QStringLiteral("1"));  // without one its bank takes no part
+    if (others.size() < 2) return;
+    m_fee->setText(QStringLiteral("1"));  // without one its bank takes no part
+    m_fee->setProperty("proposed", m_fee->text());
 }
 
 view::AccountRow NewPaymentDialog::chosen(const QComboBox* box) const {
@@ -414,6 +416,8 @@ void NewPaymentDialog::review() {
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
     else if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
         m_problem->setText(tr("%1 has %2 available: the bank will probably vote NO.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
+    else if (!other && !m_fee->text().isEmpty() && m_fee->text() == m_fee->property("proposed").toString())
+        m_problem->setText((tr("A fee is proposed so that the armed fault is shown with three banks.") + u' ' + problem).trimmed());
     else m_problem->setText(problem);
     if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Schedule for %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/cards.h"
 
+#include <QCoreApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -224,11 +225,14 @@ void CountRow::setGlyph(theme::Glyph glyph) {
 
 namespace {
 constexpr int compact_text = 26, compact_gap = 5, compact_end = 4;
-}
+
+// In a compact row the count follows the words directly, and the words may themselves end in a number.
+QString beforeCount(const QString& words) { return QCoreApplication::translate("CountRow", "%1:").arg(words); }
+}  // namespace
 
 QSize CountRow::sizeHint() const {
     if (!m_compact) return {200, grid::row + 1};
-    const double words = theme::tabularWidth(theme::font(TextRole::Small), text()), number = theme::tabularWidth(theme::font(TextRole::SmallStrong), m_value);
+    const double words = theme::tabularWidth(theme::font(TextRole::Small), beforeCount(text())), number = theme::tabularWidth(theme::font(TextRole::SmallStrong), m_value);
     return {compact_text + static_cast<int>(words + number) + compact_gap + compact_end + 2, grid::row + 1};
 }
 QSize CountRow::minimumSizeHint() const { return m_compact ? QSize(48, grid::row + 1) : QSize(80, grid::row + 1); }
@@ -245,7 +249,7 @@ void CountRow::paintEvent(QPaintEvent*) {
         theme::paintGlyph(p, m_glyph, QRectF(8, (height() - 1) / 2.0 - 7, 14, 14), t);
         const QFont words = theme::font(TextRole::Small), number = theme::font(m_strong ? TextRole::SmallStrong : TextRole::Small);
         const double room = width() - compact_text - compact_gap - compact_end - theme::tabularWidth(number, m_value);
-        const QString shown = QFontMetricsF(words).elidedText(text(), Qt::ElideRight, room);
+        const QString shown = QFontMetricsF(words).elidedText(beforeCount(text()), Qt::ElideRight, room);
         p.setFont(words);
         p.setPen(t.text);
         theme::drawTabular(p, QRectF(compact_text, 0, room + 2, height() - 1), Qt::AlignLeft | Qt::AlignVCenter, shown);

@@ -165,14 +165,14 @@ class WatchClusterTest : public QObject {
             const auto nodes = map(s);
             QCOMPARE(nodes.size(), 6);
             QVERIFY2(nodes[0].startsWith(QStringLiteral("T Coordinator: leader, term 1")), qPrintable(nodes[0]));
-            QVERIFY2(nodes[1].startsWith(QStringLiteral("T2 Coordinator 2: follower")), qPrintable(nodes[1]));
+            QVERIFY2(nodes[1].startsWith(QStringLiteral("T2 Replica 2: follower")), qPrintable(nodes[1]));
             QVERIFY2(nodes[3].startsWith(QStringLiteral("A Hafenbank: 0 locks held")), qPrintable(nodes[3]));
         }
         elected(T3, 2);  // T, cut off, has not heard of it
         tests::Surroundings later;
         showAt(later, script);
         QVERIFY2(map(later)[0].startsWith(QStringLiteral("T Coordinator: follower")), qPrintable(map(later)[0]));
-        QVERIFY2(map(later)[2].startsWith(QStringLiteral("T3 Coordinator 3: leader, term 2")), qPrintable(map(later)[2]));
+        QVERIFY2(map(later)[2].startsWith(QStringLiteral("T3 Replica 3: leader, term 2")), qPrintable(map(later)[2]));
         script.crash(T3);
         tests::Surroundings last;
         showAt(last, script);
