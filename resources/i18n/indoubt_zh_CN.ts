@@ -649,6 +649,13 @@
     </message>
 </context>
 <context>
+    <name>CountRow</name>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+</context>
+<context>
     <name>CsvFile</name>
     <message>
         <source>Cannot write %1: %2</source>
@@ -14730,13 +14737,6 @@ It is kept in memory only.</source>
     <message>
         <source>Events of this payment in causal order</source>
         <translation>该支付的事件（按因果顺序）</translation>
-    </message>
-</context>
-<context>
-    <name>CountRow</name>
-    <message>
-        <source>%1:</source>
-        <translation>%1：</translation>
     </message>
 </context>
 </TS>

@@ -9452,12 +9452,24 @@
         <translation>其余 %1 仍处于冻结状态。</translation>
     </message>
     <message>
-        <source>Your payment was not carried out.</source>
-        <translation>您的支付未执行。</translation>
+        <source>It was declined: please contact us before you try again.</source>
+        <translation>该支付已被拒绝：再次尝试前请先联系我们。</translation>
+    </message>
+    <message>
+        <source>Your payment was not carried out. The amount is released; you may pay again.</source>
+        <translation>您的支付未执行。款项已解冻，您可以重新支付。</translation>
     </message>
     <message>
         <source>Your payment was not carried out. You may pay again.</source>
         <translation>您的支付未执行。您可以重新支付。</translation>
+    </message>
+    <message>
+        <source>Your payment was not carried out. The amount is released.</source>
+        <translation>您的支付未执行。款项已解冻。</translation>
+    </message>
+    <message>
+        <source>Your payment was not carried out.</source>
+        <translation>您的支付未执行。</translation>
     </message>
     <message>
         <source>Your payment is confirmed, but its posting is delayed.</source>
@@ -9478,14 +9490,6 @@
     <message>
         <source>Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm.</source>
         <translation>您的支付不会执行。款项可能仍在冻结；在我们确认之前，请勿重复支付。</translation>
-    </message>
-    <message>
-        <source>Your payment was not carried out. The amount is released.</source>
-        <translation>您的支付未执行。款项已解冻。</translation>
-    </message>
-    <message>
-        <source>Your payment was not carried out. The amount is released; you may pay again.</source>
-        <translation>您的支付未执行。款项已解冻，您可以重新支付。</translation>
     </message>
     <message>
         <source>We made an error in processing this payment. Please do not pay again until we confirm that it is corrected.</source>
@@ -11462,10 +11466,6 @@
     <message>
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
-    </message>
-    <message>
-        <source>It was declined: please contact us before you try again.</source>
-        <translation>该支付已被拒绝：再次尝试前请先联系我们。</translation>
     </message>
 </context>
 </TS>
