@@ -3745,8 +3745,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>该事务在所有服务器上都不再处于已准备状态。它在 %1 上的结果由操作员录入，理由见上。</translation>
     </message>
     <message>
-        <source>last inquiry</source>
-        <translation>最近一次询问</translation>
+        <source>asked %1, most recently</source>
+        <translation>已询问 %1，最近一次</translation>
+    </message>
+    <message>
+        <source>once</source>
+        <translation>1 次</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1 次</translation>
     </message>
     <message>
         <source>XID</source>
@@ -8762,10 +8770,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>too large to show</source>
         <translation>数额过大，无法显示</translation>
-    </message>
-    <message>
-        <source>posted at</source>
-        <translation>入账时间</translation>
     </message>
     <message>
         <source>1 lock</source>

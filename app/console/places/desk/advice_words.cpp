@@ -322,7 +322,7 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
     if (!who.isEmpty()) {
         steps.append({tr("%1 keep asking %2").arg(feed::listed(who), T), {}});
         if (who.size() == 1) steps.last().first = tr("%1 keeps asking %2").arg(who.first(), T);
-        if (asks && last) steps.append({tr("last inquiry"), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
+        if (asks && last) steps.append({tr("asked %1, most recently").arg(feed::counted(asks, tr("once"), tr("%1 times"))), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
     }
     if (t.decision != events::Outcome::none && !advice::reached(view, t.xid.coordinator)) steps.append({tr("%1 delivers the decision on recovery").arg(T), {}});
     if (const std::int64_t ms = feed::voteTimeMs(session); ms > 0 && advice::coordinator_fact(view, t) == commit::Fact::preparing)

@@ -246,7 +246,7 @@ QWidget* MoneyPlace::makeHolds() {
 }
 
 QWidget* MoneyPlace::makeHistory() {
-    m_historyModel = new ListModel({{"booked", tr("posted at"), 102},
+    m_historyModel = new ListModel({{"booked", tr("time"), 102},
                                      {"reference", tr("reference"), -1},
                                      {"with", tr("counterparty"), 92},
                                      {"amount", tr("amount"), 108, Qt::AlignRight},
@@ -299,7 +299,7 @@ void MoneyPlace::showSettingsColumn() { m_accountsTable->setColumnHidden(Account
 void MoneyPlace::nameZone() {
     constexpr int roomy = 100;
     const QString zone = feed::offsetText(feed().nowHlc(), context().session->zone());
-    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? tr("time") : tr("posted at") + u' ' + zone);
+    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? tr("time") : tr("time") + u' ' + zone);
 }
 
 void MoneyPlace::activate() {
