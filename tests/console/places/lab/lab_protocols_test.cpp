@@ -248,7 +248,7 @@ class LabProtocolsTest : public QObject {
         QVERIFY2(verdict().startsWith(QStringLiteral("Violated: ")), qPrintable(verdict()));
         QVERIFY(verdict().contains(cell(table("explore.findings"), 0, 1)));
         auto* steps = table("explore.steps");
-        QCOMPARE(QString::number(steps->rowCount()), cell(table("explore.findings"), 0, 2));
+        QCOMPARE(QStringLiteral("%1 steps").arg(steps->rowCount()), cell(table("explore.findings"), 0, 2));
         QVERIFY(steps->rowCount() > 3 && steps->rowCount() <= 25);
         QVERIFY(!cell(steps, steps->rowCount() - 1, 1).isEmpty());
     }
