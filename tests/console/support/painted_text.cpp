@@ -10,6 +10,7 @@
 #include <QPaintEngine>
 #include <QPainter>
 #include <QScrollBar>
+#include <QSplitter>
 #include <QWidget>
 
 #include "ui/widgets/labels.h"
@@ -129,6 +130,17 @@ QStringList textsOutside(const QWidget& window) {
     return outside;
 }
 
+// A splitter's handle reaches a few invisible pixels into its neighbours, so that it is easy to grab.
+const QWidget* painterAt(const QWidget& window, QPoint point) {
+    const QWidget* at = window.childAt(point);
+    const auto* handle = qobject_cast<const QSplitterHandle*>(at);
+    for (int i = 0; handle && i < handle->splitter()->count(); ++i) {
+        const QWidget* pane = handle->splitter()->widget(i);
+        if (const QWidget* child = pane->isVisible() ? pane->childAt(pane->mapFrom(&window, point)) : nullptr) return child;
+    }
+    return at;
+}
+
 }  // namespace
 
 QList<PaintedText> paintedTexts(QWidget& window) {
@@ -138,7 +150,7 @@ QList<PaintedText> paintedTexts(QWidget& window) {
     window.render(&painter);
     painter.end();
     for (PaintedText& text : texts) {
-        const QWidget* at = window.childAt(text.seen.center());
+        const QWidget* at = painterAt(window, text.seen.center());
         text.by = at ? at : &window;
     }
     return texts;
