@@ -29,7 +29,7 @@ class Books {
     // ---- the life of a branch ----
     // Locks and holds what the branch needs. `touched` gets one entry for each lock. Nothing: somebody outside is asked, and answers later.
     std::optional<ledger::Verdict> prepare(const Xid& xid, const events::PaymentPtr& branch, std::vector<ledger::Touch>& touched);
-    // Somebody outside lets the branch vote: the accounts answer as in prepare(), and they may refuse or make it wait.
+    // For a vote that the stepper triggers: the accounts answer as in prepare(), and they may refuse or make it wait.
     ledger::Verdict hold(const Xid& xid, const events::PaymentPtr& branch, std::vector<ledger::Touch>& touched);
     // It has waited too long for others: its vote.
     ledger::Verdict give_up(const Xid& xid, std::int64_t waited_ms, Granted& granted);

@@ -266,7 +266,7 @@ void Core::follow_verdict(const Xid& xid, const ledger::Verdict& verdict, const 
     run(key, commit::LocalVote{verdict.vote, verdict.refusal, verdict.text}, token, outputs);
 }
 
-// Somebody votes in the ledger's place. A YES must hold the money, so it counts only if the ledger agrees.
+// This vote comes from outside the ledger. A YES must hold the money, so it counts only if the ledger agrees.
 void Core::on_vote(const ExternalVote& vote, std::uint64_t token, Outputs& outputs) {
     const Key key{vote.xid, false};
     const bool yes = vote.vote.vote == events::Vote::yes;

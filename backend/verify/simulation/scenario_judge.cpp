@@ -36,7 +36,7 @@ bool forgotten(const std::vector<checks::Written>& records, NodeId node) {
     return std::any_of(records.begin(), records.end(), at) && std::none_of(records.begin(), records.end(), [&](const checks::Written& w) { return at(w) && w.gone == checks::never; });
 }
 
-// What it has decided itself, until the payment is over: then all say the same, whoever ended it. A coordinator that is down or still
+// The coordinator's own decision, or the common outcome once the payment has finished. A coordinator that is down or still
 // pre-committed has not heard of that end.
 std::string coordinator_state(const view::Transaction& transaction, const checks::Story& story, const World& world) {
     for (const checks::Written& decision : story.decisions)  // its own record counts, even where a backup has decided otherwise

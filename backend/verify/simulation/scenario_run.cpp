@@ -72,7 +72,7 @@ std::vector<checks::CheckResult> ScenarioRun::invariants(std::optional<std::uint
     const auto rules = m_world.faults().list();
     const bool healed =
         std::none_of(rules.begin(), rules.end(), [&](const auto& rule) { return rule.active() || m_world.faults().held(rule.id) > 0; });
-    // By hand it ends in the midst of things, and nobody has promised that they go on.
+    // A manual run may stop at any point, so liveness is not checked.
     if (!m_plan.setup.by_hand && all_up && healed && m_world.scheduler().idle()) context.healed_hlc = epoch_ns + m_last_step_ns;
     if (repeated_hash) context.trace_hashes = {trace_hash(m_world.trace()), *repeated_hash};
     return checks::check_all(m_world.trace(), context);
