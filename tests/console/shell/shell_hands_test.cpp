@@ -57,7 +57,7 @@ class ShellHandsTest : public QObject {
         auto* watch = console.find<console::watch::PaymentsPane>(QStringLiteral("paymentsPane"));
         QVERIFY(watch);
         watch->setFilter(QStringLiteral("ref:POS-7002"));
-        QTRY_COMPARE(watch->model()->rowCount(), 1);
+        QTRY_VERIFY(watch->model()->rowCount() == 1 && watch->model()->xidAt(0) == two->xid);
         QTest::mouseClick(watch->table()->viewport(), Qt::LeftButton, {}, QPoint(60, 8));
         QTRY_COMPARE(console.context().selection->xid(), two->xid);
         key(Qt::Key_2);
