@@ -38,6 +38,10 @@ indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire 
 indoubt_library(storage/read_model RUN_FAST ARROWS storage summary view wire)
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
 
+# XA transactions across those servers, and the record of their decisions.
+indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
+indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
+
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
                 ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model security LIBRARIES gRPC::grpc++_reflection)

@@ -35,6 +35,7 @@ struct Branch {
     // PostgreSQL: its transaction number, as 64 bits so that it never comes twice; and how many have begun since, whose dead rows VACUUM
     // has to keep.
     std::uint64_t transaction = 0, horizon_age = 0;
+    std::int64_t prepared_by_ms = 0;  // without prepared_ms: the server shows that it was prepared at this time or earlier; 0: no bound
 };
 
 // What a look at a server tells: one cheap query.

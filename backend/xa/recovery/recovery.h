@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lists and resolves XA transactions. The window, the daemon and the command line all use this class, and share one decision record
+// through it, also across processes. Any thread; calls that reach a server block up to its timeout.
+#pragma once
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "xa/recovery/transaction.h"
+
+namespace indoubt::recovery {
+
+struct Options {
+    std::filesystem::path attached = databases::Attached::file();  // read again at every refresh; the decision record is beside it
+    std::string environment = {};                                  // empty: the servers of all environments
+    std::vector<std::string> logs = {};                            // directories with managers' logs, in addition to the attached ones
+    databases::Password password = {};
+    std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)> open = databases::open;
+    std::function<std::int64_t()> now_ms = {};  // empty: the system clock
+};
+
+struct Request {
+    struct Target {
+        std::string id;
+        std::uint32_t use = 1;
+    };
+    std::vector<Target> transactions;
+    std::optional<Resolution> resolution = {};  // empty: each one as its certain advice says; those without such advice are rejected
+    std::string server = {};                    // not empty: only the branches at this server, even if others are unreachable
+    Author by = {};
+    bool despite_namesakes = false;  // proceed although a namesake has, or is about to get, the opposite outcome
+};
+
+// What happens, or would happen, to one transaction of a request.
+struct Outcome {
+    Transaction transaction;  // its state afterwards
+    std::optional<Resolution> resolution = {};
+    std::optional<base::Error> error = {};   // why it was rejected, or why branches are left
+    bool namesake_conflict = false;          // it was rejected only for want of `despite_namesakes`
+    std::vector<Text> warnings = {};         // for the preview, for example a namesake or an unverified decision
+    std::vector<std::string> resolved = {};  // servers
+    std::vector<std::string> left = {};      // servers that still have a branch
+};
+
+class Recovery {
+  public:
+    // Creates the decision record if there is none. If it cannot be written, listing works and resolving is rejected.
+    static base::Result<std::shared_ptr<Recovery>> open(Options options);
+    virtual ~Recovery() = default;
+
+    // Asks all servers at once and records what has changed. Callers share a snapshot that is younger than `max_age`.
+    virtual base::Result<std::shared_ptr<const Snapshot>> refresh(std::chrono::milliseconds max_age = {}) = 0;
+    virtual base::Result<databases::Held> held(const Branch& branch) = 0;
+    virtual std::string command(const Branch& branch, Resolution resolution) const = 0;  // for the server's own client; does not block
+
+    // Both return one outcome for each transaction, in order. The preview runs the same checks and changes nothing.
+    virtual base::Result<std::vector<Outcome>> preview(const Request& request) = 0;
+    // A decision is on disk before any server is told. `progress` gets the number of finished transactions and returns false to stop.
+    virtual base::Result<std::vector<Outcome>> resolve(const Request& request, const std::function<bool(std::size_t)>& progress = {}) = 0;
+
+    virtual base::Result<> add(const Entry& entry) = 0;  // note, claimed, released or repaired
+    // Stores a transaction and its history from an earlier version's data directory. Repeating the call changes nothing.
+    virtual base::Result<> take_over(const Transaction& transaction, const std::vector<Entry>& history) = 0;
+
+    virtual base::Result<Transaction> find(const std::string& id, std::uint32_t use = 0) = 0;  // also finished ones; 0: the latest use
+    virtual base::Result<std::vector<Entry>> history(const std::string& id) = 0;               // of all its uses, oldest first
+    virtual base::Result<std::vector<Entry>> entries_after(std::int64_t sequence, std::size_t limit) = 0;
+    virtual base::Result<std::vector<Entry>> latest_entries(std::size_t limit) = 0;  // newest first
+};
+
+}  // namespace indoubt::recovery

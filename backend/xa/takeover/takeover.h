@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Earlier versions kept XA decisions in two data directories, the window's and the daemon's. This copies them into the decision record.
+#pragma once
+#include <filesystem>
+#include <memory>
+#include <vector>
+
+#include "xa/recovery/recovery.h"
+
+namespace indoubt::recovery {
+
+// Opens the decision record after taking over the default data directories and `directories`, which are only read.
+// Every program opens the record through this function.
+base::Result<std::shared_ptr<Recovery>> open_with_takeover(Options options, const std::vector<std::filesystem::path>& directories = {});
+
+}  // namespace indoubt::recovery
