@@ -40,7 +40,7 @@ std::size_t length_in_dollars(std::string_view rest) {
 }  // namespace
 
 std::string without_values(std::string_view query, Engine engine) {
-    const bool mariadb = engine == Engine::mariadb;
+    const bool mariadb = engine != Engine::postgresql;
     std::string shown;
     std::string_view before;  // the last piece
     while (!query.empty()) {

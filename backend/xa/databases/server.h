@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A database server that may hold prepared branches: what is prepared there, what a branch costs, and how one is settled. PostgreSQL and
-// MariaDB implement it (postgres_server.h, mariadb_server.h).
+// A database server that may hold prepared branches: what is prepared there, what a branch costs, and how one is settled. There is one
+// implementation for PostgreSQL (postgres_server.h), and one for MariaDB and MySQL (mariadb_server.h).
 //
 // Threads: one at a time. Every call blocks, up to the time-out that it was opened with.
 #pragma once
@@ -20,7 +20,7 @@ namespace indoubt::databases {
 
 using base::Result;
 
-enum class Engine : std::uint8_t { postgresql, mariadb };
+enum class Engine : std::uint8_t { postgresql, mariadb, mysql };
 std::string_view name(Engine engine);  // "PostgreSQL"
 
 enum class Resolution : std::uint8_t { commit, rollback };
@@ -28,14 +28,15 @@ std::string_view word(Resolution resolution);  // "COMMIT", "ROLLBACK"
 
 // A branch as its server lists it.
 struct Branch {
-    std::string listed;  // PostgreSQL: the gid; MariaDB: `data` of XA RECOVER FORMAT='SQL'
+    std::string listed;  // PostgreSQL: the gid; MariaDB and MySQL: the XID as XA COMMIT takes it
     Maker maker;
-    std::string database, owner;   // PostgreSQL only: any account of MariaDB may settle it, in any database
-    std::int64_t prepared_ms = 0;  // since 1970, by the server's clock; 0: MariaDB does not keep it
+    std::string database, owner;   // PostgreSQL only: branches of MariaDB and MySQL have neither
+    std::int64_t prepared_ms = 0;  // since 1970, by the server's clock; 0: MariaDB and MySQL do not keep it
     // PostgreSQL: its transaction number, as 64 bits so that it never comes twice; and how many have begun since, whose dead rows VACUUM
     // has to keep.
     std::uint64_t transaction = 0, horizon_age = 0;
-    std::int64_t prepared_by_ms = 0;  // without prepared_ms: the server shows that it was prepared at this time or earlier; 0: no bound
+    // Without prepared_ms: the server shows that the branch existed at this time, by the server's clock (Look::now_ms). 0: no bound.
+    std::int64_t prepared_by_ms = 0;
 };
 
 // What a look at a server tells: one cheap query.
@@ -51,19 +52,22 @@ struct About {
     std::string identity;        // the same for every way to reach the server; empty: it does not tell
     std::vector<Text> warnings;  // in words: known bugs of this version, settings and rights that are missing
     std::string running = {};    // the same for every way to reach this very server, and another one for its replicas
+    std::string tls = {};        // the protocol that encrypts the connection, such as "TLSv1.3"; empty: it is not encrypted
 };
 
 // What a branch has locked, and who waits for it.
 struct Held {
     struct Table {
         std::string name, mode;
-        std::optional<std::uint64_t> rows;  // changed or locked by it, without new ones; nothing: not counted in time, or no right to look
+        std::optional<std::uint64_t> rows;  // existing rows that it has changed or locked; nothing: unknown, and `missing` may say why
     };
     struct Waiter {
         std::string session, user, query;
         std::optional<std::int64_t> waits_ms;  // nothing: no right to see since when
+        std::string behind = {};               // the waiting session that it is queued behind; empty: it waits for the branch itself
     };
-    // Sessions of the branch's owner; MariaDB does not know that one: of everybody else. Its manager may be among them, and still at it.
+    // Sessions of the branch's owner; MariaDB and MySQL do not know that one: of everybody else. Its manager may be among them, and still
+    // at it.
     struct Session {
         std::string user, program, from;  // program: PostgreSQL only; from: empty if that may not be read
         std::uint64_t count = 0;
@@ -72,7 +76,9 @@ struct Held {
     std::vector<Table> tables;
     std::vector<Waiter> waiters;
     std::vector<Session> connected;
-    std::vector<Text> missing;  // in words: what could not be determined, and the grant that would help
+    std::vector<Text> missing;                       // in words: what could not be determined, and the grant that would help
+    std::vector<std::string> advisory_locks = {};    // PostgreSQL: their keys, as "42" or "1, 2"
+    std::optional<std::uint64_t> changed_rows = {};  // MariaDB and MySQL: inserted, updated or deleted in all tables; nothing: unknown
 };
 
 struct Settled {
@@ -87,6 +93,11 @@ struct Settled {
     Text text = {};  // what the server says for it, or why not
 };
 
+struct Order {
+    Branch branch;
+    Resolution resolution = Resolution::rollback;
+};
+
 class Server {
   public:
     virtual ~Server() = default;
@@ -99,19 +110,26 @@ class Server {
     virtual Settled settle(const Branch& branch, Resolution resolution) = 0;
     virtual Settled ended(const Branch& branch) = 0;  // of one that is no longer listed: `before`, and how, if the server can tell
     virtual std::string command(const Branch& branch, Resolution resolution) const = 0;  // what settles it in the server's own client
+
+    // The same for many branches, with one result for each, in order. A single call reads the server's whole list, whereas these read it a
+    // fixed number of times, so use them for more than a few branches. The timeout applies to each statement.
+    virtual std::vector<std::optional<Text>> refuses_each(const std::vector<Branch>& branches);
+    virtual std::vector<Settled> settle_each(const std::vector<Order>& orders);
+    virtual std::vector<Settled> ended_each(const std::vector<Branch>& branches);
 };
 
 // Asked when a server wants a password that no file holds. It stays in memory, as long as the server is attached.
 using Password = std::function<std::optional<std::string>(const std::string& user_and_server)>;
 
 struct Opening {
-    std::string uri;         // postgresql://... as libpq has it; mariadb://..., see mariadb_server.h. Without a password
+    std::string uri;         // postgresql://... as libpq has it; mariadb://... or mysql://..., see address.h. Without a password
     int timeout_ms = 5'000;  // of each call
     Password password = {};  // none: what was typed for this address before (typed_passwords.h)
 };
 // INVALID_ARGUMENT: the URI; UNAUTHENTICATED, PERMISSION_DENIED, UNAVAILABLE: as the server says.
 Result<std::unique_ptr<Server>> open(const Opening& opening);
-// Whether it can be kept in a file: it names a server and holds no password.
+// Whether it can be kept in a file: it names a server and holds no password. Only the server itself can tell MariaDB from
+// MySQL (About::engine), so both schemes give Engine::mariadb here.
 Result<Engine> check(const std::string& uri);
 
 }  // namespace indoubt::databases
