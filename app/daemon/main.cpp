@@ -127,7 +127,7 @@ int main(int argc, char** argv) {
         if (called->count() == 0) options.name = "Databases";
         if (place->count() == 0) data = default_directory() + "-databases-" + options.environment;
         if (const auto chosen_ones = cluster::choose_databases(options); !chosen_ones) return refuse(chosen_ones.error().message);
-        for (const auto& without : cluster::ask_for_passwords(options.databases)) logger->warn("{}", base::shown(without));
+        for (const auto& without : cluster::ask_for_passwords(options.databases->servers)) logger->warn("{}", base::shown(without));
     }
     options.data_directory = data;
     if (chosen->count() > 0) options.protocol = {protocol, cooperative};

@@ -81,9 +81,9 @@ base::Result<> Cluster::Impl::start() {
     m_journal.start();
     m_node_control.run();
     for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
-    if (m_options.databases.empty())
+    if (!m_options.databases)
         if (auto done = open_first_accounts(); !done) return done;
-    if (!m_options.databases.empty()) m_databases = std::make_unique<DatabaseNodes>(m_options, m_members, m_hub, m_node_control);
+    if (m_options.databases) m_databases = std::make_unique<DatabaseNodes>(m_options, m_members, m_hub, m_node_control);
     if (m_members.shape().managers().size() > 1)
         m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
     if (auto done = serve(); !done) return done;
@@ -112,7 +112,7 @@ base::Result<> Cluster::Impl::prepare() {
     m_facts.address = m_options.listen == "unix" ? security::socket_address(*sockets / "operator.sock") : m_options.listen;
     m_facts.data_directory = m_directory.path().string();
     m_facts.trace = word(m_options.trace);
-    m_facts.faults_allowed = m_options.databases.empty() && (m_options.environment == "sandbox" || m_options.environment == "drill");
+    m_facts.faults_allowed = !m_options.databases && (m_options.environment == "sandbox" || m_options.environment == "drill");
     m_facts.prepare_timeout_ms = m_options.prepare_timeout_ms;
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
     m_hub.limit(hub_limits(m_options, shares));

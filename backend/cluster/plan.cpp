@@ -9,7 +9,7 @@
 namespace indoubt::cluster {
 
 base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& directory) {
-    if (!options.databases.empty()) return Plan{shape_of(options), {}};
+    if (options.databases) return Plan{shape_of(options), {}};
     const auto made = directory.made_as();
     const int found = made ? made->participants : directory.participants_found();
     const int participants = options.participants.value_or(found > 0 ? found : 3);

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "cluster/xa/for_databases.h"
 #include "cluster/fake_databases.h"
 #include "events/at_server.h"
 #include "support/live_cluster.h"
@@ -69,8 +70,10 @@ class ForeignBranchesTest : public QObject {
     bool start(std::optional<std::size_t> retold_events_max = {}) {
         auto options = m_live->options();
         options.retold_events_max = retold_events_max.value_or(options.retold_events_max);
-        options.databases = {{"orders", "postgresql://orders", "drill"}, {"stock", "postgresql://stock", "drill"}};
-        options.open_database = [this](const databases::Opening& opening) -> base::Result<std::unique_ptr<databases::Server>> {
+        auto chosen = std::make_shared<cluster::ChosenServers>();
+        options.databases = chosen;
+        chosen->servers = {{"orders", "postgresql://orders", "drill"}, {"stock", "postgresql://stock", "drill"}};
+        chosen->open = [this](const databases::Opening& opening) -> base::Result<std::unique_ptr<databases::Server>> {
             std::unique_ptr<databases::Server> server;
             server = std::make_unique<tests::FakeServer>(opening.uri.ends_with("orders") ? *m_orders : *m_stock);
             return server;

@@ -12,12 +12,14 @@
 #include "base/clock.h"
 #include "base/limits.h"
 #include "cluster/config/trace_level.h"
-#include "xa/databases/attached.h"
-#include "xa/databases/server.h"
 #include "events/record.h"
 
 namespace indoubt::storage {
 class VfsShim;
+}
+
+namespace indoubt::recovery {
+class Recovery;
 }
 
 namespace indoubt::cluster {
@@ -28,7 +30,7 @@ enum class Remark : std::uint8_t { progress, trouble };
 
 using ProgramLog = std::function<void(Remark, const std::string& line)>;  // the program's own log; called on any thread
 
-using OpenDatabase = std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)>;
+struct ChosenServers;
 
 struct ClusterOptions {
     std::filesystem::path data_directory;
@@ -55,8 +57,8 @@ struct ClusterOptions {
     bool announce = true;                       // enter the registry, so that indoubtctl finds it
     std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...
     events::OperatorNote accept_note;           // ...and who says so, and why
-    std::vector<databases::AttachedServer> databases;  // not empty: the participants stand for these servers, and nobody pays here
-    OpenDatabase open_database;                 // tests: a server that does what real ones do seldom; empty: databases::open
+    std::shared_ptr<recovery::Recovery> xa;     // not null: the cluster presents its XA transactions, and has no participants
+    std::shared_ptr<const ChosenServers> databases;  // not null: the participants stand for these servers
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
     base::Clock* service_clock = &base::real_clock();  // of the operator service's schedulers and deadlines; tests replace it

@@ -55,7 +55,7 @@ events::ClusterShape shape_of(const ClusterOptions& options) {
     shape.environment = options.environment;
     shape.coordinator = view::own_node;
     shape.members.push_back({shape.coordinator, "this program", ""});
-    for (const auto& server : options.databases) shape.members.push_back({base::NodeId::of(server.name), server.name, ""});
+    for (const auto& server : options.databases->servers) shape.members.push_back({base::NodeId::of(server.name), server.name, ""});
     return shape;
 }
 
@@ -491,8 +491,8 @@ runtime::OutAnswer DatabaseNode::settle(const runtime::OperatorOrder& order) {
 DatabaseNodes::DatabaseNodes(const ClusterOptions& options, const Members& members, operators::Hub& hub, NodeControl& control)
     : m_transactions(members, hub), m_reader(std::make_unique<DecisionReader>(members, hub, m_transactions)) {
     m_transactions.set_consults([this](const base::Xid& xid) { return m_reader->read_for(xid); });
-    const auto open = options.open_database ? options.open_database : databases::open;
-    for (const auto& server : options.databases)
+    const auto open = options.databases->open;
+    for (const auto& server : options.databases->servers)
         m_nodes.push_back(std::make_unique<DatabaseNode>(server, DatabaseNode::Parts{members, hub, control, m_transactions, open}));
 }
 

@@ -21,6 +21,7 @@
 
 #include "base/text.h"
 #include "cluster/control/node_control.h"
+#include "cluster/xa/for_databases.h"
 #include "cluster/xa/foreign_transactions.h"
 #include "cluster/xa/held_branches.h"
 #include "xa/databases/server.h"

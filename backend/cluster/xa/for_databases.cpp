@@ -10,9 +10,11 @@ namespace indoubt::cluster {
 base::Result<> choose_databases(ClusterOptions& options) {
     const auto attached = databases::Attached::read(databases::Attached::file());
     if (!attached) return attached.error();
+    ChosenServers chosen;
     for (const auto& server : attached->servers())
-        if (server.environment == options.environment) options.databases.push_back(server);
-    if (!options.databases.empty()) return base::Ok{};
+        if (server.environment == options.environment) chosen.servers.push_back(server);
+    options.databases = std::make_shared<const ChosenServers>(chosen);
+    if (!chosen.servers.empty()) return base::Ok{};
     return base::not_found(
         msg("no database is attached in the environment %1. Attach one with `indoubtctl database add NAME URI`, or start two practice "
             "databases with `indoubtctl database drill`",
