@@ -170,10 +170,6 @@
         <translation>重启 %1</translation>
     </message>
     <message>
-        <source>Next step: bring the server back online.</source>
-        <translation>下一步：恢复该服务器。</translation>
-    </message>
-    <message>
         <source>Votes from %1 lost since %2</source>
         <translation>%1 的投票自 %2 起丢失</translation>
     </message>
@@ -246,18 +242,6 @@
         <translation>%1，以及 %2</translation>
     </message>
     <message>
-        <source>Prepared by a PostgreSQL subscription since %1</source>
-        <translation>PostgreSQL 订阅自 %1 起有已准备事务</translation>
-    </message>
-    <message>
-        <source>Do not resolve them: the subscription does.</source>
-        <translation>请勿手动处置：订阅会自行结束这些事务。</translation>
-    </message>
-    <message>
-        <source>If they persist, check that the publisher is responding.</source>
-        <translation>如果长时间未结束，请检查发布端是否有响应。</translation>
-    </message>
-    <message>
         <source>No lock waits since %1</source>
         <translation>自 %1 起无锁等待</translation>
     </message>
@@ -311,10 +295,6 @@
         <translation>启发式不一致：强制结果与决定相反</translation>
     </message>
     <message>
-        <source>prepared, unresolved</source>
-        <translation>已准备，未处置</translation>
-    </message>
-    <message>
         <source>in doubt &gt; 2 s, 1 finishing</source>
         <translation>存疑超过 2 秒，1 笔即将结束</translation>
     </message>
@@ -363,30 +343,6 @@
     <message>
         <source>Open rule</source>
         <translation>打开规则</translation>
-    </message>
-    <message>
-        <source>Left prepared by %1 since %2</source>
-        <translation>%1 自 %2 起遗留已准备事务</translation>
-    </message>
-    <message>
-        <source>Next step: determine the intended outcome of each.</source>
-        <translation>下一步：确认每个事务的预期结果。</translation>
-    </message>
-    <message>
-        <source>Mixed outcomes since %1</source>
-        <translation>自 %1 起各分支结果不一致</translation>
-    </message>
-    <message>
-        <source>Next step: repair the data on that server manually.</source>
-        <translation>下一步：在该服务器上手动修复数据。</translation>
-    </message>
-    <message>
-        <source>Decided, not applied since %1</source>
-        <translation>自 %1 起已决定但未执行</translation>
-    </message>
-    <message>
-        <source>Next step: deliver the decision to the servers.</source>
-        <translation>下一步：将决定送达服务器。</translation>
     </message>
     <message>
         <source>Link %1 - %2 restored at %3</source>
@@ -2417,10 +2373,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>ABORT</translation>
     </message>
     <message>
-        <source>decision log</source>
-        <translation>决定日志</translation>
-    </message>
-    <message>
         <source>YES</source>
         <translation>YES</translation>
     </message>
@@ -2469,20 +2421,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1（重复）</translation>
     </message>
     <message>
-        <source>prepared</source>
-        <translation>已准备</translation>
-    </message>
-    <message>
         <source>rolled back</source>
         <translation>已回滚</translation>
     </message>
     <message>
         <source>waiting</source>
         <translation>等待</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>不可达</translation>
     </message>
     <message>
         <source>down</source>
@@ -2628,10 +2572,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>forced ROLLBACK</source>
         <translation>强制 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>decided</source>
-        <translation>已决定</translation>
     </message>
     <message>
         <source>Replica %1</source>
@@ -2905,14 +2845,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 尚未收到 %2 的决定，现在清除可能掩盖启发式不一致。</translation>
     </message>
     <message>
-        <source>Mixed outcome, repaired</source>
-        <translation>分支结果不一致，已修复</translation>
-    </message>
-    <message>
-        <source>The data has been repaired.</source>
-        <translation>数据已修复。</translation>
-    </message>
-    <message>
         <source>Restart %1</source>
         <translation>重启 %1</translation>
     </message>
@@ -3009,20 +2941,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>证明了决定</translation>
     </message>
     <message>
-        <source>from log</source>
-        <translation>来自日志</translation>
-    </message>
-    <message>
-        <source>cannot be queried</source>
-        <translation>无法查询</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>see its log</source>
-        <translation>以其日志为准</translation>
     </message>
     <message>
         <source>final</source>
@@ -3105,16 +3025,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有资金变动</translation>
     </message>
     <message>
-        <source>global transaction ID</source>
-        <translation>全局事务 ID</translation>
-    </message>
-    <message>
         <source>created by</source>
         <translation>创建者</translation>
-    </message>
-    <message>
-        <source>decision log</source>
-        <translation>决定日志</translation>
     </message>
     <message>
         <source>request expired</source>
@@ -3425,10 +3337,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 未记入更正分录，不一致仍然存在。</translation>
     </message>
     <message>
-        <source>Recorded: the data on %1 is repaired.</source>
-        <translation>已记录：%1 上的数据已修复。</translation>
-    </message>
-    <message>
         <source>Verified: %1 has forgotten the branch. The operator actions stay in the log.</source>
         <translation>已核实：%1 已清除该分支。相关操作保留在日志中。</translation>
     </message>
@@ -3673,76 +3581,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1后</translation>
     </message>
     <message>
-        <source>prepared at %1</source>
-        <translation>已在 %1 准备</translation>
-    </message>
-    <message>
-        <source>The decision is COMMIT, and %1 had rolled back.</source>
-        <translation>决定为 COMMIT，而 %1 已回滚。</translation>
-    </message>
-    <message>
-        <source>The decision is ROLLBACK, and %1 had committed.</source>
-        <translation>决定为 ROLLBACK，而 %1 已提交。</translation>
-    </message>
-    <message>
-        <source>most likely ROLLBACK</source>
-        <translation>很可能是 ROLLBACK</translation>
-    </message>
-    <message>
         <source>reason code</source>
         <translation>原因代码</translation>
-    </message>
-    <message>
-        <source>%1 on 1 server</source>
-        <translation>在 1 台服务器上 %1</translation>
-    </message>
-    <message>
-        <source>%1 on %2 servers</source>
-        <translation>在 %2 台服务器上 %1</translation>
-    </message>
-    <message>
-        <source>%1 is not responding.</source>
-        <translation>%1 无响应。</translation>
-    </message>
-    <message>
-        <source>Commit...</source>
-        <translation>提交...</translation>
-    </message>
-    <message>
-        <source>Roll back...</source>
-        <translation>回滚...</translation>
-    </message>
-    <message>
-        <source>A prepared transaction stays on each server, even across restarts, until it is committed or rolled back. Elapsed time is not evidence.</source>
-        <translation>已准备的事务会一直保留在各服务器上（重启后也是如此），直到被提交或回滚。等待时长不能作为证据。</translation>
-    </message>
-    <message>
-        <source>Read decision log...</source>
-        <translation>读取决定日志...</translation>
-    </message>
-    <message>
-        <source>A transaction manager logs COMMIT before it notifies any server. If it is still running, it may yet do so.</source>
-        <translation>事务管理器先将 COMMIT 写入日志，再通知服务器。如果它仍在运行，之后仍可能提交。</translation>
-    </message>
-    <message>
-        <source>The decision is logged and final. Every server must apply the same outcome.</source>
-        <translation>决定已写入日志，不可更改。所有服务器必须执行相同的结果。</translation>
-    </message>
-    <message>
-        <source>Mark %1 as repaired</source>
-        <translation>将 %1 标记为已修复</translation>
-    </message>
-    <message>
-        <source>A server cannot undo a finished transaction. It stays listed until an operator marks the data as repaired.</source>
-        <translation>服务器无法撤销已结束的事务。在操作员将数据标记为已修复之前，它会一直留在列表中。</translation>
-    </message>
-    <message>
-        <source>Every server has confirmed that the transaction is no longer prepared.</source>
-        <translation>所有服务器均已确认该事务不再处于已准备状态。</translation>
-    </message>
-    <message>
-        <source>The transaction is no longer prepared on any server. Its outcome on %1 was entered by an operator, with the reason above.</source>
-        <translation>该事务在所有服务器上都不再处于已准备状态。它在 %1 上的结果由操作员录入，理由见上。</translation>
     </message>
     <message>
         <source>asked %1, most recently</source>
@@ -3857,14 +3697,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Abort at the coordinator</source>
         <translation>由协调者中止</translation>
-    </message>
-    <message>
-        <source>Commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>Roll back</source>
-        <translation>回滚</translation>
     </message>
     <message>
         <source>The decision is known: deliver it instead</source>
@@ -3985,10 +3817,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>no payment is selected</source>
         <translation>未选择支付</translation>
-    </message>
-    <message>
-        <source>Not resolved at %1 (%2).</source>
-        <translation>%1 上未能处置（%2）。</translation>
     </message>
     <message>
         <source>&quot;%1&quot;</source>
@@ -4133,10 +3961,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>刷新</translation>
     </message>
     <message>
-        <source>Refreshed: still %1.</source>
-        <translation>已刷新：仍为%1。</translation>
-    </message>
-    <message>
         <source>Refreshed: no change.</source>
         <translation>已刷新：没有变化。</translation>
     </message>
@@ -4147,10 +3971,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>decided, not applied</source>
-        <translation>已决定，未执行</translation>
     </message>
     <message>
         <source>reminder: inform the customer</source>
@@ -4276,10 +4096,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>action</source>
         <comment>an operator&apos;s</comment>
         <translation>操作</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
     </message>
     <message>
         <source>Payment details</source>
@@ -4855,14 +4671,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>清除 %1 上的强制分支</translation>
     </message>
     <message>
-        <source>Mark %1 as repaired</source>
-        <translation>将 %1 标记为已修复</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; will be removed from the list of mixed outcomes. Your name and the description of the repair are logged.</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt; 将从结果不一致的列表中移除。您的姓名和修复说明会写入日志。</translation>
-    </message>
-    <message>
         <source>&lt;b&gt;%1&lt;/b&gt; will be removed from the queues of forced outcomes. The operator actions and this reason stay in the log.</source>
         <translation>&lt;b&gt;%1&lt;/b&gt; 将从强制结果的队列中移除。相关操作和此理由会保留在日志中。</translation>
     </message>
@@ -4883,16 +4691,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>理由</translation>
     </message>
     <message>
-        <source>How it was repaired</source>
-        <translation>修复说明</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Mark as repaired</source>
-        <translation>标记为已修复</translation>
     </message>
     <message>
         <source>Forget</source>
@@ -5677,88 +5477,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::ServersPane</name>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>State of this transaction on each server</source>
-        <translation>此事务在各服务器上的状态</translation>
-    </message>
-    <message>
-        <source>%1 Its prepared transactions remain prepared.</source>
-        <translation>%1其上已准备的事务保持不变。</translation>
-    </message>
-    <message>
-        <source>queried at %1</source>
-        <translation>查询于 %1</translation>
-    </message>
-    <message>
-        <source>Querying the server...</source>
-        <translation>正在查询服务器...</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Copy %1</source>
-        <translation>复制 %1</translation>
-    </message>
-    <message>
-        <source>Copied. Apply the same outcome on every server. Changes appear here within seconds.</source>
-        <translation>已复制。请在所有服务器上执行相同的结果，变化会在几秒内显示在这里。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::desk::SettleDialog</name>
-    <message>
-        <source>Commit on all servers</source>
-        <translation>在所有服务器上提交</translation>
-    </message>
-    <message>
-        <source>Roll back on all servers</source>
-        <translation>在所有服务器上回滚</translation>
-    </message>
-    <message>
-        <source>This takes effect immediately and cannot be undone. If the transaction manager decided otherwise, these databases will be inconsistent with its other databases.</source>
-        <translation>此操作立即生效且无法撤销。如果事务管理器的决定与此相反，这些数据库将与它的其他数据库不一致。</translation>
-    </message>
-    <message>
-        <source>keeps the changes and releases its locks</source>
-        <translation>保留更改并释放锁</translation>
-    </message>
-    <message>
-        <source>discards the changes and releases its locks</source>
-        <translation>撤销更改并释放锁</translation>
-    </message>
-    <message>
-        <source>The transaction manager&apos;s log disagrees</source>
-        <translation>与事务管理器的日志不符</translation>
-    </message>
-    <message>
-        <source>Reason (your evidence)</source>
-        <translation>理由（判断依据）</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Keep waiting</source>
-        <translation>继续等待</translation>
-    </message>
-    <message>
-        <source>Commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>Roll back</source>
-        <translation>回滚</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::desk::WaitingPane</name>
     <message>
         <source>Waiting for its locks</source>
@@ -5845,10 +5563,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Loading events...</source>
         <translation>正在加载事件…</translation>
-    </message>
-    <message>
-        <source>Querying the servers...</source>
-        <translation>正在查询服务器…</translation>
     </message>
     <message>
         <source>The cluster is not responding.</source>
@@ -10166,14 +9880,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 个节点</translation>
     </message>
     <message>
-        <source>1 server</source>
-        <translation>1 台服务器</translation>
-    </message>
-    <message>
-        <source>%1 servers</source>
-        <translation>%1 台服务器</translation>
-    </message>
-    <message>
         <source>fault injection off</source>
         <translation>故障注入已关闭</translation>
     </message>
@@ -10184,10 +9890,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>disconnected</source>
         <translation>连接中断</translation>
-    </message>
-    <message>
-        <source>all servers up</source>
-        <translation>所有服务器正常</translation>
     </message>
     <message>
         <source>node up</source>
@@ -10792,14 +10494,6 @@ It is kept in memory only.</source>
     <message>
         <source>Ctrl+Shift+N</source>
         <translation>Ctrl+Shift+N</translation>
-    </message>
-    <message>
-        <source>Ctrl+1 .. 4</source>
-        <translation>Ctrl+1 .. 4</translation>
-    </message>
-    <message>
-        <source>Watch, Desk, Timeline, Log</source>
-        <translation>监控、处置台、时间线、日志</translation>
     </message>
 </context>
 <context>
@@ -13253,14 +12947,6 @@ It is kept in memory only.</source>
         <translation>fsync %1</translation>
     </message>
     <message>
-        <source>polls servers</source>
-        <translation>轮询服务器</translation>
-    </message>
-    <message>
-        <source>reachable</source>
-        <translation>可达</translation>
-    </message>
-    <message>
         <source>Cluster</source>
         <translation>集群</translation>
     </message>
@@ -13355,22 +13041,6 @@ It is kept in memory only.</source>
     <message>
         <source>suspended</source>
         <translation>已挂起</translation>
-    </message>
-    <message>
-        <source>1 prepared</source>
-        <translation>1 笔已准备</translation>
-    </message>
-    <message>
-        <source>%1 prepared</source>
-        <translation>%1 笔已准备</translation>
-    </message>
-    <message>
-        <source>every second</source>
-        <translation>每秒一次</translation>
-    </message>
-    <message>
-        <source>as of %1</source>
-        <translation>截至 %1</translation>
     </message>
 </context>
 <context>
@@ -13915,10 +13585,6 @@ It is kept in memory only.</source>
     <message>
         <source>Copied the %1 loaded payments. Export the list to get all of them.</source>
         <translation>已复制已加载的 %1 笔支付。如需全部支付，请导出列表。</translation>
-    </message>
-    <message>
-        <source>Unknown: a server cannot be checked.</source>
-        <translation>未知：有服务器无法检查。</translation>
     </message>
     <message>
         <source>Searching...</source>

@@ -20,10 +20,6 @@
         <translation>此操作不适用</translation>
     </message>
     <message>
-        <source>the server is not responding</source>
-        <translation>服务器无响应</translation>
-    </message>
-    <message>
         <source>line %1</source>
         <translation>第 %1 行</translation>
     </message>

@@ -46,7 +46,6 @@ MainWindow::MainWindow(const Options& options, QWidget* parent)
     if (colours->choice() != choice) colours->setChoice(choice);
     shell::speak(m_language, options.databases);
     m_stats = new GuiStats(this);
-    m_parts->session.setDatabases(options.databases);
     for (const auto& [name, role] : {std::pair{"operator", feed::Role::Operator}, {"support", feed::Role::Support}, {"trainer", feed::Role::Trainer}})
         if (options.role == QLatin1String(name)) m_parts->session.setRole(role);
     const auto chooseServers = [this](Options& start) {
@@ -78,7 +77,6 @@ MainWindow::~MainWindow() {
 
 // The palette lists commands in the order in which they are registered here.
 void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
-    m_parts->commands.setProperty("databases", m_parts->session.databases());
     m_workspace = std::make_unique<Workspace>(*m_parts, *m_cluster, this);
     Workspace& workspace = *m_workspace;
     m_traffic = new Traffic(context(), this);

@@ -19,7 +19,6 @@ namespace indoubt::console::shell {
 
 SandboxRestart::SandboxRestart(Parts& parts, const ClusterConnection& cluster, QWidget* window)
     : QObject(window), m_parts(parts), m_cluster(cluster), m_window(window) {
-    if (parts.session.databases()) return;
     parts.commands.add(this, {.id = QStringLiteral("sandbox.protocol"),
                               .text = tr("Restart the sandbox with another protocol"),
                               .detail = tr("Paxos Commit, Raft, 3PC and others"),

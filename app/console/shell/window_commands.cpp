@@ -49,7 +49,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files, Data
     databases->addCommands();
     commands.add(this, {QStringLiteral("help.keys"), tr("Keyboard shortcuts"), {}, QStringLiteral("F1"), theme::Glyph::None,
                         [this] {
-                            auto* sheet = new KeysSheet(m_context.session->singleKeys(), m_context.session->databases(), m_workspace.window());
+                            auto* sheet = new KeysSheet(m_context.session->singleKeys(), m_workspace.window());
                             sheet->setAttribute(Qt::WA_DeleteOnClose);
                             connect(sheet, &KeysSheet::singleKeysChanged, m_context.session, &feed::Session::setSingleKeys);
                             sheet->open();

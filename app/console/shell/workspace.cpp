@@ -173,7 +173,6 @@ void Workspace::showStartPage() {
 void Workspace::showCluster() {
     m_timeLink->setTrace(feed::qs(m_cluster.host()->info().trace));
     m_rail->setItemVisible(QStringLiteral("lab"), m_context.session->faultsAllowed());
-    m_rail->setItemVisible(QStringLiteral("money"), !m_context.session->databases());
     m_front->setCurrentWidget(m_body);
     m_timeBar->show();
     m_band->setSearchVisible(true);

@@ -39,7 +39,6 @@ std::optional<report::Report> reportNow(const Context& context, const base::Xid&
               [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     const auto events = feed.eventsOf(xid);
     known.orders = report::orders_in(events);
-    known.server_evidence = advice::evidence_at_servers(events);
     known.events = events;
     report::Report made = report::of_payment(known, *payment, readerOf(context));
     sayReport(made);

@@ -1,21 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/session/command_registry.h"
 
-#include <QVariant>
 #include <algorithm>
-#include <iterator>
 
 namespace indoubt::console::feed {
 
-// Who pays, moves money, makes faults or restarts nodes has nothing to do at databases of the user's own.
-static bool isForPayments(const QString& id) {
-    static constexpr const char* begins[] = {"payment.new", "payment.file", "payment.abort", "payment.retry", "payment.informed", "timeline.customer", "timeline.continue",
-                                             "file.", "money.", "parked.", "open.money", "open.lab", "traffic.", "drill.", "fault.", "node.", "story.", "person."};
-    return std::any_of(std::begin(begins), std::end(begins), [&id](const char* begin) { return id.startsWith(QLatin1String(begin)); });
-}
-
 void CommandRegistry::add(QObject* owner, Command command) {
-    if (property("databases").toBool() && isForPayments(command.id)) return;
     const bool known = std::any_of(m_entries.begin(), m_entries.end(), [owner](const Entry& e) { return e.owner == owner; });
     if (!known)
         connect(owner, &QObject::destroyed, this, [this](QObject* gone) {

@@ -47,8 +47,6 @@ class Session : public QObject {
     theme::Environment environment() const { return m_environment; }
     QString cluster() const { return m_cluster; }        // "Local sandbox"
     void setCluster(theme::Environment environment, const QString& name, bool faultsAllowed);
-    bool databases() const { return m_databases; }          // the window shows servers of the user's own: nobody pays there
-    void setDatabases(bool databases) { m_databases = databases; }
     bool faultsAllowed() const { return m_faultsAllowed; }  // as the service says; it refuses them by itself, too
     bool endsWithWindow() const { return m_endsWithWindow; }  // the console has started the cluster for itself
     void setEndsWithWindow(bool ends) { m_endsWithWindow = ends; }
@@ -79,7 +77,7 @@ class Session : public QObject {
     theme::Environment m_environment = theme::Environment::Sandbox;
     Zone m_zone = Zone::Local;
     std::shared_ptr<const Watched> m_watched = std::make_shared<const Watched>();
-    bool m_unmasked = true, m_singleKeys = true, m_faultsAllowed = true, m_endsWithWindow = false, m_databases = false;
+    bool m_unmasked = true, m_singleKeys = true, m_faultsAllowed = true, m_endsWithWindow = false;
 };
 
 }  // namespace indoubt::console::feed

@@ -6,7 +6,6 @@
 #include <chrono>
 
 #include "feed/stream/feed_inside.h"
-#include "feed/stream/nodes_shown.h"
 #include "feed/text/localized.h"
 
 namespace indoubt::console::feed {
@@ -147,8 +146,7 @@ void Feed::drain() {
 
 QString Feed::notKnown() const {
     if (outOfTouch()) return tr("Unknown: connection lost.");
-    if (reading()) return tr("Loading events...");
-    return lookAtServers(newest(), liveHlc()) ? tr("Querying the servers...") : QString();
+    return reading() ? tr("Loading events...") : QString();
 }
 
 std::int64_t Feed::liveHlc() const {

@@ -10,9 +10,7 @@ namespace indoubt::console::feed {
 // Of the time before the cluster's last start the console may have the nodes' records only. These do not tell who was up: each node then
 // has its name and role of now, and its state is unknown.
 std::vector<view::NodeRow> nodesShown(const Feed& feed);
-// Databases of the user's own: after a start it takes seconds until it is known what they hold.
-bool lookAtServers(const view::View& view, std::int64_t nowHlc);
-// Those of them that do not answer, by the causes that the alerts are made of.
+// The nodes that do not answer, by the causes that the alerts are made of.
 std::vector<base::NodeId> silentNodes(const Feed& feed);
 
 }  // namespace indoubt::console::feed

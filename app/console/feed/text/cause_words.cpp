@@ -14,7 +14,6 @@
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"
 #include "view/fold/cause_text.h"
-#include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/rejections.h"
 
@@ -91,10 +90,6 @@ void fillDown(CauseDraft& words, const view::View& view, const view::Cause& caus
     if (!quorum.isEmpty()) words.setRemark(quorum);
     if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("Start failed: %1.").arg(localized(row->why_not_started)));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
-    if (!view.shape() || !view::has_databases(*view.shape())) return;
-    words.best = Causes::tr("Next step: bring the server back online.");  // it is asked again every second
-    if (row) words.setRemark(localized(row->why_down));
-    words.steps.clear();
 }
 
 // One vote was lost on its way. Nobody is silent, and nothing decided is there to be passed on.
@@ -146,15 +141,6 @@ QString dependenciesText(const view::View& view, const std::vector<std::string>&
     }
     const QString last = parts.takeLast();
     return parts.isEmpty() ? last : Causes::tr("%1 and %2").arg(listed(parts), last);
-}
-
-// Whoever settles these stops the subscription for good: nothing here leads there.
-void fillSubscription(CauseDraft& words, const QString& since) {
-    words.title = Causes::tr("Prepared by a PostgreSQL subscription since %1").arg(since);
-    words.best = Causes::tr("Do not resolve them: the subscription does.");
-    words.setRemark(Causes::tr("If they persist, check that the publisher is responding."));
-    words.detail.clear();
-    words.steps.clear();
 }
 
 // What nothing waits for any more is still listed for a while. It says since when it is over and when it goes, and asks for nothing.
@@ -224,7 +210,6 @@ static std::unordered_set<base::Xid, base::IdHash> paymentsIn(const std::vector<
 std::size_t heldUp(const std::vector<view::Cause>& causes) { return paymentsIn(causes).size(); }
 
 QString stuckText(const view::View& view, const std::vector<view::Cause>& causes, std::int64_t nowHlc) {
-    if (view.shape() && view::has_databases(*view.shape())) return Causes::tr("prepared, unresolved");  // they do not get on by themselves
     const auto held = paymentsIn(causes);
     std::size_t getOn = 0;
     for (const auto& xid : view.open_transactions())
@@ -257,8 +242,7 @@ QString beginText(view::CauseBegin begin, const QString& time) {
 static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, const batch::Prospects& prospects, std::int64_t nowHlc, const Session& session) {
     using Kind = view::Cause::Kind;
     CauseDraft words;
-    const bool foreign = view::is_foreign(view, cause.node);
-    const QString id = foreign ? localized(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
+    const QString id = qs(cause.node.name()), peer = qs(cause.peer.name());
     const std::int64_t from = cause.repaired_hlc ? cause.repaired_hlc : cause.since_hlc;
     const view::CauseBegin begin = cause.repaired_hlc ? view::CauseBegin::known : view.begin_of(cause);
     const QString since = beginText(begin, timeText(from, session.zone(), Precision::Seconds));
@@ -393,24 +377,6 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.setRemark({});
             words.steps = {SafeStep{Causes::tr("List payments"), {}}, SafeStep{Causes::tr("Open rule"), QStringLiteral("watch.rules")}};
             break;
-    }
-    if (foreign) {
-        words.title = Causes::tr("Left prepared by %1 since %2").arg(id, since);
-        words.best = Causes::tr("Next step: determine the intended outcome of each.");
-        words.setRemark({});
-        words.steps = settle(Causes::tr("Resolve"));
-    }
-    if (foreign && view::settles_itself(cause.node)) fillSubscription(words, since);
-    if (cause.kind == Kind::damage && view.shape() && view::has_databases(*view.shape())) {
-        words.title = Causes::tr("Mixed outcomes since %1").arg(since);
-        words.best = Causes::tr("Next step: repair the data on that server manually.");
-        words.steps = settle(Causes::tr("Resolve"));
-    }
-    if (cause.node == view::own_node) {
-        words.title = Causes::tr("Decided, not applied since %1").arg(since);
-        words.best = Causes::tr("Next step: deliver the decision to the servers.");
-        words.setRemark(Causes::tr("This does not force an outcome."));
-        words.steps = {deliver};
     }
     const auto fault = view::fault_behind(view, cause);
     if (cause.over()) {

@@ -15,7 +15,6 @@
 #include "engine/commit/machine.h"
 #include "events/references.h"
 #include "feed/text/localized.h"
-#include "view/advice/foreign.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
 
@@ -166,7 +165,6 @@ QString countText(std::uint64_t count) { return QLocale(QLocale::English).toStri
 QString counted(std::uint64_t count, const QString& one, const QString& many) { return count == 1 ? one : many.arg(countText(count)); }
 
 QString amountText(std::int64_t minor, base::Currency currency, bool sign) {
-    if (currency.empty() && minor == 0) return {};  // a transaction of a database, which says nothing of money
     QString number = qs(base::decimal_text(minor, currency.minor_digits(), true));
     if (number.startsWith(u'-')) number[0] = QChar(u'−');
     else if (sign && minor > 0) number.prepend(u'+');
@@ -207,12 +205,6 @@ theme::PaymentState stateOf(const view::Transaction& t) {
     return P::Active;
 }
 
-// Nobody carries out what is decided for databases until somebody says so.
-static bool waitsForSomebody(const view::Transaction& t) {
-    const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
-    return decided && t.payment && t.payment->legs.empty() && t.payment->amount.currency.empty();
-}
-
 QString stateWord(const view::Transaction& t) {
     if (t.contradictory()) return Wording::tr("contradictory");
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
@@ -221,7 +213,6 @@ QString stateWord(const view::Transaction& t) {
         return outcomes.size() > 1                                  ? Wording::tr("forced, mixed")
                : outcomes.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
                                                                  : Wording::tr("forced ROLLBACK");
-    if (waitsForSomebody(t)) return Wording::tr("decided");
     return theme::stateWord(stateOf(t));
 }
 
@@ -243,7 +234,6 @@ QString accountText(std::string_view account, const Session& session) {
 
 QString partiesText(const view::Transaction& t) {
     if (!t.payment) return Wording::tr("not yet seen");
-    if (t.payment->legs.empty() && t.payment->creditor == events::Party{}) return localized(advice::made_by(t));  // it pays nobody: who has made it
     return partiesText(t.payment->debtor, t.payment->creditor);
 }
 

@@ -28,7 +28,6 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
-#include "view/fold/foreign.h"
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
@@ -291,7 +290,7 @@ void AdvicePane::refresh() {
     m_customerHead->setText(past ? tr("MESSAGE AT THE TIME") : tr("CUSTOMER MESSAGE"));
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());
-    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : m_context.session->databases() ? QString() : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
+    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
     const auto advice = advice::advise(view, *transaction);
     const auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
     const auto put = [](TextLabel* label, const QString& text) {
@@ -312,7 +311,6 @@ void AdvicePane::refresh() {
     m_customer->setProperty("plain", words.customer);
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>%1</span>"), tr("\"%1\"").arg(words.customer)));
     m_informed->show(*transaction);
-    m_informed->parentWidget()->setVisible(!words.customer.isEmpty());  // databases have none
     mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
     put(m_off, off);
     fillActions(words, !off.isEmpty());
@@ -322,12 +320,12 @@ void AdvicePane::refresh() {
     checkOrder(*transaction);
     const QString whyNot = transaction->open() ? whyNotForce(*transaction, advice.verdict) : QString();
     const bool can = off.isEmpty() && transaction->open() && whyNot.isEmpty();
-    m_force->setVisible(transaction->open() && !words.customer.isEmpty());  // else the buttons above end it at all servers
+    m_force->setVisible(transaction->open());
     // Else it would hand the focus on to what comes next, and the pane scroll there.
     if (!can && window()->focusWidget() == m_force) restingPlace()->setFocus(Qt::OtherFocusReason);
     m_force->setEnabled(can);
     m_force->setToolTip(can ? tr("Commit or roll back one branch without the coordinator's decision") : !off.isEmpty() ? off : whyNot);
-    put(m_forceWhy, off.isEmpty() && !view::is_other_program(view, m_xid.coordinator) ? whyNot : QString());  // to be read without a mouse
+    put(m_forceWhy, off.isEmpty() ? whyNot : QString());  // to be read without a mouse
 }
 
 void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWords& words) {
@@ -339,7 +337,6 @@ void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWor
     QList<QPair<QString, QString>> facts;
     for (int i = 0; i < rows.size(); ++i) {
         const auto& reading = readings[static_cast<std::size_t>(i)];
-        if (reading.coordinator && view::is_foreign(view, reading.node)) continue;  // nobody can ask it
         const auto* node = view.node(reading.node);
         const QString says = rows[i].cells[0].plate + u' ' + rows[i].cells[2].text;
         facts.append({reading.lsn ? tr("%1, record %2").arg(says, feed::countText(reading.lsn)) : says,
@@ -484,15 +481,6 @@ void AdvicePane::act(const AdviceAction& action) {
         case Act::AbortAtCoordinator:
             abortAtCoordinator();
             break;
-        case Act::SettleCommit:
-            settle(events::Outcome::commit);
-            break;
-        case Act::SettleRollback:
-            settle(events::Outcome::abort);
-            break;
-        case Act::ReadDecisions:
-            m_context.navigator->run(QStringLiteral("databases.decisions"));
-            break;
         case Act::Restart:
             m_context.navigator->run(
                 (isSuspended(m_context.feed->view(), action.node) ? QStringLiteral("node.resume.") : QStringLiteral("node.restart.")) +
@@ -532,14 +520,6 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
     m_context.executor->run(
         this, what, [request](client::OperatorClient& c) { return c.order(request); },
         [this, what, request](const base::Result<client::OrderReply>& reply) {
-            if (reply.ok() && !reply->missed.empty() && m_context.session->databases()) {
-                const QString text = tr("Not resolved at %1 (%2).").arg(namesOf(reply->missed).join(QStringLiteral(", ")), feed::localized(reply->text));
-                if (request.xid != m_xid) return sayOf(request.xid, text, true);
-                m_order.reset();
-                showResult(theme::Glyph::Crash, text);
-                m_resultStays = true;
-                return;
-            }
             if (request.xid != m_xid) {
                 return sayOf(request.xid, reply.ok() ? feed::localized(reply->text) : feed::errorText(reply.error()), !reply.ok());
             }
@@ -568,16 +548,6 @@ void AdvicePane::abortAtCoordinator() {
     auto* dialog = new AbortDialog(m_context, m_xid, this);
     connect(dialog, &AbortDialog::confirmed, this, [this, xid = m_xid](const QString& reason) {
         send(xid, client::Action::abort, std::nullopt, reason, tr("Abort at the coordinator"));
-    });
-    dialog->open();
-}
-
-void AdvicePane::settle(events::Outcome outcome) {
-    auto* dialog = new SettleDialog(m_context, m_xid, outcome, this);
-    const bool commits = outcome == events::Outcome::commit;
-    connect(dialog, &SettleDialog::confirmed, this, [this, xid = m_xid, commits](const QString& reason, const QString& ticket) {
-        send(xid, commits ? client::Action::force_commit : client::Action::force_rollback, std::nullopt, reason,
-             commits ? tr("Commit") : tr("Roll back"), ticket);
     });
     dialog->open();
 }

@@ -61,7 +61,6 @@ class AdvicePane : public widgets::Surface {
     void answerRequest(const base::Xid& xid, std::int64_t askedHlc, client::Action action, const QString& reason);
     void showRecord(const AdviceAction& action);
     void abortAtCoordinator();
-    void settle(events::Outcome outcome);
     void forget(const AdviceAction& action);
     void compensate(const AdviceAction& action);
     bool isAimed() const;

@@ -14,7 +14,6 @@
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "view/fold/damage.h"
-#include "view/fold/foreign.h"
 #include "view/fold/node_names.h"
 #include "view/queries/same_payer.h"
 #include "view/fold/why.h"
@@ -286,15 +285,6 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     }
 }
 
-// Some servers committed and others did not, and a person has put the data right since. Who still has to hear of the decision does.
-void fillPutRight(AdviceWords& words, const view::Transaction& t) {
-    words.glyph = theme::Glyph::Check;
-    words.title = tr("Mixed outcome, repaired");
-    const QString against = namesOf(view::branches_where(t, [](const view::Branch& branch) { return branch.damage; })).join(tr(" and "));
-    words.reason = (t.decision == events::Outcome::commit ? tr("The decision is COMMIT, and %1 had rolled back.") : tr("The decision is ROLLBACK, and %1 had committed.")).arg(against);
-    words.reason.add(tr("The data has been repaired.") + orderedText(t, events::OrderKind::forget));
-}
-
 }  // namespace
 
 bool isSuspended(const view::View& view, base::NodeId node) {
@@ -308,7 +298,7 @@ QString startLabel(const view::View& view, base::NodeId node) {
 
 QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Transaction& t, std::int64_t nowHlc, const feed::Session& session) {
     QList<QPair<QString, QString>> steps;
-    if (!t.open() || view::is_foreign(view, t.xid.coordinator)) return steps;
+    if (!t.open()) return steps;
     const QString T = qs(t.xid.coordinator.name());
     std::uint32_t asks = 0;
     std::int64_t last = 0;
@@ -346,11 +336,6 @@ Markup alsoOpen(const view::View& view, const view::Transaction& t, const QColor
 
 AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     AdviceWords words;
-    if (view::is_foreign(view, t.xid.coordinator)) {
-        fillForeign(words, view, t, advice);
-        if (view::put_right(t)) fillPutRight(words, t);
-        return words;
-    }
     words.customer = feed::customerWords(view, t);
     // The verdict and its reason are those of the command line and the reports. The functions below add to them, or replace them.
     words.title = capitalized(advice::verdict_text(advice, advice::forced_against(view, t)));

@@ -10,7 +10,7 @@
 
 namespace indoubt::console::desk {
 
-enum class Act { None, AskCoordinator, Restart, TellMe, Deliver, AbortAtCoordinator, AskToRefuse, ShowRecord, Forget, ReadLog, Compensate, SettleCommit, SettleRollback, ReadDecisions };
+enum class Act { None, AskCoordinator, Restart, TellMe, Deliver, AbortAtCoordinator, AskToRefuse, ShowRecord, Forget, ReadLog, Compensate };
 
 struct AdviceAction {
     Act act = Act::None;
@@ -38,8 +38,5 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
 // What else of the same payer is not settled, each a link with its xid, of many the rest as one with a filter; empty: nothing.
 widgets::Markup alsoOpen(const view::View& view, const view::Transaction& transaction, const QColor& ink);
 AdviceWords wordsOf(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice, bool faultsAllowed);
-
-// For a transaction that another program has left prepared (view/advice/foreign.h); part of wordsOf().
-void fillForeign(AdviceWords& words, const view::View& view, const view::Transaction& transaction, const commit::Advice& advised);
 
 }  // namespace indoubt::console::desk

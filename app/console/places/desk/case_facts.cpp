@@ -8,7 +8,6 @@
 
 #include "base/text.h"
 #include "feed/text/wording.h"
-#include "view/advice/foreign.h"
 #include "places/desk/case_cells.h"
 #include "places/desk/words.h"
 #include "events/notes.h"
@@ -18,7 +17,6 @@
 #include "places/timeline/follow_dialog.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
-#include "view/fold/foreign.h"
 #include "view/queries/iso_status.h"
 #include "view/fold/why.h"
 
@@ -45,25 +43,8 @@ QString readText(const view::View& view, base::NodeId node, const feed::Session&
     return advice::reached(view, node) ? tr("now") : feed::timeText(row->last_hlc, session.zone(), feed::Precision::Seconds);
 }
 
-// Its log may tell, and that is read elsewhere.
-CellRow foreignRow(const view::Transaction& t) {
-    const auto node = t.xid.coordinator;
-    const QString kept = feed::localized(advice::kept_where(t));
-    if (t.manager_log) {
-        const events::ManagerLog& log = *t.manager_log;
-        const bool decided = log.decision != events::Outcome::none;
-        const Cell says = log.decision == events::Outcome::commit ? Cell{tr("COMMIT"), Tone::Text, Glyph::Committed}
-                          : decided                               ? Cell{QStringLiteral("ROLLBACK"), Tone::Text, Glyph::Aborted}
-                                                                  : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
-        const QString means = decided ? tr("proves the decision") : tr("most likely ROLLBACK");
-        return {{plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("from log"), Tone::Muted)}};
-    }
-    return {{plate(node), text(qs(node.name())), Cell{tr("cannot be queried"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("unknown") : kept, Tone::Muted), text(tr("see its log"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)}};
-}
-
 CellRow managerRow(const view::View& view, const view::Transaction& t, const commit::Reading& reading, const feed::Session& session) {
     const auto node = reading.node;
-    if (view::is_foreign(view, node)) return foreignRow(t);
     Cell says;
     QString record, means;
     const bool within = advice::reached(view, node);
@@ -217,13 +198,6 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     auto add = [&](const QString& what, const QString& value, Tone tone = Tone::Text) {
         if (!value.isEmpty()) rows << CellRow{{text(what, Tone::Muted), text(value, tone)}};
     };
-    if (t.payment && session.databases()) {
-        add(tr("global transaction ID"), qs(t.payment->refs.reference), Tone::Reference);
-        add(tr("created by"), feed::localized(advice::made_by(t)));
-        add(tr("decision log"), feed::localized(advice::kept_where(t)));
-        add(tr("XID"), qs(t.xid.text()), Tone::Mono);
-        return rows;
-    }
     add(tr("XID"), qs(t.xid.text()), Tone::Mono);
     if (!t.payment) return rows;
     const auto& p = *t.payment;
@@ -324,11 +298,6 @@ QString accountsLine(const view::View& view, const view::Transaction& t, bool ba
             else if (leg.kind == events::LegKind::debit || leg.kind == events::LegKind::credit) between << where;  // not what banks book for themselves
         }
         parts.prepend(between.join(QStringLiteral(" → ")));
-    }
-    if (view::is_foreign(view, t.xid.coordinator)) {
-        QStringList servers;
-        for (const auto& branch : t.branches) servers << qs(branch.node.name());
-        parts = {tr("prepared at %1").arg(feed::listed(servers))};
     }
     parts << tr("XID %1").arg(qs(t.xid.short_text()));
     if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));

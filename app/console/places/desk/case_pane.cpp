@@ -21,7 +21,6 @@
 #include "places/desk/case_remark.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/hand_over_dialog.h"
-#include "places/desk/servers_pane.h"
 #include "events/order.h"
 #include "feed/text/reasons.h"
 #include "feed/actions/reports.h"
@@ -113,7 +112,6 @@ CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(pare
     });
     addCommands();
     setTableColumns();
-    if (m_servers) m_tab->setCurrentIndex(Money);
     refresh();
 }
 
@@ -226,8 +224,7 @@ void CasePane::refresh() {
     const auto evidence = evidenceRows(view, *transaction, now, *m_context.session, !m_context.feed->actable());
     m_models[Evidence]->setRows(evidence);
     followRequest(*transaction, other);
-    if (tab == Money && m_servers) m_servers->showFor(*transaction, m_timeline->payment()->model()->events);
-    else if (tab == Money) m_models[Money]->setRows(withoutBanks(moneyRows(view, *transaction, *m_context.session), m_narrow));
+    if (tab == Money) m_models[Money]->setRows(withoutBanks(moneyRows(view, *transaction, *m_context.session), m_narrow));
     if (tab == References) m_models[References]->setRows(referenceRows(*transaction, *m_context.session));
     // The same events as in the diagram, those of its nodes that befell it included: both say one number.
     if (const auto& shown = m_timeline->payment()->model(); other || shown != m_eventsShown || transaction->request != m_requestShown) {
@@ -298,9 +295,7 @@ void CasePane::readAgain() {
         if (!answer.ok()) return m_context.navigator->say(named(xid, feed::errorText(answer.error())), true);
         const auto shown = m_context.feed->newest().find(xid);
         const bool same = shown && *answer && shown->state == (*answer)->state && shown->decision == (*answer)->decision;
-        // What waits for it there, and what it costs, changes while its state stays.
-        const QString still = m_context.session->databases() && *answer ? tr("Refreshed: still %1.").arg(feed::stateWord(**answer)) : tr("Refreshed: no change.");
-        m_context.navigator->say(named(xid, same ? still : tr("Refreshed: the state is now %1.").arg(*answer ? feed::stateWord(**answer) : tr("unknown"))));
+        m_context.navigator->say(named(xid, same ? tr("Refreshed: no change.") : tr("Refreshed: the state is now %1.").arg(*answer ? feed::stateWord(**answer) : tr("unknown"))));
     });
 }
 
@@ -322,7 +317,7 @@ void CasePane::fitReference() {
 void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_reference->setText(feed::referenceText(t));
     const auto currency = t.payment ? t.payment->amount.currency : base::Currency{};
-    if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount)), m_amount->setVisible(!m_context.session->databases());
+    if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount));
     m_parties->setText(feed::partiesText(t));
     const bool forced = t.heuristic != events::Heuristic::none;
     if (feed::stateOf(t) == theme::PaymentState::Heuristic) {  // the next chip says what was forced, so this one shows the payment's progress
@@ -332,13 +327,11 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     } else {
         m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
     }
-    const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
-    if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not applied"));
     m_heuristic->setVisible(forced);
     m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
     const auto zone = m_context.session->zone();
     const std::int64_t reminder = t.look_again_ns;  // the payment's own due time stands in the advice, too
-    const bool onceFinished = t.open() && reminder == 0 && !m_context.session->databases() && (!t.claimed_by.empty() || t.informed_hlc != 0);
+    const bool onceFinished = t.open() && reminder == 0 && (!t.claimed_by.empty() || t.informed_hlc != 0);
     m_due->setVisible(t.to_tell() || onceFinished || reminder != 0 || (t.open() && t.next_due_ns() != 0));
     m_due->setText(t.to_tell()      ? tr("reminder: inform the customer")
                    : onceFinished   ? tr("reminder when finished")
@@ -407,7 +400,7 @@ void CasePane::fillWhatIfChoices(const view::Transaction& transaction) {
 }
 
 void CasePane::showWhatIf(const view::Transaction& t) {
-    const bool useful = t.open() && t.payment && !t.payment->legs.empty() && !forceable(m_context.feed->view(), t).empty();
+    const bool useful = t.open() && t.payment && !forceable(m_context.feed->view(), t).empty();
     m_whatIfPane->setVisible(useful);
     if (!useful) return;
     // With the decision known there is nothing left to weigh: only what delivering it will do.
@@ -507,12 +500,6 @@ QWidget* CasePane::makeEvidence() {
                                  {"booked", tr("posted"), 144, right},
                                  {"held", tr("on hold"), 128, right}},
                                 {2, 3, 4}));
-    if (m_context.session->databases()) {  // nobody pays there
-        m_stack->removeWidget(m_tables[Money]);
-        m_tables[Money]->hide();
-        m_servers = new ServersPane(m_context, m_stack);
-        m_stack->addWidget(m_servers);
-    }
     m_stack->addWidget(addTable("caseEventsTable", tr("Events of this payment"),
                                 {{"number", QStringLiteral("#"), 48, right},
                                  {"node", {}, 36},
@@ -541,7 +528,7 @@ QWidget* CasePane::makeEvidence() {
     lines->addWidget(whole);
     auto* pane = new widgets::Pane(tr("Evidence"), body, m_case);
     pane->head()->setRemark(tr("from durable records"));
-    const QStringList titles{tr("Evidence"), m_servers ? tr("Servers") : tr("Money"), tr("Events"), tr("References"), tr("History")};
+    const QStringList titles{tr("Evidence"), tr("Money"), tr("Events"), tr("References"), tr("History")};
     m_tab = new widgets::SegmentedControl(titles, pane);
     m_tab->setObjectName(QStringLiteral("caseTab"));
     m_tab->setAccessibleName(tr("Payment details"));

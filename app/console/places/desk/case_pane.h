@@ -37,7 +37,7 @@ class CasePane : public widgets::Surface {
     void resizeEvent(QResizeEvent*) override;
 
   private:
-    enum Tab { Evidence, Money, Events, References, History };  // Money: where databases are shown, what their servers tell
+    enum Tab { Evidence, Money, Events, References, History };
     QWidget* makeHead();
     QWidget* makeEvidence();
     QWidget* makeWhatIf();
@@ -88,7 +88,6 @@ class CasePane : public widgets::Surface {
     bool m_narrow = false;
     QWidget* m_whatIfPane;
     class WaitingPane* m_waiting;
-    class ServersPane* m_servers = nullptr;  // null: the window shows payments
     widgets::PaneHead *m_evidenceHead, *m_whatIfHead;
     widgets::SegmentedControl* m_choice = nullptr;
     std::vector<std::optional<Force>> m_choices;

@@ -33,22 +33,15 @@ Remark remarkOf(const std::string& actor, const events::NoteFacts& facts, std::i
 // payment itself knows its last order only: a claim without words does not take away what was said before.
 QString latestRemarks(const view::Transaction& payment, const std::vector<events::Event>& events) {
     Remark last, note;
-    // What the log of another program says of it, or a server: the advice has that.
-    const auto isOfProgram = [&](const std::string& actor) {
-        return payment.payment && payment.payment->legs.empty() &&
-               (actor == payment.xid.coordinator.name() ||
-                std::ranges::any_of(payment.branches, [&](const auto& branch) { return branch.node.name() == actor; }));
-    };
     const auto take = [&](const Remark& remark) {
         if (remark.words.isEmpty()) return;
         if (remark.hlc >= last.hlc) last = remark;
         if (remark.note && remark.hlc >= note.hlc) note = remark;
     };
     for (const auto& event : events)
-        if (const auto order = event.xid == payment.xid ? view::given_order(event) : std::nullopt; order && !isOfProgram(order->actor))
+        if (const auto order = event.xid == payment.xid ? view::given_order(event) : std::nullopt)
             take(remarkOf(order->actor, order->facts, event.hlc));
-    if (const auto& order = payment.order; order && !isOfProgram(order->actor))
-        take(remarkOf(order->actor, order->facts, std::numeric_limits<std::int64_t>::max()));
+    if (const auto& order = payment.order) take(remarkOf(order->actor, order->facts, std::numeric_limits<std::int64_t>::max()));
     return note.words.isEmpty() || note.words == last.words ? last.words : last.words + u'\n' + note.words;
 }
 

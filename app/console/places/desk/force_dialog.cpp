@@ -74,7 +74,6 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
     auto* informed = new QCheckBox(tr("Customer informed of this"), this);
     informed->setObjectName(QStringLiteral("noteInformed"));
     body()->addWidget(informed);
-    informed->setHidden(context.session->databases());
     auto* ticket = addField(tr("Ticket"), false);
     auto* due = new DueField(context, this);
     setButtons(tr("Cancel"), tr("Add note"), false);
@@ -88,20 +87,18 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
 }
 
 ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
-    : CaseDialog(context, xid, "forget", (context.session->databases() ? tr("Mark %1 as repaired") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    : CaseDialog(context, xid, "forget", tr("Forget the forced branch at %1").arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
     const auto* forced = m_payment ? m_payment->branch(branch) : nullptr;
-    const bool databases = context.session->databases(), damage = forced && forced->damage && !databases;
-    if (databases) addWords(Markup::of(tr("<b>%1</b> will be removed from the list of mixed outcomes. Your name and the description of "
-                                          "the repair are logged."), m_reference));
-    else addWords(Markup::of(tr("<b>%1</b> will be removed from the queues of forced outcomes. The operator actions and this reason "
-                                "stay in the log."), m_reference));
+    const bool damage = forced && forced->damage;
+    addWords(Markup::of(tr("<b>%1</b> will be removed from the queues of forced outcomes. The operator actions and this reason "
+                           "stay in the log."), m_reference));
     if (damage) {
         addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at risk: state how it was compensated").arg(feed::amountsText(m_payment->damages())));
         addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it can no longer be compensated here; forgetting posts no "
                                                                             "entries"));
     }
-    auto* reason = addInput("Reason", databases ? tr("How it was repaired") : tr("Reason"));
-    setButtons(tr("Cancel"), databases ? tr("Mark as repaired") : tr("Forget"), damage);
+    auto* reason = addInput("Reason", tr("Reason"));
+    setButtons(tr("Cancel"), tr("Forget"), damage);
     confirmWith(reason);
 }
 
@@ -266,29 +263,6 @@ void ForceDialog::carryOut() {
         else sayAsked();
         accept();
     });
-}
-
-SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent)
-    : CaseDialog(context, xid, "settle", outcome == events::Outcome::commit ? tr("Commit on all servers") : tr("Roll back on all servers"), parent) {
-    const bool commits = outcome == events::Outcome::commit;
-    addWords(Markup::of(QStringLiteral("<b>%1</b><br>%2"), m_reference,
-                        tr("This takes effect immediately and cannot be undone. If the transaction manager decided otherwise, these "
-                           "databases will be inconsistent with its other databases.")));
-    if (m_payment)
-        for (const auto& branch : m_payment->branches)
-            if (branch.in_doubt())
-                addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
-                               commits ? tr("keeps the changes and releases its locks") : tr("discards the changes and releases its "
-                                                                                              "locks"));
-    if (commits && m_payment && m_payment->manager_log && m_payment->decision != outcome)
-        addConsequence(theme::Glyph::Damage, tr("The transaction manager's log disagrees"), feed::localized(m_payment->reason));
-    beginRow();
-    auto* reason = addInput("Reason", tr("Reason (your evidence)"));
-    auto* ticket = addField(tr("Ticket"), false);
-    ticket->setMaximumWidth(220);
-    endRow();
-    setButtons(tr("Keep waiting"), commits ? tr("Commit") : tr("Roll back"), true);
-    confirmWith(reason, ticket);
 }
 
 }  // namespace indoubt::console::desk

@@ -52,13 +52,6 @@ class ForgetDialog : public CaseDialog {
     ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent);
 };
 
-// Ends a transaction that another program has left prepared, at all of its databases.
-class SettleDialog : public CaseDialog {
-    Q_OBJECT
-  public:
-    SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent);
-};
-
 class ForceDialog : public CaseDialog {
     Q_OBJECT
   public:

@@ -19,9 +19,6 @@ using view::BranchPhase;
 
 namespace {
 
-// Another program has left it at databases: nothing is on hold there, and no sums are to agree.
-bool pays(const view::Transaction& t) { return !t.payment || !t.payment->legs.empty(); }
-
 constexpr qint64 patience_ns = 4'000'000'000;  // longer than a delivery with its forced write takes on a slow disk
 
 // What all branches together say of the money: each did what the outcome says, nothing is left on hold, legs sum to zero.
@@ -51,10 +48,6 @@ Checked checkWhole(const view::View& view, const view::Transaction& t, std::int6
         if (!commits && alike < all && t.damage) checked.text = tr("Verified: the posted entries were reversed");
         else if (!commits && alike < all) checked.text = tr("Verified: nothing was posted");
         else checked.text = all == 1 ? tr("Verified: the only branch %1").arg(word) : tr("Verified: %1 of %2 branches %3").arg(there).arg(all).arg(word);
-        if (!pays(t)) {
-            checked.text += u'.';
-            return checked;
-        }
         checked.text += t.held_minor() == 0 ? tr(", hold released") : tr(", but %1 is still on hold").arg(feed::amountText(t.held_minor(), t.payment->amount.currency));
         checked.text += sum == 0 ? tr(", legs balanced.") : tr(", but the legs are out of balance by %1.").arg(feed::amountText(sum, t.payment->amount.currency));
         return checked;
@@ -75,7 +68,7 @@ Checked checkForced(const view::View& view, const view::Transaction& t, const vi
     const auto against = advice::forced_against(view, t).branches;
     const bool contradicts = view::damage_open(t, branch) || std::find(against.begin(), against.end(), branch.node) != against.end();
     Checked checked{true, !contradicts, tr("Verified: %1 logged %2 (record %3)").arg(bank, commits ? tr("HEURISTIC COMMIT") : tr("HEURISTIC ROLLBACK"), feed::countText(branch.decided_lsn))};
-    checked.text += !pays(t) ? QStringLiteral(".") : branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
+    checked.text += branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
     if (contradicts) checked.text += u' ' + tr("This contradicts the decision: heuristic damage.");
     else if (t.decision == Outcome::none) checked.text += u' ' + tr("%1's decision is still unknown; the payment stays listed until the "
                                                                     "two are compared.").arg(qs(t.xid.coordinator.name()));
@@ -103,8 +96,6 @@ Checked checkOutcome(const view::View& view, const view::Transaction& t, Action 
             if (branch) return checkForced(view, t, *branch, action == Action::force_commit);
             break;
         case Action::forget:
-            if (branch && branch->phase == BranchPhase::forgotten && !pays(t))
-                return {true, true, tr("Recorded: the data on %1 is repaired.").arg(feed::nodeTitle(view, branch->node))};
             if (branch && branch->phase == BranchPhase::forgotten) return {true, true, tr("Verified: %1 has forgotten the branch. The "
                                                                                           "operator actions stay in the log.").arg(feed::nodeTitle(view, branch->node))};
             return {waitedNs > patience_ns, false, tr("Accepted; waiting for the log record.")};

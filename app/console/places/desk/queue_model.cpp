@@ -345,7 +345,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     if (role == widgets::CopyRole) {  // a row that has not been read has only its XID
         QStringList cells;
         if (t && !m_text.isEmpty()) cells << feed::stateWord(*t) << index.data(DateRole).toString() << feed::partiesText(*t);
-        if (t && t->payment && !listed() && !m_context.session->databases()) cells << widgets::amountText(feed::amountOf(t->payment->amount));
+        if (t && t->payment && !listed()) cells << widgets::amountText(feed::amountOf(t->payment->amount));
         return cells << feed::qs(xidAt(index.row()).text());
     }
     if (!t) return {};

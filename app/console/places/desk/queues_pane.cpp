@@ -482,8 +482,8 @@ void QueuesPane::giveWay() {
         m_lists->setHidden(looksFor);
         showCauses();
     }
-    m_table->setGivingWay(m_context.session->databases() ? QList<int>() : QList<int>{QueueModel::State, QueueModel::Due});
-    setTwoLineRows(looksFor && !m_context.session->databases());
+    m_table->setGivingWay({QueueModel::State, QueueModel::Due});
+    setTwoLineRows(looksFor);
 }
 
 void QueuesPane::setTwoLineRows(bool on) {
@@ -566,7 +566,6 @@ QString QueuesPane::whyEmpty() const {
     if (const auto* query = m_model->query(); query && !query->exact())
         return query->notice().isEmpty() ? tr("Searching...") : tr("No results yet. %1").arg(query->notice());
     if (!filter.isEmpty()) return tr("No results. %1").arg(m_hint->of(filter)).trimmed();
-    if (QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases()) return notKnown;
     if (m_context.feed->partly()) return m_context.feed->notKnown();
     if (!m_context.feed->actable()) return tr("This queue was empty.");
     if (m_model->ofCause() && m_model->count(Whose::All) == 0) return tr("No payments are waiting on this cause any more.");
@@ -604,12 +603,9 @@ void QueuesPane::showEmpty() {
 static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck,  Queue::Undelivered,
                                   Queue::Waiting, Queue::PastDue,   Queue::Watched};
 
-// Where nobody pays, nothing waits behind a lock of this program, and nothing is due. What was ended both ways is seldom there, and then
-// stands with the others.
 bool QueuesPane::shows(Queue queue) const {
     if (m_model->count(queue) > 0 || m_model->queue() == queue) return true;
-    const bool always = queue == Queue::Stuck || queue == Queue::Undelivered || queue == Queue::Watched;
-    return queue != Queue::ToApprove && queue != Queue::Reminders && (always || !m_context.session->databases());
+    return queue != Queue::ToApprove && queue != Queue::Reminders;
 }
 
 int QueuesPane::usualQueues() const {
@@ -626,17 +622,7 @@ void QueuesPane::addOtherQueues() {
     connect(m_otherQueues, &QAbstractButton::clicked, this, &QueuesPane::listQueues);
 }
 
-// Nothing is due there and nothing on hold, and names that a manager gives often differ only at their end.
-void QueuesPane::fitForDatabases() {
-    if (!m_context.session->databases() || m_table->isColumnHidden(QueueModel::Due)) return;
-    for (const int column : {QueueModel::Due, QueueModel::OnHold}) m_table->setColumnHidden(column, true);
-    auto* names = new widgets::RowDelegate(m_table);
-    names->setElideMode(Qt::ElideMiddle);
-    m_table->setItemDelegateForColumn(QueueModel::Reference, names);
-}
-
 void QueuesPane::showQueues(int most) {
-    fitForDatabases();
     const bool all = !m_context.feed->partly();
     theme::Glyph glyph = all ? theme::Glyph::Check : theme::Glyph::None;
     std::uint64_t filled = 0;

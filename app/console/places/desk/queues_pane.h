@@ -71,7 +71,6 @@ class QueuesPane : public QWidget {
     void showCauses();
     bool shows(Queue queue) const;
     int usualQueues() const;
-    void fitForDatabases();
     void arrange();
     void markQueue();
     void addWhose();

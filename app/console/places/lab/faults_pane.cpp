@@ -226,7 +226,7 @@ void FaultsPane::compose() {
 
 QString FaultsPane::whyNeverFires(const QString& rule) const {
     const auto* shape = m_context.feed->newest().shape();
-    return shape && !m_context.session->databases() ? feed::localized(runtime::why_never_fires(rule.toStdString(), *shape)) : QString();
+    return shape ? feed::localized(runtime::why_never_fires(rule.toStdString(), *shape)) : QString();
 }
 
 void FaultsPane::addRule(const QString& rule) {

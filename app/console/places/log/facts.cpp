@@ -28,13 +28,12 @@ struct Words {
 feed::Zone zoneOf(const feed::Session* session) { return session ? session->zone() : feed::Zone::Utc; }
 QString id(base::NodeId node) { return qs(node.name()); }
 
-// Further lines are for programs (events/at_server.h).
 QString forPeople(const events::Event& event) {
     const Text& text = event.note()->text;
     if (event.kind == EventKind::fault_on || event.kind == EventKind::fault_off) return localized(base::fault_rule(text.english()));
     if (event.kind == EventKind::answer && !text.empty())  // The commit path stores these two words without ids.
         return localized(event.topic() == events::NoteTopic::applied ? msg("applied") : msg("decided"));
-    return localized(text.substr(0, text.english().find('\n')));
+    return localized(text);
 }
 
 template <class Enum>

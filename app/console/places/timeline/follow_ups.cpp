@@ -111,7 +111,6 @@ const client::ChainedPayment* FollowUps::own() const {
 }
 
 void FollowUps::setPayment(const view::TransactionPtr& payment) {
-    if (m_context.session->databases()) return;  // other programs' transactions are no payments
     const base::Xid xid = payment ? payment->xid : base::Xid();
     const bool paid = payment && payment->decision == events::Outcome::commit;
     if (xid == m_xid && paid == m_paid) return;

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "ui/theme/glyphs.h"
-#include "view/fold/foreign.h"
 
 namespace indoubt::console::timeline {
 namespace {
@@ -21,14 +20,6 @@ LaneState stateOfGlyph(Glyph glyph) { return {glyph, theme::glyphWord(glyph)}; }
 bool inBand(const view::TimelineModel& model, int lane, view::BandKind kind) {
     return std::ranges::any_of(model.bands,
                                [&](const view::TimelineBand& band) { return band.lane == lane && band.kind == kind && band.end < 0; });
-}
-
-// A forced outcome is final at the database, whatever decision is logged later.
-LaneState databaseState(const view::TimelineLane& lane) {
-    const bool forced = lane.heuristic != events::Heuristic::none;
-    if (!forced && lane.outcome == events::Outcome::none) return {Glyph::InDoubt, LaneWords::tr("prepared")};
-    const bool committed = forced ? lane.heuristic == events::Heuristic::commit : lane.outcome == events::Outcome::commit;
-    return committed ? stateOfGlyph(Glyph::Committed) : LaneState{Glyph::Aborted, LaneWords::tr("rolled back")};
 }
 
 // The record that the lane is forcing to disk, if any.
@@ -63,18 +54,13 @@ LaneState branchState(const view::TimelineModel& model, const view::TimelineLane
 
 }  // namespace
 
-LaneState laneState(const view::TimelineModel& model, const view::TimelineLane& lane, const view::NodeRow* node, bool databases) {
+LaneState laneState(const view::TimelineModel& model, const view::TimelineLane& lane, const view::NodeRow* node) {
     const int index = model.lane_index(lane.node);
     // What happens to a node after a payment has finished does not belong to that payment.
     const bool finished = model.state == view::PaymentState::committed || model.state == view::PaymentState::aborted;
     const view::NodeState now = node && !finished ? node->state : view::NodeState::unknown;
-    if (now == view::NodeState::down || inBand(model, index, view::BandKind::down))
-        return {Glyph::Crash, databases ? LaneWords::tr("unreachable") : LaneWords::tr("down")};
+    if (now == view::NodeState::down || inBand(model, index, view::BandKind::down)) return {Glyph::Crash, LaneWords::tr("down")};
     if (now == view::NodeState::suspended || inBand(model, index, view::BandKind::suspended)) return stateOfGlyph(Glyph::Suspended);
-    if (databases)
-        return lane.role == view::LaneRole::coordinator || lane.role == view::LaneRole::manager || lane.node == view::own_node
-                   ? LaneState{}
-                   : databaseState(lane);
     const LaneState state = branchState(model, lane, index);
     return state.word.isEmpty() && now == view::NodeState::up ? LaneState{Glyph::Dot, LaneWords::tr("up")} : state;
 }

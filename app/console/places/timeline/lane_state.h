@@ -7,7 +7,7 @@
 
 namespace indoubt::console::timeline {
 
-// `lane` is one of `model.lanes`. `node` is its row in the cluster view, or null. `databases`: the participants are XA databases.
-LaneState laneState(const view::TimelineModel& model, const view::TimelineLane& lane, const view::NodeRow* node, bool databases);
+// `lane` is one of `model.lanes`. `node` is its row in the cluster view, or null.
+LaneState laneState(const view::TimelineModel& model, const view::TimelineLane& lane, const view::NodeRow* node);
 
 }  // namespace indoubt::console::timeline

@@ -132,14 +132,12 @@ void PaymentHead::setText(const PaymentHeadText& text) {
     m_empty = false;
     m_text = text;
     m_state->setState(text.state, text.age);
-    const QString word = text.word.isEmpty() ? theme::stateWord(text.state) : text.word;
-    m_state->setText(word);
     m_state->show();
     if (m_right) m_right->show();
     m_fault->setText(tr("triggered ×%1").arg(text.faults));
     m_fault->setVisible(text.faults > 0);
     setAccessibleName(QStringLiteral("%1, %2 %3, %4, %5 %6")
-                          .arg(text.reference, text.amount, text.currency, text.parties, word, text.age));
+                          .arg(text.reference, text.amount, text.currency, text.parties, theme::stateWord(text.state), text.age));
     arrange();
     update();
 }

@@ -4,25 +4,8 @@
 #include "engine/commit/cost.h"
 #include "feed/stream/feed.h"
 #include "places/timeline/scene_builder.h"
-#include "view/fold/foreign.h"
 
 namespace indoubt::console::timeline {
-
-// Another program has begun it: nothing that it does is seen here.
-static void dropOtherProgram(const view::View& view, view::TimelineModel& model) {
-    if (model.lanes.empty() || !view::is_other_program(view, model.lanes.front().node)) return;
-    if (std::find(model.lane_of.begin(), model.lane_of.end(), 0) != model.lane_of.end()) return;
-    model.lanes.erase(model.lanes.begin());
-    const auto moveUp = [](auto& parts) {
-        for (auto& part : parts) --part.lane;
-    };
-    for (int& lane : model.lane_of) lane = std::max(lane - 1, -1);
-    moveUp(model.bands);
-    moveUp(model.writes);
-    moveUp(model.locks);
-    moveUp(model.marks);
-    for (auto& message : model.messages) --message.from, --message.to;
-}
 
 PaymentTimeline::PaymentTimeline(const feed::Context& context, QObject* parent)
     : QObject(parent), m_context(context), m_model(std::make_shared<view::TimelineModel>()), m_scene(std::make_shared<Scene>()) {
@@ -104,7 +87,6 @@ void PaymentTimeline::rebuild() {
             return due ? view::TimelineBill{due->messages, due->forced_writes, due->delays.value_or(0)} : view::TimelineBill{};
         };
         if (!events.empty()) *model = view::make_timeline(m_xid, std::move(events), options);
-        dropOtherProgram(feed.view(), *model);
     }
     auto scene = buildScene(*model, m_context.session, &m_context.feed->view());
     if (whole) keepRoom(*scene, *whole);

@@ -47,7 +47,6 @@ struct SceneSpan {
     int lane = 0;
     int from = 0, to = -1;
     QString text;  // amount of a lock, word of a heuristic, amount at stake
-    std::int64_t sinceNs = 0;  // it had begun before its first event; 0: with that
 };
 
 struct SceneMark {

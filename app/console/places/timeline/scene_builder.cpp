@@ -12,7 +12,6 @@
 #include "places/log/facts.h"
 #include "places/timeline/folding.h"
 #include "places/timeline/lane_state.h"
-#include "view/fold/foreign.h"
 
 namespace indoubt::console::timeline {
 namespace {
@@ -46,15 +45,13 @@ bool isDrawn(EventKind kind) {
     return drawn.contains(kind);
 }
 
-SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, const view::NodeRow* node, bool databases) {
+SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, const view::NodeRow* node) {
     SceneLane out;
     out.id = qs(lane.node.name());
     out.name = feed::localized(events::stored_name(lane.title));
-    out.state = laneState(model, lane, node, databases);
+    out.state = laneState(model, lane, node);
     out.muted = out.state.sign == Glyph::Crash;
-    if (lane.node == view::own_node) {
-        out.role = Words::tr("decision log");
-    } else if (lane.role == view::LaneRole::coordinator) {
+    if (lane.role == view::LaneRole::coordinator) {
         out.role = protocolWords(model.protocol, false);
         if (lane.outcome == events::Outcome::commit) {
             out.sign = Glyph::Committed;
@@ -66,7 +63,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
         const bool accepts = commit::declared_of(model.protocol.name).acceptors;
         out.role = accepts ? Words::tr("acceptor") : feed::localized(base::term(view::word(lane.role)));
-    } else if (!databases) {
+    } else {
         out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())
             out.amount = qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
@@ -94,7 +91,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
     return out;
 }
 
-void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
+void addSpans(const view::TimelineModel& model, Scene& scene) {
     for (const view::TimelineWrite& write : model.writes) {
         if (!write.forced) {
             if (write.append >= 0) scene.marks.push_back({SceneMark::Kind::Lazy, write.append, {}});
@@ -113,8 +110,6 @@ void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
         SceneSpan span{SceneSpan::Kind::InDoubt, band.lane, band.begin, band.end, {}};
         switch (band.kind) {
             case view::BandKind::in_doubt:
-                // Its server had it prepared before anybody here looked.
-                if (const auto* record = model.events[static_cast<std::size_t>(band.begin)].record(); databases && record) span.sinceNs = record->at_ns;
                 break;
             case view::BandKind::blocked:
                 span.kind = SceneSpan::Kind::Blocked;
@@ -245,7 +240,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
 
     for (const view::TimelineLane& lane : model.lanes) {
         const view::NodeRow* node = cluster ? cluster->node(lane.node) : nullptr;
-        scene->lanes.push_back(laneOf(lane, model, node, session && session->databases()));
+        scene->lanes.push_back(laneOf(lane, model, node));
         if (node && node->title == lane.title) scene->lanes.back().name = feed::nodeTitle(*cluster, lane.node);
     }
 
@@ -298,7 +293,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         }
     }
     scene->stretches = longWaits(model, retries);
-    addSpans(model, *scene, session && session->databases());
+    addSpans(model, *scene);
     addMarks(model, *scene);
     for (SceneMark& mark : scene->marks) mark.folded = retries.hidden[static_cast<std::size_t>(mark.event)];
     return scene;

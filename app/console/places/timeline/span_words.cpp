@@ -17,7 +17,7 @@ struct SpanWords {
 QString lengthOf(const Scene& scene, const SceneSpan& span, qint64 nowNs) {
     const qint64 from = scene.events[static_cast<std::size_t>(span.from)].hlcNs;
     const qint64 to = span.to >= 0 ? scene.events[static_cast<std::size_t>(span.to)].hlcNs : std::max(nowNs, from);
-    return feed::ageText(to - (span.sinceNs != 0 ? span.sinceNs : from));
+    return feed::ageText(to - from);
 }
 
 }  // namespace

@@ -53,8 +53,7 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
     PaymentHeadText text;
     const events::PaymentPtr& payment = tx.payment ? tx.payment : model.payment;
     text.reference = feed::referenceText(tx);
-    const bool pays = payment && !payment->legs.empty();  // else another program has left it at databases
-    if (pays) {
+    if (payment) {
         text.amount = qs(base::decimal_text(payment->amount.minor, payment->amount.currency.minor_digits(), true));
         text.currency = qs(payment->amount.currency.code());
         text.legs = legsText(*payment);
@@ -65,10 +64,9 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
     text.parties = feed::partiesText(tx);
     text.state = feed::stateOf(tx);
     text.age = stateSpan(tx, nowHlc);
-    if (!pays && (text.state == theme::PaymentState::Committing || text.state == theme::PaymentState::Aborting)) text.word = feed::stateWord(tx);
     text.faults = static_cast<int>(faultMarks(model).size());
     text.xid = qs(tx.xid.short_text());
-    if (pays || !payment) text.protocol = protocolWords(tx.protocol, true);
+    text.protocol = protocolWords(tx.protocol, true);
     // "Committed" alone would pass an authorisation off as paid.
     if (payment && types::type_of(*payment) != types::transfer) text.protocol.prepend(feed::localized(types::title(payment->type)) + QStringLiteral("  ·  "));
     return text;
@@ -115,7 +113,6 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     m_customer->setObjectName(QStringLiteral("timelineCustomer"));
     connect(m_customer, &QPushButton::clicked, this, &TimelinePane::tellCustomer);
     m_panel->head()->addRight(m_customer);
-    m_customer->setHidden(context.session->databases());  // there is none
     m_panel->head()->addRight(m_pin);
     m_panel->head()->addRight(tear);
 
@@ -296,7 +293,7 @@ void TimelinePane::tellCustomer() {
 void TimelinePane::showCustomer() {
     const QString words = customerWords();
     m_customer->setEnabled(!words.isEmpty());
-    m_customer->setToolTip(m_customer->isHidden() ? QString() : !words.isEmpty() ? words : whyNoWords());
+    m_customer->setToolTip(!words.isEmpty() ? words : whyNoWords());
 }
 
 void TimelinePane::refreshHead() {

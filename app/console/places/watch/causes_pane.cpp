@@ -111,11 +111,10 @@ void CausesPane::refresh() {
         if (!visible) widgets::restFocus(row);
         row->setVisible(visible);
     };
-    const bool databases = m_context.session->databases();
     setCounter(m_stuck, counters.stuck, all);
-    setCounter(m_waiting, counters.waiting, databases || (all && !m_context.feed->isFar()));  // no log tells of waits
+    setCounter(m_waiting, counters.waiting, all && !m_context.feed->isFar());  // no log tells of waits
     setCounter(m_undelivered, counters.not_delivered, all);
-    setCounter(m_pastDue, counters.past_due, all || databases);
+    setCounter(m_pastDue, counters.past_due, all);
     m_head->setRemark(!m_context.feed->actable() ? tr("by cause, as of %1").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : tr("by cause"));
     std::vector<view::Cause> causes, alerts;
     std::ranges::partition_copy(m_context.feed->causes(), std::back_inserter(alerts), std::back_inserter(causes),
@@ -261,7 +260,7 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
     if (!causes.empty()) widgets::restFocus(m_empty);
     m_empty->setVisible(causes.empty() && !aimed);
     const bool then = !m_context.feed->actable();  // its date needs the room
-    m_head->setRight(causes.empty() && (then || m_context.session->databases()) ? QString() : causes.empty() ? tr("stuck after %1 ms").arg(feed::countText(base::limits::stuck_after_ms)) : feed::countedText(causes));
+    m_head->setRight(causes.empty() && then ? QString() : causes.empty() ? tr("stuck after %1 ms").arg(feed::countText(base::limits::stuck_after_ms)) : feed::countedText(causes));
     std::map<QString, Entry> kept;
     for (const auto& cause : causes) {
         const auto words = feed::wordsOf(view, cause, now, *m_context.session);
@@ -379,7 +378,7 @@ void CausesPane::showNothing(std::int64_t now) {
     m_open->setVisible(opens);
     if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty()) {
         // Silence is no good news.
-        const bool was = !m_context.feed->partly() && view.last_hlc() != 0 && !m_context.session->databases();
+        const bool was = !m_context.feed->partly() && view.last_hlc() != 0;
         m_empty->setText(notKnown, was ? tr("No payments were stuck as of %1.").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : QString(), theme::Glyph::Undetermined);
         return;
     }

@@ -66,14 +66,6 @@ void showCuts(MapNode& node, const std::vector<view::CutLink>& cuts, base::NodeI
     node.apart = apart.join(QStringLiteral(", "));
 }
 
-// A server of the user's own: what is prepared there, and nothing of how this program keeps its notes on it.
-void showPrepared(MapNode& node, const view::NodeRow& row) {
-    node.link.clear();
-    if (row.state != view::NodeState::up) return;
-    node.first = row.coordinator ? ClusterPane::tr("polls servers") : feed::counted(row.in_doubt, ClusterPane::tr("1 prepared"), ClusterPane::tr("%1 prepared"));
-    node.second = row.coordinator ? ClusterPane::tr("every second") : ClusterPane::tr("reachable");
-}
-
 }  // namespace
 
 void fillNodeMenu(QMenu* menu, const feed::Context& context, base::NodeId node) {
@@ -107,7 +99,7 @@ ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidge
     outer->addLayout(foot);
     connect(m_badge, &feed::InvariantsBadge::refreshed, this, [this] {
         fitBadge();
-        m_badge->setVisible(m_badge->known() && !m_context.session->databases());
+        m_badge->setVisible(m_badge->known());
         tellBroken();
     });
     connect(m_map, &ClusterMap::chosen, context.selection, &feed::Selection::selectNode);
@@ -174,10 +166,7 @@ void ClusterPane::refresh() {
     const std::int64_t now = m_context.feed->nowHlc();
     const auto zone = m_context.session->zone();
     const bool past = m_context.feed->isPast(), lost = !past && m_context.feed->outOfTouch(), partly = m_context.feed->partly();
-    if (m_context.session->databases()) {
-        m_badge->hide();  // the rules of a protocol that other programs keep
-        m_head->setRight(past || lost ? tr("as of %1").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : QString());
-    } else m_head->setRight(past || lost ? tr("as of %1, forced write p99").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : tr("messages/s, forced write p99"));
+    m_head->setRight(past || lost ? tr("as of %1, forced write p99").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : tr("messages/s, forced write p99"));
     m_badge->setOfNow(past);  // it judges what has come to rest since this console connected
     const auto rows = feed::nodesShown(*m_context.feed);
     const auto managers = std::count_if(rows.begin(), rows.end(), [](const view::NodeRow& row) { return row.coordinator; });
@@ -228,7 +217,6 @@ void ClusterPane::refresh() {
                 node.link = !coordinatorDown ? text : rate > 0 ? tr("%1 queries/s").arg(text) : QString();
             }
         }
-        if (m_context.session->databases()) showPrepared(node, row);
         showCuts(node, view.cuts(), leader);
         nodes << node;
     }

@@ -62,11 +62,8 @@ FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(pare
     outer->addWidget(m_head);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
-    // What other programs leave behind at databases does not flow.
-    const bool databases = context.session->databases();
-    for (auto* plot : {m_throughput, m_latency}) plot->setHidden(databases);
     for (auto* plot : {m_throughput, m_latency, m_oldest}) {
-        if (plot != m_throughput && !databases) row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+        if (plot != m_throughput) row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
         row->addWidget(plot, 1);
     }
     outer->addLayout(row, 1);

@@ -12,7 +12,6 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/payments_columns.h"
-#include "view/fold/foreign.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
 #include "view/fold/why.h"
@@ -26,7 +25,7 @@ namespace {
 std::vector<base::NodeId> participantsOf(const view::View& view) {
     std::vector<base::NodeId> nodes;
     for (const auto& row : view.nodes())
-        if (!row.coordinator && !view::is_other_program(view, row.node)) nodes.push_back(row.node);
+        if (!row.coordinator) nodes.push_back(row.node);
     return nodes;
 }
 
@@ -371,7 +370,6 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
         case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(t))) : QVariant();
         case widgets::AmountRole:
             if (!t.payment) return {};
-            if (t.payment->amount.currency.empty() && t.payment->amount.minor == 0) return {};  // a database says nothing of money
             if (column == Amount) return QVariant::fromValue(feed::amountOf(t.payment->amount));
             if (column == OnHold && t.held_minor() != 0) return QVariant::fromValue(feed::amountOf({t.held_minor(), t.payment->amount.currency}));
             return {};

@@ -19,7 +19,6 @@
 #include "feed/filter/filter_language.h"
 #include "feed/actions/may_order.h"
 #include "feed/queries/payments_begun.h"
-#include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -131,7 +130,7 @@ QWidget* PaymentsPane::makeFilterRow() {
     m_field->setAccessibleName(tr("Filter payments"));
     m_field->setLanguage(m_language.get());
     m_field->setResults([this] { return m_table; });
-    m_field->setFieldHint(m_context.session->databases() ? QStringLiteral("state: age: node: ref: party:") : QStringLiteral("state: age: node: ref: party: amount:"));
+    m_field->setFieldHint(QStringLiteral("state: age: node: ref: party: amount:"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     m_field->setFixedWidth(560);
     m_count = new widgets::TextLabel({}, theme::TextRole::Strong, widgets::Ink::Text, this);
@@ -166,11 +165,6 @@ void PaymentsPane::makeTable() {
     m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table));
     for (const int column : {M::Parties, M::LastEvent}) m_table->setItemDelegateForColumn(column, new GrowingDelegate(m_table));
     m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
-    if (m_context.session->databases()) {
-        auto* names = new widgets::RowDelegate(m_table);
-        names->setElideMode(Qt::ElideMiddle);  // they often differ only at their end
-        m_table->setItemDelegateForColumn(M::Reference, names);
-    }
     m_table->describe(m_model->columns(), countedPaymentColumns());
     connect(m_table, &widgets::DataTable::columnsChanged, this, &PaymentsPane::showColumns);
     m_empty = new widgets::EmptyState(m_table->viewport());
@@ -271,7 +265,6 @@ void PaymentsPane::applyFilter(const QString& text) {
 }
 
 void PaymentsPane::showRemark() {
-    m_pay->setVisible(!m_context.session->databases());
     feed::allow(m_pay, feed::whyNoOrder(m_context), tr("Create a payment, or import a payment file"));
     const bool stuck = m_model->order() == M::Order::ByCause;
     const auto& sort = m_model->sort();
@@ -297,10 +290,6 @@ void PaymentsPane::arrange() {
     const bool stuck = m_model->order() == M::Order::ByCause;
     m_table->placeColumn(M::Due, stuck ? 0 : M::Due);
     m_table->setColumnHidden(M::Started, stuck);
-    if (m_context.session->databases()) {  // nobody pays there: what is left are names, and those may be long
-        for (const int column : {M::Amount, M::OnHold, M::Due, M::Waiting, M::Behind}) m_table->setColumnHidden(column, true);
-        m_table->setColumnWidth(M::Reference, 250);
-    }
     // Names before what is nearly always 0 or empty.
     m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Votes, M::Age, M::LastEvent}
                                 : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::Votes, M::LastEvent, M::Started});
@@ -496,7 +485,7 @@ void PaymentsPane::addPinned(const QString& name, const QString& filter) {
 
 void PaymentsPane::loadPinned() {
     addPinned(tr("stuck"), QStringLiteral("is:stuck"));
-    if (!m_context.session->databases()) addPinned(tr("due<1h"), QStringLiteral("due<1h"));
+    addPinned(tr("due<1h"), QStringLiteral("due<1h"));
     addPinned(tr("aborted"), QStringLiteral("state:aborted"));
     for (const QString& line : QSettings().value(QStringLiteral("watch/pinned")).toStringList())
         if (const auto tab = line.indexOf(u'\t'); tab > 0) addPinned(line.left(tab), line.mid(tab + 1));
@@ -516,8 +505,6 @@ void PaymentsPane::showEmpty() {
     const auto asked = feed::askedCause(m_context, m_filter);
     if (ofNow && !notKnown.isEmpty())
         m_empty->setText(notKnown, {}, theme::Glyph::Undetermined);
-    else if (ofNow && m_context.session->databases() && !feed::silentNodes(*m_context.feed).empty())
-        m_empty->setText(tr("Unknown: a server cannot be checked."), {}, theme::Glyph::Undetermined);
     else if (!m_model->answered())
         m_empty->setText(notice.isEmpty() ? tr("Searching...") : tr("Cannot list payments."), notice, theme::Glyph::Undetermined);
     else if (!notice.isEmpty() && asked == feed::CauseAsked::None && m_model->order() != M::Order::ByCause)

@@ -220,8 +220,7 @@ QString WatchPlace::alerted() {
 void WatchPlace::showCalm(int quiet) {
     m_alerted.clear();
     m_causes->setAlerted({});
-    const bool unread = context().session->databases() && !feed().notKnown().isEmpty();
-    if (feed().reading() || unread) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
+    if (feed().reading()) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
     QString words = quiet == 0 ? tr("No alerts.") : quiet == 1 ? tr("No new alerts. 1 acknowledged alert is still active.") : tr("No new alerts. %1 acknowledged alerts are still active.").arg(quiet);
     if (feed().isPast()) {

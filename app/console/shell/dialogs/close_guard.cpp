@@ -32,7 +32,7 @@ void CloseGuard::closeWithoutAsking() {
 
 // A bundled cluster stops with its window, and its payments in doubt cannot be resolved until it starts again.
 std::uint64_t CloseGuard::leftInDoubt() const {
-    if (!m_cluster.live() || !m_cluster.bundled() || m_cluster.options().databases || m_parts.feed.outOfTouch()) return 0;
+    if (!m_cluster.live() || !m_cluster.bundled() || m_parts.feed.outOfTouch()) return 0;
     const auto counters = m_parts.feed.newest().counters(m_parts.feed.liveHlc());
     return std::max({counters.stuck, counters.blocked, counters.not_delivered});
 }

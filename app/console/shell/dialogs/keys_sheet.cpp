@@ -37,7 +37,7 @@ QWidget* block(const QString& title, const QList<KeyLine>& lines, QWidget* paren
 
 }  // namespace
 
-KeysSheet::KeysSheet(bool singleKeys, bool databases, QWidget* parent) : QDialog(parent) {
+KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("keysSheet"));
     setWindowTitle(tr("Keyboard shortcuts"));
     auto* outer = new QVBoxLayout(this);
@@ -47,8 +47,7 @@ KeysSheet::KeysSheet(bool singleKeys, bool databases, QWidget* parent) : QDialog
     auto* left = new QVBoxLayout;
     auto* right = new QVBoxLayout;
     QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment or run a command")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter this view")}};
-    if (databases) everywhere[1] = {tr("Ctrl+1 .. 4"), tr("Watch, Desk, Timeline, Log")};
-    else everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Import a payment file")};
+    everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Import a payment file")};
     everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next selection")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
                                  {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Keyboard shortcuts")},
                                  {tr("Ctrl+Q"), tr("Quit")}};
@@ -57,7 +56,7 @@ KeysSheet::KeysSheet(bool singleKeys, bool databases, QWidget* parent) : QDialog
     right->addWidget(block(tr("Timeline and lists (when focused)"), {{tr("j k"), tr("Next or previous row")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
     right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("Go from the list to the recommended action")}, {tr("Ctrl+Shift+K"), tr("Claim, release or take over the selection")}}, this));
-    if (!databases) right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
+    right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Remove all faults")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);

@@ -8,7 +8,7 @@ namespace indoubt::console::shell {
 class KeysSheet : public QDialog {
     Q_OBJECT
   public:
-    KeysSheet(bool singleKeys, bool databases, QWidget* parent);
+    KeysSheet(bool singleKeys, QWidget* parent);
 
   signals:
     void singleKeysChanged(bool on);

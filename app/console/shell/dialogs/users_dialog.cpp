@@ -68,11 +68,6 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
     setSafeButton(tr("Close"));
     setActButton(tr("Set threshold"), false);
     actButton()->setObjectName(QStringLiteral("secondSet"));
-    if (context.session->databases()) {  // nothing there has an amount
-        for (auto* label : findChildren<QLabel*>())
-            if (label == m_limits || (label->buddy() && qobject_cast<QLineEdit*>(label->buddy()))) label->hide();
-        for (QWidget* part : std::initializer_list<QWidget*>{m_amount, m_currency, m_reason, actButton()}) part->hide();
-    }
     showPeople();
     connect(m_amount, &QLineEdit::textChanged, this, &UsersDialog::review);
     connect(m_currency, &QLineEdit::textChanged, this, &UsersDialog::review);
@@ -105,7 +100,6 @@ base::Result<events::Amount> UsersDialog::typed() const {
 }
 
 void UsersDialog::review() {
-    if (m_context.session->databases()) return;
     const QString off = feed::whyNoOrder(m_context, &view::Person::administer);
     for (auto* field : {m_amount, m_currency, m_reason}) feed::allow(field, off);
     if (!off.isEmpty()) return setBlockedWhy(off);

@@ -52,10 +52,7 @@ void ClusterStatus::showEnvironment() {
         const auto& info = m_cluster.host()->info();
         const QString protocol = info.shape.protocol.name == "2pc-pa" ? tr("presumed abort") : qs(info.shape.protocol.name);
         detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes")) + QStringLiteral(" · ") + protocol;
-        if (m_session.databases())
-            detail = feed::counted(info.nodes.size() - 1, tr("1 server"), tr("%1 servers"));
-        else if (!m_session.faultsAllowed())
-            detail += QStringLiteral(" · ") + tr("fault injection off");
+        if (!m_session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("fault injection off");
     }
     m_band->setCluster(m_session.cluster(), detail);
     m_band->setPerson(m_session.person(), m_session.roleWord());
@@ -85,7 +82,6 @@ QString ClusterStatus::answersText() const {
     }
     const QString names = feed::listed(silent);
     if (!past) {
-        if (silent.isEmpty() && m_session.databases()) return tr("all servers up");
         if (silent.isEmpty()) return nodes.size() == 1 ? tr("node up") : tr("all %1 nodes up").arg(nodes.size());
         if (down) return silent.size() == 1 ? tr("%1 is down").arg(names) : tr("%1 are down").arg(names);
         return silent.size() == 1 ? tr("%1 is not responding").arg(names) : tr("%1 are not responding").arg(names);

@@ -118,7 +118,6 @@ void ClusterConnection::attach() {
     m_fallback.reset();
     nameCluster();
     const bool databases = view::has_databases(m_host->info().shape);
-    m_parts.session.setDatabases(databases);
     if (std::exchange(m_options.databases, databases) != databases) emit kindChanged();
     m_parts.executor.setClient(m_host->client());
     m_parts.feed.attach(m_host->client());
