@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Inside of the filter language: its fields, its tokens and the parsed tree. Include from the sources of backend/view only.
+// Inside of the filter language: its fields, its tokens and the parsed tree. Include it only to evaluate a filter.
 #pragma once
 #include <algorithm>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -83,7 +84,12 @@ struct FilterNode {
     Compare compare = Compare::has;
     NodeId branch;
     std::vector<FilterValue> values;
+    const FilterFieldInfo* info = nullptr;  // null for free text
 };
+
+// The fields of a list that does not hold payments. They take precedence over the usual ones, and an error message offers only them.
+using OwnFields = std::span<const FilterFieldInfo>;
+base::Result<Filter> parse_filter(std::string_view text, OwnFields own);
 
 // Whether the filter holds, where `term(node)` says it of each term.
 template <class Term>
@@ -135,7 +141,7 @@ struct FilterToken {
     bool negated = false;                  // state!=blocked
     bool closed = true;                    // quotes
 };
-std::vector<FilterToken> tokenize_filter(std::string_view plain);
+std::vector<FilterToken> tokenize_filter(std::string_view plain, OwnFields own = {});
 
 struct FilterPiece { std::size_t from = 0, to = 0; std::string text; bool closed = true; bool quoted = false; };
 // Values of a term, split at commas that part values (not those within 1,250.00 or "21 Nov, 09:15"), quotes taken off.

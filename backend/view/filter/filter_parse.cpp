@@ -9,9 +9,9 @@ namespace indoubt::view {
 
 namespace {
 
-std::string all_fields() {
+std::string names_of_fields(OwnFields fields) {
     std::string names;
-    for (const auto& field : filter_fields()) names += (names.empty() ? "" : ", ") + std::string(field.name);
+    for (const auto& field : fields) names += (names.empty() ? "" : ", ") + std::string(field.name);
     return names;
 }
 
@@ -21,7 +21,7 @@ constexpr int depth_max = 64;
 
 class Parser {
   public:
-    Parser(std::string_view text, FilterError& error) : m_text(text), m_tokens(tokenize_filter(text)), m_error(error) {}
+    Parser(std::string_view text, OwnFields own, FilterError& error) : m_text(text), m_own(own), m_tokens(tokenize_filter(text, own)), m_error(error) {}
 
     FilterNodePtr run() {
         if (m_tokens.empty()) return nullptr;
@@ -125,11 +125,12 @@ class Parser {
 
     // What is said of a field that does not exist.
     Text no_field(const FilterToken& token) const {
-        const std::string written(token.name), near = near_filter_field(written);
+        const std::string written(token.name), near = m_own.empty() ? near_filter_field(written) : std::string();
+        const std::string fields = names_of_fields(m_own.empty() ? OwnFields(filter_fields()) : m_own);
         if (!written.empty() && is_digit(written.front()) && read_time(m_text.substr(token.from, token.to - token.from)))
             return msg("a time needs a field: %1", "at:" + std::string(m_text.substr(token.from, token.to - token.from)));
-        if (near.empty()) return msg("unknown field \"%1\"; the fields are %2", written, all_fields());
-        return msg("unknown field \"%1\"; did you mean %2? The fields are %3", written, near, all_fields());
+        if (near.empty()) return msg("unknown field \"%1\"; the fields are %2", written, fields);
+        return msg("unknown field \"%1\"; did you mean %2? The fields are %3", written, near, fields);
     }
 
     FilterNodePtr field_term(const FilterToken& token, const std::shared_ptr<FilterNode>& node) {
@@ -142,6 +143,7 @@ class Parser {
         if (!token.field) return fail(token.from, token.op_at, no_field(token));
         if (!token.closed) return fail(token.value_at, token.to, msg("missing closing quote"));
         node->field = token.field->field;
+        node->info = token.field;
         node->compare = token.compare;
         const auto pieces = filter_pieces(m_text, token);
         for (const FilterPiece& piece : pieces) {
@@ -170,6 +172,7 @@ class Parser {
     }
 
     std::string_view m_text;
+    OwnFields m_own;
     std::vector<FilterToken> m_tokens;
     FilterError& m_error;
     std::size_t m_next = 0;
@@ -236,11 +239,9 @@ bool without_currency(const FilterNode& node) {
     return std::any_of(node.children.begin(), node.children.end(), [](const auto& child) { return without_currency(*child); });
 }
 
-}  // namespace
-
-bool Filter::parse(std::string_view text, Filter& filter, FilterError& error) {
+bool read_filter(std::string_view text, OwnFields own, Filter& filter, FilterError& error) {
     const FilterText plain = plain_filter(text);
-    Parser parser(plain.text, error);
+    Parser parser(plain.text, own, error);
     auto root = parser.run();
     if (parser.failed()) {
         const std::size_t from = plain.written(error.at), to = plain.written(error.at + error.length);
@@ -248,14 +249,19 @@ bool Filter::parse(std::string_view text, Filter& filter, FilterError& error) {
         error.length = std::max<std::size_t>(to - from, 1);
         return false;
     }
-    filter.m_root = std::move(root);
+    filter = Filter(std::move(root));
     return true;
 }
 
-base::Result<Filter> Filter::parse(std::string_view text) {
+}  // namespace
+
+bool Filter::parse(std::string_view text, Filter& filter, FilterError& error) { return read_filter(text, {}, filter, error); }
+base::Result<Filter> Filter::parse(std::string_view text) { return parse_filter(text, {}); }
+
+base::Result<Filter> parse_filter(std::string_view text, OwnFields own) {
     Filter filter;
     FilterError error;
-    if (parse(text, filter, error)) return filter;
+    if (read_filter(text, own, filter, error)) return filter;
     const auto ahead = std::count_if(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(error.at), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; });
     return base::invalid_argument(msg("filter, character %1: %2", ahead + 1, error.message));
 }

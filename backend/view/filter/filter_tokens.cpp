@@ -71,36 +71,38 @@ struct TermHead {
     const FilterOperator* op = nullptr;  // null: what stands here is no term with a field
 };
 
-TermHead head_at(std::string_view text, std::size_t at) {
+TermHead head_at(std::string_view text, std::size_t at, OwnFields own) {
     TermHead head;
     head.name_to = at;
     while (head.name_to < text.size() && name_character(text[head.name_to])) ++head.name_to;
     if (head.name_to == at) return head;
-    head.field = find_filter_field(text.substr(at, head.name_to - at));
+    const std::string_view name = text.substr(at, head.name_to - at);
+    const auto found = std::ranges::find_if(own, [&](const FilterFieldInfo& field) { return same_but_for_case(field.name, name); });
+    head.field = found != own.end() ? &*found : find_filter_field(name);
     head.op_at = head.field ? skip_blanks(text, head.name_to) : head.name_to;
     head.op = operator_at(text, head.op_at, head.field != nullptr);
     return head;
 }
 
 // A value behind a blank: no other term, no word that joins terms.
-bool begins_value(std::string_view text, std::size_t at) {
+bool begins_value(std::string_view text, std::size_t at, OwnFields own) {
     if (at == text.size() || text[at] == '(' || text[at] == ')' || text[at] == ',') return false;
     if (text[at] == '-' && !(at + 1 < text.size() && is_digit(text[at + 1]))) return false;
-    if (const TermHead head = head_at(text, at); head.op && head.field) return false;
+    if (const TermHead head = head_at(text, at, own); head.op && head.field) return false;
     std::size_t to = at;
     while (to < text.size() && !is_blank(text[to]) && text[to] != ')') ++to;
     const std::string word = lower(text.substr(at, to - at));
     return word != "and" && word != "or" && word != "not";
 }
 
-std::size_t skip_term(std::string_view text, FilterToken& token) {
+std::size_t skip_term(std::string_view text, FilterToken& token, OwnFields own) {
     std::size_t from = skip_blanks(text, token.value_at);
-    if (from == text.size() || begins_value(text, from)) token.value_at = from;
+    if (from == text.size() || begins_value(text, from, own)) token.value_at = from;
     std::size_t at = skip_values(text, token.value_at, token.closed);
     while (token.field && token.closed && at > token.value_at) {
         const std::size_t next = skip_blanks(text, at);
         if (next == at || next == text.size()) break;
-        const bool listed = (text[at - 1] == ',' && begins_value(text, next)) || (text[next] == ',' && next + 1 < text.size());
+        const bool listed = (text[at - 1] == ',' && begins_value(text, next, own)) || (text[next] == ',' && next + 1 < text.size());
         if (!listed && !filter_value_goes_on(text, token.value_at, at, next, *token.field)) break;
         at = skip_values(text, next, token.closed);
     }
@@ -117,7 +119,7 @@ FilterToken::Kind kind_of(const std::string& word) {
 
 }  // namespace
 
-std::vector<FilterToken> tokenize_filter(std::string_view text) {
+std::vector<FilterToken> tokenize_filter(std::string_view text, OwnFields own) {
     using Kind = FilterToken::Kind;
     std::vector<FilterToken> tokens;
     for (std::size_t at = 0; at < text.size();) {
@@ -139,7 +141,7 @@ std::vector<FilterToken> tokenize_filter(std::string_view text) {
             token.kind = Kind::quoted;
             token.value_at = at;
             at = skip_quoted(text, at, token.closed);
-        } else if (const TermHead head = head_at(text, at); head.op) {
+        } else if (const TermHead head = head_at(text, at, own); head.op) {
             token.kind = Kind::term;
             token.name = text.substr(at, head.name_to - at);
             token.field = head.field;
@@ -147,7 +149,7 @@ std::vector<FilterToken> tokenize_filter(std::string_view text) {
             token.value_at = head.op_at + head.op->text.size();
             token.compare = head.op->compare;
             token.negated = head.op->negated;
-            at = skip_term(text, token);
+            at = skip_term(text, token, own);
         } else {
             while (at < text.size() && !is_blank(text[at]) && text[at] != '(' && text[at] != ')' && text[at] != '"') ++at;
             token.kind = kind_of(lower(text.substr(token.from, at - token.from)));
