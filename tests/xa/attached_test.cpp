@@ -127,11 +127,11 @@ class AttachedTest : public QObject {
         QVERIFY(!added && added.error().message.find("secret") == std::string::npos);
     }
 
-    void a_server_is_not_called_like_a_manager() {
+    void server_names() {
         QTemporaryDir directory;
         auto attached = Attached::read(directory.filePath("databases.json").toStdString());
         QVERIFY(attached);
-        for (const char* name : {"app", "seata", "INDOUBT"}) QVERIFY2(!attached->add({name, "postgresql://db1", "test"}), name);
+        for (const char* name : {"", "a b", "a/b"}) QVERIFY2(!attached->add({name, "postgresql://db1", "test"}), name);
         QVERIFY(attached->add({"orders", "postgresql://db1", "test"}));
     }
 

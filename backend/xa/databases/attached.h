@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The database servers that a person has attached: names and addresses in a file of theirs, without a password.
 #pragma once
+#include <cstdint>
 #include <filesystem>
+#include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -10,7 +13,7 @@
 namespace indoubt::databases {
 
 struct AttachedServer {
-    std::string name;  // 1 to 8 letters, digits and '-'
+    std::string name;  // 1 to 63 letters, digits, '-', '_' and '.'
     std::string uri;
     std::string environment = "production";  // sandbox, drill, test, production
     friend bool operator==(const AttachedServer&, const AttachedServer&) = default;
@@ -29,14 +32,21 @@ class Attached {
     Result<> remove(const std::string& name);  // NOT_FOUND
     // Where transaction managers write their decisions (decisions.h), for whoever looks at these servers.
     const std::vector<std::string>& decisions() const { return m_decisions; }
-    void add_decisions(const std::string& directory);
+    // `copied_ms`: when the directory was copied from its manager's machine, in milliseconds since 1970; 0: no such time is known.
+    // Adding a directory again replaces its time.
+    void add_decisions(const std::string& directory, std::int64_t copied_ms = 0);
+    std::int64_t copied_ms(const std::string& directory) const;
     Result<> remove_decisions(const std::string& directory);  // NOT_FOUND
-    Result<> write() const;
+    // Applies the changes made here to the file as it is now, so that those of other processes are kept. ALREADY_EXISTS: another process
+    // has attached a different server under one of the new names.
+    Result<> write();
 
   private:
     std::filesystem::path m_file;
     std::vector<AttachedServer> m_servers;  // by name
     std::vector<std::string> m_decisions;
+    std::map<std::string, std::int64_t> m_copied_ms;            // by directory
+    std::vector<std::function<Result<>(Attached&)>> m_changes;  // since the file was read or written
 };
 
 }  // namespace indoubt::databases

@@ -1,16 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/decisions.h"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <fstream>
+#include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <system_error>
 #include <utility>
 
 #include "base/text.h"
+#include "xa/databases/log_records.h"
 
 namespace indoubt::databases {
 
@@ -20,6 +25,8 @@ namespace files = std::filesystem;
 
 constexpr std::size_t sniffed_bytes = 512, narayana_record_bytes_max = std::size_t{16} << 20U, atomikos_line_bytes_max = 1U << 20U;
 constexpr std::chrono::milliseconds atomikos_purge_delay = std::chrono::hours(24);  // its default forget_orphaned_log_entries_delay
+// Allows for the difference between the clocks of two machines, and for the time that a manager takes from prepare to its decision.
+constexpr std::int64_t copy_margin_ms = 60'000;
 
 bool has_atomikos_name(const files::path& file) {
     const std::string name = file.filename().string();
@@ -54,24 +61,48 @@ std::string writer_of(const Maker& maker) {
 
 }  // namespace
 
+struct Decisions::Contents {
+    struct Entry {
+        Recorded outcome = Recorded::no_decision;
+        std::string place;
+    };
+    void add(const std::string& id, Recorded outcome, const files::path& file);
+    void mark_unread(const files::path& path);
+    void note_written(const files::path& path);
+    void read_narayana(const files::path& file);
+    void read_atomikos(const files::path& file);
+    Decided meaning_of_absence(const Maker& maker, std::int64_t prepared_by_ms) const;
+
+    Manager manager = Manager::unknown;
+    std::string place = {};   // empty: no log of this manager was found
+    std::string unread = {};  // the first file or directory that could not be read or parsed
+    std::int64_t read_ms = 0, copied_ms = 0, written_ms = 0;
+    std::int64_t newest_id_ms = 0;
+    std::map<std::string, Entry> known = {};  // by Maker::global
+    std::set<std::string> writers = {};       // the managers that have a record here
+    // Atomikos drops terminated transactions whenever it rewrites its log. This has the start time of the oldest one left, by manager.
+    std::map<std::string, std::int64_t> history_from_ms = {};
+};
+
 class Decisions::Scan {
   public:
     std::error_code directory(const files::path& path) {
         std::error_code error;
         const files::path real = files::canonical(path, error);
         if (error || !m_visited.insert(real).second) return error;
-        if (has_store_name(path) && m_narayana.m_place.empty()) m_narayana.m_place = path;
+        if (has_store_name(path) && m_narayana.place.empty()) m_narayana.place = path;
         for (files::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) visit(*entry);
         return error;
     }
 
-    std::vector<Decisions> found() && {
+    std::vector<Decisions> found(std::int64_t copied_ms) && {
         const auto now = std::chrono::system_clock::now().time_since_epoch();
         std::vector<Decisions> all;
-        for (Decisions* log : {&m_narayana, &m_atomikos}) {
-            if (log->m_place.empty()) continue;
-            log->m_read_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-            all.push_back(std::move(*log));
+        for (Contents* log : {&m_narayana, &m_atomikos}) {
+            if (log->place.empty()) continue;
+            log->read_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+            log->copied_ms = copied_ms;
+            all.push_back(Decisions(std::move(*log)));
         }
         return all;
     }
@@ -98,22 +129,29 @@ class Decisions::Scan {
         m_atomikos.mark_unread(path);
     }
 
-    Decisions m_narayana{Manager::narayana}, m_atomikos{Manager::atomikos};
+    Contents m_narayana{Manager::narayana}, m_atomikos{Manager::atomikos};
     std::set<files::path> m_visited;
 };
 
-void Decisions::add(const std::string& id, Recorded outcome, const files::path& place) {
-    Entry& entry = m_known[id];
-    if (entry.outcome == Recorded::no_decision) entry.place = place;
+void Decisions::Contents::add(const std::string& id, Recorded outcome, const files::path& file) {
+    Entry& entry = known[id];
+    if (entry.outcome == Recorded::no_decision) entry.place = file;
     entry.outcome = combined(entry.outcome, outcome);
 }
 
-void Decisions::mark_unread(const files::path& place) {
-    if (m_unread.empty()) m_unread = place;
+void Decisions::Contents::mark_unread(const files::path& path) {
+    if (unread.empty()) unread = path;
 }
 
-void Decisions::read_narayana(const files::path& file) {
-    if (m_place.empty()) m_place = file.parent_path();
+void Decisions::Contents::note_written(const files::path& path) {
+    struct stat status {};
+    if (::stat(path.c_str(), &status) == 0) written_ms = std::max(written_ms, std::int64_t{status.st_mtim.tv_sec} * 1000);
+}
+
+void Decisions::Contents::read_narayana(const files::path& file) {
+    if (place.empty()) place = file.parent_path();
+    note_written(file);
+    note_written(file.parent_path());  // every committed transaction creates and deletes a file there
     // Narayana appends '!' to the name of a record that it is writing, and '#' to one that it has hidden.
     const std::string name = file.filename();
     if (const std::size_t mark = name.find_first_of("#!"); mark != std::string::npos)
@@ -124,14 +162,15 @@ void Decisions::read_narayana(const files::path& file) {
     const auto record = bytes ? parse_narayana_record(*bytes) : std::nullopt;
     if (!record) return mark_unread(file);
     const Maker own = maker_of({narayana_format, record->uid, {}});
-    m_writers.insert(writer_of(own));
+    writers.insert(writer_of(own));
     add(own.global, record->outcome, file);
     // The branches of a subordinate transaction carry the id of its superior, which alone decides.
     for (const XaId& branch : record->branches) add(maker_of(branch).global, Recorded::no_decision, file);
 }
 
-void Decisions::read_atomikos(const files::path& file) {
-    if (m_place.empty()) m_place = file.parent_path();
+void Decisions::Contents::read_atomikos(const files::path& file) {
+    if (place.empty()) place = file.parent_path();
+    note_written(file);
     std::error_code ignored;
     if (!files::is_regular_file(file, ignored)) return mark_unread(file);
     std::ifstream input(file);
@@ -146,47 +185,56 @@ void Decisions::read_atomikos(const files::path& file) {
         const Maker maker = maker_of_name(Manager::atomikos, record->id);
         add(maker.global, record->outcome, file);
         if (maker.made_ms == 0) continue;
-        m_writers.insert(writer_of(maker));
+        writers.insert(writer_of(maker));
+        newest_id_ms = std::max(newest_id_ms, maker.made_ms);
         if (!record->terminated) continue;
-        std::int64_t& from_ms = m_history_from_ms.try_emplace(writer_of(maker), maker.made_ms).first->second;
+        std::int64_t& from_ms = history_from_ms.try_emplace(writer_of(maker), maker.made_ms).first->second;
         from_ms = std::min(from_ms, maker.made_ms);
     }
     if (!input.eof()) mark_unread(file);
 }
 
-base::Result<std::vector<Decisions>> Decisions::read(const files::path& directory) {
+base::Result<std::vector<Decisions>> Decisions::read(const files::path& directory, std::int64_t copied_ms) {
     std::error_code error;
     if (!files::is_directory(directory, error)) return base::not_found(msg("%1 is not a readable directory", directory.string()));
     Scan scan;
     const files::path root = files::canonical(directory, error);
     if (!error) error = scan.directory(root);
     if (error) return base::unavailable(msg("cannot read %1: %2", directory.string(), error.message()));
-    auto found = std::move(scan).found();
+    auto found = std::move(scan).found(copied_ms);
     if (found.empty()) return base::not_found(msg("%1 contains neither a Narayana object store nor an Atomikos log", directory.string()));
     return found;
 }
 
-Decisions Decisions::unreadable(const std::string& directory) {
-    Decisions log(Manager::unknown);
-    log.mark_unread(directory);
-    return log;
+Decisions::Decisions(Contents contents) : m_contents(std::make_shared<const Contents>(std::move(contents))) {}
+
+Decisions Decisions::unreadable(const std::string& directory) { return Decisions(Contents{.unread = directory}); }
+
+Manager Decisions::manager() const { return m_contents->manager; }
+
+Decided Decisions::Contents::meaning_of_absence(const Maker& maker, std::int64_t prepared_by_ms) const {
+    const bool atomikos = manager == Manager::atomikos;
+    // A copy that was replaced without a new time contains ids that are younger than its stated time.
+    const std::int64_t purged_until_ms = (copied_ms == 0 ? read_ms : std::max(copied_ms, newest_id_ms)) - atomikos_purge_delay.count();
+    if (atomikos && maker.made_ms <= purged_until_ms) return Decided::purged;
+    if (!writers.contains(writer_of(maker))) return Decided::unrelated;
+    const auto history = history_from_ms.find(writer_of(maker));
+    if (atomikos && (history == history_from_ms.end() || history->second > maker.made_ms)) return Decided::purged;
+    if (copied_ms != 0) return prepared_by_ms != 0 && prepared_by_ms <= copied_ms - copy_margin_ms ? Decided::nothing : Decided::outdated;
+    // This may be a copy too. Its modification time is then that of the copy (scp), or that of the manager's last write (tar, rsync -a).
+    return prepared_by_ms - copy_margin_ms <= written_ms ? Decided::nothing : Decided::outdated;
 }
 
-Decisions::Finding Decisions::of(const Maker& maker) const {
-    const auto found = m_known.find(maker.global);
-    if (found != m_known.end()) {
+Decisions::Finding Decisions::of(const Maker& maker, std::int64_t prepared_by_ms) const {
+    const Contents& log = *m_contents;
+    if (const auto found = log.known.find(maker.global); found != log.known.end()) {
         const auto& [outcome, place] = found->second;
         if (outcome == Recorded::commit) return {Decided::commit, place};
         if (outcome == Recorded::rollback) return {Decided::rollback, place};
         return {outcome == Recorded::conflict ? Decided::conflict : Decided::unclear, place};
     }
-    if (!m_unread.empty()) return {Decided::unread, m_unread};
-    const bool atomikos = m_manager == Manager::atomikos;
-    if (atomikos && m_read_ms - maker.made_ms >= atomikos_purge_delay.count()) return {Decided::purged, m_place};
-    if (!m_writers.contains(writer_of(maker))) return {Decided::unrelated, m_place};
-    const auto history = m_history_from_ms.find(writer_of(maker));
-    if (atomikos && (history == m_history_from_ms.end() || history->second > maker.made_ms)) return {Decided::purged, m_place};
-    return {Decided::nothing, m_place};
+    if (!log.unread.empty()) return {Decided::unread, log.unread};
+    return {log.meaning_of_absence(maker, prepared_by_ms), log.place, log.copied_ms, log.written_ms};
 }
 
 }  // namespace indoubt::databases

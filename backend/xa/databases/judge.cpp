@@ -1,12 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/judge.h"
 
+#include <algorithm>
 #include <array>
+#include <ctime>
 #include <map>
 
 #include "base/text.h"
 
 namespace indoubt::databases {
+
+namespace {
+
+std::string utc_text(std::int64_t time_ms) {
+    const std::time_t seconds = time_ms / 1000;
+    std::tm fields{};
+    gmtime_r(&seconds, &fields);
+    std::array<char, 40> text{};
+    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S UTC", &fields)};
+}
+
+Text why_presumed_abort(const Decisions::Finding& finding) {
+    if (finding.copied_ms != 0)
+        return msg(
+            "its manager's log held no decision when it was copied at %1. The manager may have decided since, unless it was already "
+            "stopped: %2",
+            utc_text(finding.copied_ms), finding.place);
+    return msg("its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: %1",
+               finding.place);
+}
+
+Text why_outdated(const Decisions::Finding& finding) {
+    if (finding.copied_ms != 0)
+        return msg(
+            "the log was copied at %1, and the transaction is not known to have been prepared at least a minute earlier; copy the "
+            "log again: %2",
+            utc_text(finding.copied_ms), finding.place);
+    return msg(
+        "the log holds no decision, but it was last written at %1, possibly before the transaction was prepared, so it may be an "
+        "outdated copy; add it again with the time of the copy, or with \"now\" if it is current: %2",
+        utc_text(finding.written_ms), finding.place);
+}
+
+}  // namespace
 
 Keeping keeping(const Maker& maker) {
     switch (maker.manager) {
@@ -52,6 +88,9 @@ Keeping keeping(const Maker& maker) {
             return {msg("on the publisher"), msg("a missing record proves nothing"),
                     msg("the subscription resolves it as soon as the publisher does; resolving it manually stops the subscription "
                         "permanently")};
+        case Manager::pgdog:
+        case Manager::flink:
+        case Manager::seatunnel:
         case Manager::sqlalchemy:
         case Manager::unknown:
             break;
@@ -71,15 +110,27 @@ std::string_view word(Judgement::Sure sure) {
     return words.at(static_cast<std::size_t>(sure));
 }
 
-Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
+bool has_log_reader(Manager manager) {
+    return manager == Manager::narayana || manager == Manager::atomikos || manager == Manager::bitronix;
+}
+
+Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
+    std::int64_t latest_ms = 0;
+    for (const Place& place : global.places)
+        latest_ms = std::max(latest_ms, place.branch.prepared_ms != 0 ? place.branch.prepared_ms : place.branch.prepared_by_ms);
+    return judge(global.maker(), latest_ms, decisions);
+}
+
+Judgement judge(const Maker& maker, std::int64_t prepared_by_ms, const std::vector<Decisions>& decisions) {
     using Sure = Judgement::Sure;
     if (maker.leave_alone) return {Sure::leave_alone, {}, keeping(maker).by_itself};
-    const bool has_reader = maker.manager == Manager::narayana || maker.manager == Manager::atomikos;
     std::map<Decided, std::string> found;
+    std::map<Decided, Decisions::Finding> first;
     for (const Decisions& log : decisions) {
-        if (!has_reader || (log.manager() != maker.manager && log.manager() != Manager::unknown)) continue;
-        const auto finding = log.of(maker);
+        if (!has_log_reader(maker.manager) || (log.manager() != maker.manager && log.manager() != Manager::unknown)) continue;
+        const auto finding = log.of(maker, prepared_by_ms);
         found.try_emplace(finding.decided, finding.place);
+        first.try_emplace(finding.decided, finding);
     }
     if (found.contains(Decided::commit) && found.contains(Decided::rollback))
         found.try_emplace(Decided::conflict, found[Decided::commit] + ", " + found[Decided::rollback]);
@@ -100,10 +151,8 @@ Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
                 {},
                 msg("the log has no record of it, but the transaction manager may have purged one: %1", found[Decided::purged])};
     if (found.contains(Decided::nothing))
-        return {Sure::likely, Resolution::rollback,
-                msg("its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: %1",
-                    found[Decided::nothing]),
-                false, found[Decided::nothing]};
+        return {Sure::likely, Resolution::rollback, why_presumed_abort(first[Decided::nothing]), false, found[Decided::nothing]};
+    if (found.contains(Decided::outdated)) return {Sure::unknown, {}, why_outdated(first[Decided::outdated])};
     if (found.contains(Decided::unrelated))
         return {Sure::unknown,
                 {},

@@ -41,7 +41,11 @@ struct Judgement {
 };
 std::string_view word(Judgement::Sure sure);
 
-Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions);
-inline Judgement judge(const Global& global, const std::vector<Decisions>& decisions) { return judge(global.maker(), decisions); }
+// `prepared_by_ms`: a time at which all known branches had been prepared, so the latest of their times or bounds; 0: unknown.
+// It shows whether a copy of a log is recent enough for a missing record to mean anything.
+Judgement judge(const Maker& maker, std::int64_t prepared_by_ms, const std::vector<Decisions>& decisions);
+inline Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) { return judge(maker, 0, decisions); }
+Judgement judge(const Global& global, const std::vector<Decisions>& decisions);
+bool has_log_reader(Manager manager);  // whether Decisions can read this manager's log
 
 }  // namespace indoubt::databases

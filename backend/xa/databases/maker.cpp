@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <charconv>
+#include <limits>
 #include <regex>
 
 namespace indoubt::databases {
@@ -29,6 +31,9 @@ constexpr std::array managers{
     ManagerRow{Manager::websphere, "websphere", "WebSphere or Open Liberty", "liberty"},
     ManagerRow{Manager::msdtc, "msdtc", "MSDTC (Windows)"},
     ManagerRow{Manager::weblogic, "weblogic", "WebLogic"},
+    ManagerRow{Manager::pgdog, "pgdog", "PgDog"},
+    ManagerRow{Manager::flink, "flink", "Apache Flink"},
+    ManagerRow{Manager::seatunnel, "seatunnel", "Apache SeaTunnel", "seatunl"},
 };
 
 const ManagerRow& row(Manager manager) { return managers.at(static_cast<std::size_t>(manager)); }
@@ -78,6 +83,7 @@ void narayana(const XaId& id, Maker& maker) {
     maker.record = uid_name(std::string_view(id.global).substr(0, narayana_uid_bytes));
     maker.instance = readable(std::string_view(id.global).substr(narayana_uid_bytes));
     maker.global = maker.record;
+    if (id.branch.size() >= narayana_uid_bytes) maker.branch_uid = uid_name(id.branch);
 }
 
 // A name, then the time in ms (13 digits), then a counter (5 digits).
@@ -109,15 +115,20 @@ void seata(const XaId& id, Maker& maker) {
 
 constexpr std::int32_t atomikos_format = 1096044365;  // "ATOM"
 
-Manager by_format(std::int32_t format) {
+// The JDBC drivers of MySQL and MariaDB send a negative format id as an unsigned number, and PostgreSQL's driver keeps its sign.
+std::int64_t signed_format(std::int64_t format) {
+    return format > 0 && format <= std::numeric_limits<std::uint32_t>::max() ? static_cast<std::int32_t>(format) : format;
+}
+
+Manager by_format(std::int64_t format) {
     using enum Manager;
-    // 1114926712 spells "Btnx" and 1463898948 "WASD"; 1463898970 is the same on z/OS.
+    // 1463898948 spells "WASD"; 1463898970 is the same on z/OS.
     constexpr std::pair<std::int32_t, Manager> formats[] = {{131072, narayana},
                                                             {narayana_format, narayana},
                                                             {131080, narayana},
                                                             {131081, narayana},
                                                             {atomikos_format, atomikos},
-                                                            {1114926712, bitronix},
+                                                            {bitronix_format, bitronix},
                                                             {9752, seata},
                                                             {1463898948, websphere},
                                                             {1463898970, websphere},
@@ -171,6 +182,42 @@ void by_pattern(const std::string& gid, Maker& maker) {
     }
 }
 
+// Whether a valid base64 text is more likely a number or a word: digits with letters of one case, or camel case. "AAA" encodes zero bytes.
+bool reads_as_word(std::string_view text) {
+    if (text.find_first_of("+/=") != std::string_view::npos || text.find("AAA") != std::string_view::npos) return false;
+    const auto lower = [](char letter) { return letter >= 'a' && letter <= 'z'; };
+    if (std::ranges::none_of(text, lower)) return true;
+    for (std::size_t at = 0; at < text.size(); ++at)
+        if (text[at] >= 'A' && text[at] <= 'Z' && (at + 2 >= text.size() || !lower(text[at + 1]) || !lower(text[at + 2]))) return false;
+    return true;
+}
+
+// A plain name can have the form of an encoded XA id by accident: 7_2026_0001 and 7_2026_0002 are not branches of one transaction.
+bool is_encoded(const XaId& id, std::string_view gid) {
+    if (by_format(id.format) != Manager::unknown || (is_readable(id.global) && is_readable(id.branch))) return true;
+    const std::size_t first = gid.find('_');
+    const std::size_t second = gid.rfind('_');
+    return gid_of(id) == gid && !(reads_as_word(gid.substr(first + 1, second - first - 1)) && reads_as_word(gid.substr(second + 1)));
+}
+
+// Narayana prints a Uid with ':' between its fields, and with '_' in file names.
+bool mentions_uid(std::string_view text, const Maker& maker) {
+    std::string words(text);
+    std::ranges::replace(words, ':', '_');
+    const auto in_uid = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '_' || letter == '-'; };
+    for (auto begin = words.begin(); begin != words.end();) {
+        const auto end = std::find_if_not(begin, words.end(), in_uid);
+        std::string_view token(begin, end);
+        while (token.ends_with('_')) token.remove_suffix(1);
+        // The Uid is the last five fields, because a label can precede it: "BasicAction:0:ffff...".
+        while (std::ranges::count(token, '_') >= std::ssize(uid_fields)) token.remove_prefix(token.find('_') + 1);
+        if (const std::string uid = uid_of_name(token); !uid.empty())
+            if (const std::string found = uid_name(uid); found == maker.record || found == maker.branch_uid) return true;
+        begin = std::find_if(end, words.end(), in_uid);
+    }
+    return false;
+}
+
 }  // namespace
 
 std::string_view name(Manager manager) { return row(manager).name; }
@@ -193,7 +240,7 @@ Maker maker_of(const XaId& id) {
     else if (from_sqlalchemy(id.global))  // Each of its connections makes an id for itself.
         maker.manager = Manager::sqlalchemy, maker.alone = true;
     if (maker.global.empty()) maker.global = readable(id.global);
-    maker.group = std::to_string(id.format) + ":" + id.global + (maker.alone ? ":" + id.branch : "");
+    maker.group = std::to_string(signed_format(id.format)) + ":" + id.global + (maker.alone ? ":" + id.branch : "");
     return maker;
 }
 
@@ -203,6 +250,27 @@ Maker maker_of_name(Manager manager, const std::string& global) {
     return uid.empty() ? Maker{.manager = manager, .global = global} : maker_of({narayana_format, uid, {}});
 }
 
+bool is_named(const Maker& maker, std::string_view typed) {
+    if (typed == maker.global) return true;
+    if (maker.manager == Manager::narayana && mentions_uid(typed, maker)) return true;
+    constexpr std::string_view padding = " \t\r\n\"'";
+    typed.remove_prefix(std::min(typed.find_first_not_of(padding), typed.size()));
+    typed = typed.substr(0, typed.find_last_not_of(padding) + 1);
+    if (typed.empty()) return false;
+    if (typed == maker.global) return true;
+    // Bitronix and MySQL print the bytes of the global id in uppercase hexadecimal.
+    const std::string_view format = std::string_view(maker.group).substr(0, maker.group.find(':'));
+    if (maker.alone || format.size() == maker.group.size() || format == word(maker.manager)) return false;
+    if (typed.starts_with("0x")) typed.remove_prefix(2);
+    const std::string_view bytes = std::string_view(maker.group).substr(format.size() + 1);
+    return typed.size() == 2 * bytes.size() &&
+           std::ranges::equal(typed, hex_of(bytes), [](unsigned char given, char digit) { return std::tolower(given) == digit; });
+}
+
+std::string_view plain_name(const Maker& maker) {
+    return maker.manager == Manager::unknown || maker.manager == Manager::sqlalchemy ? std::string_view(maker.global) : std::string_view();
+}
+
 bool has_unique_ids(Manager manager) {
     using enum Manager;
     constexpr std::array unique{narayana, atomikos, seata, sqlalchemy, websphere, msdtc, weblogic};
@@ -210,10 +278,7 @@ bool has_unique_ids(Manager manager) {
 }
 
 Maker maker_of_gid(std::string_view gid) {
-    // Plain names can look like XA ids, too: 7_2026_0001 and 7_2026_0002 would be branches of one transaction.
-    if (const auto id = xa_of_gid(gid);
-        id && (by_format(id->format) != Manager::unknown || (is_readable(id->global) && is_readable(id->branch))))
-        return maker_of(*id);
+    if (const auto id = xa_of_gid(gid); id && is_encoded(*id, gid)) return maker_of(*id);
     Maker maker;
     const std::string text(gid);
     if (from_sqlalchemy(gid))

@@ -23,11 +23,14 @@ enum class Manager : std::uint8_t {
     subscription,
     websphere,
     msdtc,
-    weblogic
+    weblogic,
+    pgdog,
+    flink,
+    seatunnel
 };
 std::string_view name(Manager manager);  // "Narayana (WildFly, Quarkus)"; unknown: empty
 std::string_view word(Manager manager);  // "narayana", for filters and JSON
-// Where a manager stands in a list of nodes. No server may be called that.
+// Where a manager stands in a list of nodes.
 std::string_view node_name(Manager manager);
 bool is_node_name(std::string_view name);
 
@@ -37,11 +40,12 @@ struct Maker {
     // The branches of one global transaction have the same, on whatever server. Where their ids have nothing in common, or do not tell,
     // it is the branch's own.
     std::string group = {};
-    bool alone = false;        // the latter: other branches of the transaction cannot be found by their ids
-    std::int64_t made_ms = 0;  // when the global transaction began, by its manager's clock, ms since 1970; 0: the id does not say
-    std::string global = {};   // the global transaction's id, for people
-    std::string record = {};   // Narayana: the name of the file that holds its decision
-    bool leave_alone = false;  // a machinery settles it by itself, and breaks if somebody else does
+    bool alone = false;           // the latter: other branches of the transaction cannot be found by their ids
+    std::int64_t made_ms = 0;     // when the global transaction began, by its manager's clock, ms since 1970; 0: the id does not say
+    std::string global = {};      // the global transaction's id, for people
+    std::string record = {};      // Narayana: the name of the file that holds its decision
+    bool leave_alone = false;     // a machinery settles it by itself, and breaks if somebody else does
+    std::string branch_uid = {};  // Narayana: the Uid of this branch, in the form of `record`
 };
 
 // A branch as a PostgreSQL server lists it, and as a MariaDB server does.
@@ -49,6 +53,13 @@ Maker maker_of_gid(std::string_view gid);
 Maker maker_of(const XaId& id);
 // Recovers what Maker::global says about a transaction of Narayana or Atomikos.
 Maker maker_of_name(Manager manager, const std::string& global);
+
+// Whether `typed` is this transaction's global id, as Indoubt or its manager prints it. For Narayana, it may also be the Uid of this
+// branch, or a pasted log line that contains either Uid.
+bool is_named(const Maker& maker, std::string_view typed);
+// Two different transactions are namesakes if this is the same for both and not empty, for example PostgreSQL's gid x and MySQL's 'x'.
+// They may be parts of the same work, but their ids do not prove it.
+std::string_view plain_name(const Maker& maker);
 
 // Whether this manager never gives two transactions the same id. Citus, for example, restarts its numbers with the server.
 bool has_unique_ids(Manager manager);

@@ -14,8 +14,8 @@ namespace {
 
 constexpr std::size_t part_bytes_max = 64;  // of either id: XA's MAXGTRIDSIZE and MAXBQUALSIZE
 
-std::optional<std::int32_t> number(std::string_view text) {
-    std::int32_t value = 0;
+std::optional<std::int64_t> number(std::string_view text) {
+    std::int64_t value = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
     return value;
@@ -54,15 +54,6 @@ std::optional<std::string> from_hex(std::string_view text) {
         bytes += static_cast<char>(byte);
     }
     return bytes;
-}
-
-std::string hex(std::string_view bytes) {
-    std::string text;
-    for (const unsigned char byte : bytes) {
-        text += "0123456789abcdef"[byte / 16];
-        text += "0123456789abcdef"[byte % 16];
-    }
-    return text;
 }
 
 // 'text' or X'digits' at the beginning, which goes from `rest`.
@@ -117,13 +108,26 @@ std::optional<XaId> xa_of_sql(std::string_view data) {
     return id;
 }
 
-std::string sql_of(const XaId& id) { return "X'" + hex(id.global) + "',X'" + hex(id.branch) + "'," + std::to_string(id.format); }
+std::string sql_of(const XaId& id) {
+    // SQL has no negative format ids, so the JDBC drivers send the same 32 bits as an unsigned number.
+    const std::int64_t format = id.format < 0 ? static_cast<std::uint32_t>(id.format) : id.format;
+    return "X'" + hex_of(id.global) + "',X'" + hex_of(id.branch) + "'," + std::to_string(format);
+}
+
+std::string hex_of(std::string_view bytes) {
+    std::string text;
+    for (const unsigned char byte : bytes) {
+        text += "0123456789abcdef"[byte / 16];
+        text += "0123456789abcdef"[byte % 16];
+    }
+    return text;
+}
 
 bool is_readable(std::string_view bytes) {
     const auto seen = [](unsigned char letter) { return letter >= ' ' && letter != 0x7f; };
     return base::valid_utf8(bytes) && std::all_of(bytes.begin(), bytes.end(), seen);
 }
 
-std::string readable(std::string_view bytes) { return is_readable(bytes) ? std::string(bytes) : hex(bytes); }
+std::string readable(std::string_view bytes) { return is_readable(bytes) ? std::string(bytes) : hex_of(bytes); }
 
 }  // namespace indoubt::databases

@@ -11,7 +11,7 @@
 namespace indoubt::databases {
 
 struct XaId {
-    std::int32_t format = 0;
+    std::int64_t format = 0;     // 32 bits in Java and MariaDB; MySQL accepts 63
     std::string global, branch;  // bytes: 1 to 64 and 0 to 64
     friend bool operator==(const XaId&, const XaId&) = default;
 };
@@ -19,6 +19,7 @@ struct XaId {
 // Narayana's format id for JTA, and the size of the Uid that its global ids and branch ids start with.
 inline constexpr std::int32_t narayana_format = 131077;
 inline constexpr std::size_t narayana_uid_bytes = 28;
+inline constexpr std::int32_t bitronix_format = 1114926712;  // "Btnx"
 
 // A gid of pg_prepared_xacts as pgjdbc and psycopg write it: format_base64(global)_base64(branch). Nothing: a plain text.
 std::optional<XaId> xa_of_gid(std::string_view gid);
@@ -32,5 +33,6 @@ std::string sql_of(const XaId& id);
 // For people: the text if it is one, else hexadecimal digits.
 bool is_readable(std::string_view bytes);  // text without control characters
 std::string readable(std::string_view bytes);
+std::string hex_of(std::string_view bytes);  // lowercase
 
 }  // namespace indoubt::databases
