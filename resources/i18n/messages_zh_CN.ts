@@ -11463,5 +11463,9 @@
         <source>%1 failed: %2</source>
         <translation>%1 失败：%2</translation>
     </message>
+    <message>
+        <source>the MySQL server is not installed in %1</source>
+        <translation>%1 中未安装 MySQL 服务器</translation>
+    </message>
 </context>
 </TS>
