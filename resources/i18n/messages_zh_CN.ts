@@ -11056,12 +11056,8 @@
         <translation>生产</translation>
     </message>
     <message>
-        <source>a server name must have 1 to 8 letters, digits or '-', got "%1"</source>
-        <translation>服务器名称须由 1 至 8 个字母、数字或“-”组成，实际为“%1”</translation>
-    </message>
-    <message>
-        <source>"%1" is reserved for a transaction manager; choose another server name</source>
-        <translation>“%1”是事务管理器的保留名称；请使用其他服务器名称</translation>
+        <source>a server name must have 1 to 63 letters, digits, '-', '_' or '.', got "%1"</source>
+        <translation>服务器名称必须由 1 到 63 个字母、数字、“-”、“_”或“.”组成，实际为“%1”</translation>
     </message>
     <message>
         <source>invalid address for %1: %2</source>
@@ -11080,6 +11076,10 @@
         <translation>其中没有数据库列表</translation>
     </message>
     <message>
+        <source>a copy of a decision log lacks its directory or its time</source>
+        <translation>某个决定日志副本缺少目录或复制时间</translation>
+    </message>
+    <message>
         <source>a server named %1 is already attached: %2</source>
         <translation>已接入名为 %1 的服务器：%2</translation>
     </message>
@@ -11092,16 +11092,36 @@
         <translation>%1 不是已配置的决定日志</translation>
     </message>
     <message>
+        <source>cannot lock %1: %2</source>
+        <translation>无法锁定 %1：%2</translation>
+    </message>
+    <message>
+        <source>the path %1 is not valid UTF-8</source>
+        <translation>路径 %1 不是有效的 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1. `indoubtctl database decisions --forget %2` silences this warning</source>
+        <translation>%1。运行 `indoubtctl database decisions --forget %2` 可消除此警告</translation>
+    </message>
+    <message>
         <source>it is a replica: prepared transactions must be resolved on its primary. Attach the primary too</source>
         <translation>这是副本：已准备的事务须在主库上处置。请同时接入主库</translation>
+    </message>
+    <message>
+        <source>it contains more than %1 files; specify the directory of the log itself</source>
+        <translation>其中的文件超过 %1 个；请指定日志本身所在的目录</translation>
+    </message>
+    <message>
+        <source>%1 is larger than %2 MiB, the limit for a transaction manager's log</source>
+        <translation>%1 超过了事务管理器日志的上限 %2 MiB</translation>
     </message>
     <message>
         <source>%1 is not a readable directory</source>
         <translation>%1 不是可读目录</translation>
     </message>
     <message>
-        <source>%1 contains neither a Narayana object store nor an Atomikos log</source>
-        <translation>%1 中既没有 Narayana 对象存储，也没有 Atomikos 日志</translation>
+        <source>%1 contains no Narayana object store, Atomikos log or Bitronix journal</source>
+        <translation>%1 中没有 Narayana 对象存储、Atomikos 日志或 Bitronix 日志</translation>
     </message>
     <message>
         <source>cannot create a directory in %1</source>
@@ -11110,6 +11130,22 @@
     <message>
         <source>cannot lock %1</source>
         <translation>无法锁定 %1</translation>
+    </message>
+    <message>
+        <source>its manager's log held no decision when it was copied at %1. The manager may have decided since, unless it was already stopped: %2</source>
+        <translation>其事务管理器的日志在 %1 复制时没有决定。除非事务管理器当时已停止，否则它可能在此之后作出了决定：%2</translation>
+    </message>
+    <message>
+        <source>its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: %1</source>
+        <translation>事务管理器的日志中没有决定。仅当该管理器已停止且此日志确属于它时，结论才可靠：%1</translation>
+    </message>
+    <message>
+        <source>the log was copied at %1, and the transaction is not known to have been prepared at least a minute earlier; copy the log again: %2</source>
+        <translation>日志复制于 %1，无法确认该事务至少在此一分钟前已准备；请重新复制日志：%2</translation>
+    </message>
+    <message>
+        <source>the log holds no decision, but it was last written at %1, possibly before the transaction was prepared, so it may be an outdated copy; add it again with the time of the copy, or with "now" if it is current: %2</source>
+        <translation>日志中没有决定，但它最后写入于 %1，可能早于该事务的准备时间，因此可能是过期的副本；请重新添加并指定复制时间，如果它是最新的则指定“now”：%2</translation>
     </message>
     <message>
         <source>in the transaction manager's object store, as the file AtomicAction/%1</source>
@@ -11140,8 +11176,8 @@
         <translation>在事务管理器的 btm1.tlog 和 btm2.tlog 文件中</translation>
     </message>
     <message>
-        <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
-        <translation>没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
+        <source>a prepare record without a decision means ROLLBACK once the manager is stopped; if there is no record at all, it may have been overwritten</source>
+        <translation>事务管理器停止后，只有准备记录而没有决定即表示 ROLLBACK；如果没有任何记录，则记录可能已被覆盖</translation>
     </message>
     <message>
         <source>its recovery runs at startup and every minute, and resolves the transactions that carry its server id</source>
@@ -11216,12 +11252,40 @@
         <translation>发布端处置后，订阅会随即处置该事务；手动处置会导致订阅永久停止</translation>
     </message>
     <message>
+        <source>in PgDog's write-ahead log if two_phase_commit_wal_dir is set, and otherwise only in its memory</source>
+        <translation>如果设置了 two_phase_commit_wal_dir，则在 PgDog 的预写日志中，否则只在其内存中</translation>
+    </message>
+    <message>
+        <source>a missing record proves nothing, because other shards may have committed; check their data</source>
+        <translation>没有记录不能说明任何问题，因为其他分片可能已提交；请检查这些分片的数据</translation>
+    </message>
+    <message>
+        <source>PgDog retries while it runs; after a crash, it can resolve the transaction only from its write-ahead log</source>
+        <translation>PgDog 运行期间会重试；崩溃后只能依据其预写日志处理该事务</translation>
+    </message>
+    <message>
+        <source>in the latest completed checkpoint or savepoint of job %1</source>
+        <translation>在作业 %1 最近完成的检查点或保存点中</translation>
+    </message>
+    <message>
+        <source>a transaction that is not in the checkpoint must be rolled back, because the restored job writes its rows again</source>
+        <translation>不在检查点中的事务必须回滚，因为恢复后的作业会再次写入这些行</translation>
+    </message>
+    <message>
+        <source>a restored job commits the transactions in its checkpoint, and normally rolls back its others if the job id is unchanged</source>
+        <translation>恢复后的作业会提交其检查点中的事务；如果作业 ID 未变，通常还会回滚它的其他事务</translation>
+    </message>
+    <message>
         <source>only in the application that created it</source>
         <translation>仅在创建该事务的应用程序中</translation>
     </message>
     <message>
         <source>ask the application's administrator</source>
         <translation>请联系该应用程序的管理员</translation>
+    </message>
+    <message>
+        <source>only the job's checkpoint holds the decision, so restore the job if you can. A rollback loses rows that the checkpoint covers, and a commit duplicates rows that it does not cover</source>
+        <translation>决定只保存在作业的检查点中，因此请尽量恢复该作业。回滚会丢失检查点已包含的行，提交会使检查点未包含的行重复</translation>
     </message>
     <message>
         <source>the transaction manager's records contradict each other: %1</source>
@@ -11246,10 +11310,6 @@
     <message>
         <source>the log has no record of it, but the transaction manager may have purged one: %1</source>
         <translation>日志中没有该事务的记录，但记录可能已被事务管理器清理：%1</translation>
-    </message>
-    <message>
-        <source>its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: %1</source>
-        <translation>事务管理器的日志中没有决定。仅当该管理器已停止且此日志确属于它时，结论才可靠：%1</translation>
     </message>
     <message>
         <source>the log has no record of it, but may belong to another transaction manager: %1</source>
@@ -11448,6 +11508,10 @@
         <translation>未安装 MariaDB 服务器：apt install mariadb-server-core mariadb-client-core</translation>
     </message>
     <message>
+        <source>the MySQL server is not installed in %1</source>
+        <translation>%1 中未安装 MySQL 服务器</translation>
+    </message>
+    <message>
         <source>%1 did not start: %2; see %3</source>
         <translation>%1 未能启动：%2；详见 %3</translation>
     </message>
@@ -11464,8 +11528,16 @@
         <translation>%1 失败：%2</translation>
     </message>
     <message>
-        <source>the MySQL server is not installed in %1</source>
-        <translation>%1 中未安装 MySQL 服务器</translation>
+        <source>"%1" is not a valid time of a copy; write it like 2026-11-20 14:05, 2026-11-20T13:05:00Z, 14:05 or now</source>
+        <translation>“%1”不是有效的复制时间；请写成 2026-11-20 14:05、2026-11-20T13:05:00Z、14:05 或 now</translation>
+    </message>
+    <message>
+        <source>the time of the copy, %1, is in the future; give its date and time zone, such as +01:00</source>
+        <translation>复制时间 %1 晚于当前时间；请指定日期和时区，例如 +01:00</translation>
+    </message>
+    <message>
+        <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
+        <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
     </message>
 </context>
 </TS>

@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
+#include <thread>
 
 #include "support/test_main.h"
 #include "xa/databases/address.h"
@@ -127,12 +128,58 @@ class AttachedTest : public QObject {
         QVERIFY(!added && added.error().message.find("secret") == std::string::npos);
     }
 
-    void server_names() {
+    void servers_have_ordinary_names() {
+        auto attached = Attached::read("/no/such/file");
+        const auto accepts = [&](const std::string& name) { return bool(attached->add({name, "postgresql://db1", "test"})); };
+        for (const char* name : {"pg-prod-01", "orders_eu.example.com", "app"}) QVERIFY2(accepts(name), name);
+        for (const char* name : {"", "a b", "a/b", "a:b", "<b>", "größe"}) QVERIFY2(!accepts(name), name);
+        QVERIFY(accepts(std::string(63, 'a')) && !accepts(std::string(64, 'a')));
+    }
+
+    void only_a_copied_log_changes_the_released_file_format() {
         QTemporaryDir directory;
-        auto attached = Attached::read(directory.filePath("databases.json").toStdString());
-        QVERIFY(attached);
-        for (const char* name : {"", "a b", "a/b"}) QVERIFY2(!attached->add({name, "postgresql://db1", "test"}), name);
-        QVERIFY(attached->add({"orders", "postgresql://db1", "test"}));
+        QFile file(directory.filePath("databases.json"));
+        const auto content = [&] {
+            file.close();
+            return file.open(QIODevice::ReadOnly) ? file.readAll().simplified() : QByteArray();
+        };
+        const auto read = [&] { return Attached::read(file.fileName().toStdString()); };
+        auto attached = read();
+        attached->add_decisions("/srv/log", 1234);
+        QVERIFY(attached->write());
+        QCOMPARE(read()->copied_ms("/srv/log"), std::int64_t{1234});
+        attached->add_decisions("/srv/log");
+        QVERIFY(attached->write());
+        QCOMPARE(content(), R"({ "databases": [], "decisions": [ "/srv/log" ] })");
+    }
+
+    void a_write_keeps_what_others_have_changed_since_the_read() {
+        QTemporaryDir directory;
+        const std::string file = directory.filePath("databases.json").toStdString();
+        const AttachedServer old{"old", "postgresql://db0", "test"}, added{"new", "postgresql://db1", "test"};
+        auto first = Attached::read(file);
+        QVERIFY(first->add(old) && first->write());
+        auto second = Attached::read(file), third = Attached::read(file);
+        QVERIFY(first->remove("old") && first->write());
+        QVERIFY(second->add(added) && second->write());
+        QVERIFY(third->add({"new", "postgresql://db2", "test"}) && !third->write());
+        QCOMPARE(Attached::read(file)->servers(), std::vector{added});
+    }
+
+    // Each writer opens the lock file itself, so threads exclude each other in the same way as processes.
+    void simultaneous_writers_lose_no_entry() {
+        QTemporaryDir directory;
+        const std::string file = directory.filePath("databases.json").toStdString();
+        std::vector<std::jthread> writers;
+        for (int writer = 0; writer < 4; ++writer)
+            writers.emplace_back([&file, writer] {
+                for (int number = 0; number < 5; ++number)
+                    if (auto attached = Attached::read(file);
+                        attached && attached->add({std::to_string(writer * 5 + number), "postgresql://db1", "test"}))
+                        static_cast<void>(attached->write());
+            });
+        writers.clear();
+        QCOMPARE(Attached::read(file)->servers().size(), std::size_t{20});
     }
 
     void an_address_of_mariadb_is_read_whole() {

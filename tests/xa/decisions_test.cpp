@@ -10,6 +10,7 @@
 
 #include "support/test_main.h"
 #include "xa/databases/judge.h"
+#include "xa/databases/log_records.h"
 #include "xa/drill/manager_logs.h"
 #include "xa/manager_log_files.h"
 
@@ -46,7 +47,8 @@ class DecisionsTest : public QObject {
         QTest::addColumn<int>("status");
         QTest::addColumn<int>("heuristic");
         QTest::addColumn<QString>("expected");
-        QTest::newRow("aborting") << 2 << 0 << "ROLLBACK certain";
+        QTest::newRow("aborting") << 2 << 6 << "ROLLBACK certain";
+        QTest::newRow("aborted without a failure") << 4 << 0 << "unknown";
         QTest::newRow("aborted") << 4 << 6 << "ROLLBACK certain";
         QTest::newRow("prepared") << 5 << 0 << "unknown";
         QTest::newRow("committing") << 6 << 0 << "COMMIT certain";

@@ -3,6 +3,7 @@
 #include "xa/databases/maker.h"
 
 #include "support/test_main.h"
+#include "xa/databases/judge.h"
 
 using namespace indoubt::databases;
 
@@ -32,6 +33,15 @@ class MakerTest : public QObject {
         row("citus_0_1496350_7_0", "citus");
         row("pgfdw_731_16402_5411_front_1", "postgres-fdw-plus", "front_1");
         row("pgfdw_731_16402_5411_null", "postgres-fdw-plus");
+        // The ids of these three are built by following their generators' source: PgDog's TwoPcTransactionOnShard, SemanticXidGenerator
+        // of Flink and of SeaTunnel, and Flink's TransactionId. The programs themselves were not run.
+        row("__pgdog_2pc_18446744073709551614_0", "pgdog");
+        row("__pgdog_2pc_3fa94c01_1678_1", "pgdog", "3fa94c01");
+        row("__pgdog_2pc_1_3fa94c01_1678_1", "pgdog", "1_3fa94c01");
+        row("201_XxyeCns9TGKo4fCdM7fCFAIAAAAHAAAAAAAAAA==_mtJBfg==", "flink", "5f1c9e0a7b3d4c62a8e1f09d33b7c214");
+        row("202_XxyeCns9TGKo4fCdM7fCFAAAAAIAAAAAAAAAAAAAAAAAAA==_AAAABAAAAAAAAAAHAA==", "flink", "5f1c9e0a7b3d4c62a8e1f09d33b7c214");
+        row("201_OTAxMjM0NTY3ODkwMTIzNzc3AAAAAAAAAAAAAAAAAAABAAAAYMC4sKIBAAA=_mtJBfg==", "seatunnel", "901234567890123777");
+        row("201_ZzE=_Yg==", "unknown");
         row("42_b3JkZXItNzc=_cGctYQ==", "unknown");
         row("0_ZzE=_Yg==", "unknown");
         row("plain name", "unknown");
@@ -61,6 +71,20 @@ class MakerTest : public QObject {
         QTest::newRow("seata")
             << "9752_MTAuMjAuMC41OjgwOTE6OTg2NDQzNDU4ODM2NDgwMQ==_LTk4NjQ0MzQ1ODgzNjQ4MDI="
             << "X'31302e32302e302e353a383039313a39383634343334353838333634383031',X'2d39383634343334353838333634383033',9752";
+        QTest::newRow("binary") << "4660_8PHy8/T19vf4+fr7/P3+/w==_AQ=="
+                                << "X'f0f1f2f3f4f5f6f7f8f9fafbfcfdfeff',X'02',4660";
+        QTest::newRow("binary without padding") << "7_nEHSfgWzqhDEWB9t_"
+                                                << "X'9c41d27e05b3aa10c4581f6d',X'02',7";
+        QTest::newRow("counter") << "7_AAAAAAAB_AAAB"
+                                 << "X'000000000001',X'000002',7";
+        QTest::newRow("binary branch") << "1_b3JkZXI3_AAE="
+                                       << "'order7','b'";
+        QTest::newRow("format 1, no branch") << "1_eA==_"
+                                             << "'x'";
+        QTest::newRow("format 0, not UTF-8") << "0_6Q==_"
+                                             << "X'e9',X'',0";
+        QTest::newRow("negative format") << "-5_eA==_YQ=="
+                                         << "'x','b',4294967291";
     }
     void branches_of_one_transaction_are_grouped_over_both_databases() {
         QFETCH(QString, gid);
@@ -91,6 +115,65 @@ class MakerTest : public QObject {
         // In MariaDB SQLAlchemy's ids are the global part, and the format is 1.
         QVERIFY(maker_of({1, first, ""}).alone);
         QCOMPARE(maker_of({1, first, ""}).manager, Manager::sqlalchemy);
+    }
+
+    void names_that_happen_to_be_base64_stay_plain() {
+        for (const char* gid : {"7_20260101_0001", "12_order123_east", "3_ORDER123_EAST", "1_shopCart_Main", "5_2026_"})
+            QVERIFY2(maker_of_gid(gid).alone && maker_of_gid(gid).global == gid, gid);
+    }
+
+    void the_ids_of_released_versions_are_unchanged() {
+        QCOMPARE(maker_of_gid("42_b3JkZXItNzc=_cGctYQ==").group, std::string("42:order-77"));
+        QCOMPARE(maker_of_gid("-5_eA==_YQ==").group, std::string("-5:x"));
+        QCOMPARE(maker_of(*xa_of_sql("'x'")).group, std::string("1:x"));
+    }
+
+    void the_same_plain_name_makes_namesakes() {
+        const Maker postgres = maker_of_gid("x"), mysql = maker_of(*xa_of_sql("'x'")), other = maker_of_gid("y");
+        QVERIFY(postgres.group != mysql.group);
+        QVERIFY(plain_name(postgres) == "x" && plain_name(mysql) == "x" && plain_name(other) == "y");
+        const Maker subscription = maker_of_gid("pg_gid_24597_1114");
+        QVERIFY(plain_name(subscription).empty());
+    }
+
+    void the_shards_of_pgdog_are_one_transaction() {
+        QCOMPARE(maker_of_gid("__pgdog_2pc_1678_0").group, maker_of_gid("__pgdog_2pc_1678_1").group);
+        QCOMPARE(maker_of_gid("__pgdog_2pc_5_1678_0").group, maker_of_gid("__pgdog_2pc_5_1678_12").group);
+        QVERIFY(maker_of_gid("__pgdog_2pc_5_1678_0").group != maker_of_gid("__pgdog_2pc_5_1679_0").group);
+    }
+
+    void checkpoints_and_restarts_of_a_job_are_separate_transactions() {
+        const Maker seventh = maker_of_gid("202_XxyeCns9TGKo4fCdM7fCFAAAAAIAAAAAAAAAAAAAAAAAAA==_AAAABAAAAAAAAAAHAA==");
+        QCOMPARE(seventh.global, std::string("5f1c9e0a7b3d4c62a8e1f09d33b7c214 subtask 2 checkpoint 7"));
+        QVERIFY(seventh.group != maker_of_gid("202_XxyeCns9TGKo4fCdM7fCFAAAAAIAAAAAAAAAAAAAAAAAAA==_AAAABAAAAAAAAAAIAA==").group);
+        const Maker generated = maker_of_gid("201_XxyeCns9TGKo4fCdM7fCFAIAAAAHAAAAAAAAAA==_mtJBfg==");
+        QCOMPARE(generated.global, seventh.global);
+        QVERIFY(is_named(generated, "201:5f1c9e0a7b3d4c62a8e1f09d33b7c214020000000700000000000000:9ad2417e"));
+        QVERIFY(maker_of_gid("201_XxyeCns9TGKo4fCdM7fCFAIAAAAAAAAAAAAAAA==_mtJBfg==").group !=
+                maker_of_gid("201_XxyeCns9TGKo4fCdM7fCFAIAAAAAAAAAAAAAAA==_YWJjZA==").group);
+        const Maker seatunnel = maker_of_gid("201_OTAxMjM0NTY3ODkwMTIzNzc3AAAAAAAAAAAAAAAAAAABAAAAYMC4sKIBAAA=_mtJBfg==");
+        QCOMPARE(seatunnel.made_ms, std::int64_t{1798261227616});
+        for (const Maker& maker : {seventh, seatunnel}) {
+            const Judgement judgement = judge(maker, {});
+            QVERIFY(!judgement.resolution && judgement.why.find("duplicates rows") != std::string::npos);
+        }
+    }
+
+    void an_id_from_a_managers_log_line_names_its_transaction() {
+        const Maker maker =
+            maker_of_gid("131077_AAAAAAAAAAAAAP//fwAAAe+Gq7FrL0noAAAAAG5vZGUx_AAAAAAAAAAAAAP//fwAAAe+Gq7FrL0noAAAAAQAAAAAAAAAA");
+        for (const char* typed :
+             {"0:ffff7f000001:-1079544f:6b2f49e8:0", "0_ffff7f000001_-1079544f_6b2f49e8_0", " 0:FFFF7F000001:EF86ABB1:6B2F49E8:0\r\n",
+              "0:ffff7f000001:-1079544f:6b2f49e8:1", "BasicAction: 0:ffff7f000001:-1079544f:6b2f49e8:0 status: ActionStatus.COMMITTING",
+              "< formatId=131077, gtrid_length=33, bqual_length=36, tx_uid=0:ffff7f000001:-1079544f:6b2f49e8:0, node_name=node1, "
+              "branch_uid=0:ffff7f000001:-1079544f:6b2f49e8:3, subordinatenodename=null, eis_name=0 >"})
+            QVERIFY2(is_named(maker, typed), typed);
+        for (const char* typed : {"", "0", "node1", "0:ffff7f000001:-1079544f:6b2f49e8", "0:ffff7f000001:-1079544f:6b2f49e8:10",
+                                  "0:ffff7f000001:1079544f:6b2f49e8:0"})
+            QVERIFY2(!is_named(maker, typed), typed);
+        const Maker bitronix = maker_of_gid("1114926712_cGF5LW5vZGUtMwAAAAAAKLX7AAAAAQ==_cGF5LW5vZGUtMwAAAAAAKLYuAAAAAg==");
+        QVERIFY(is_named(bitronix, "7061792D6E6F64652D33000000000028B5FB00000001"));
+        QVERIFY(!is_named(bitronix, "7061792D6E6F64652D33000000000028B5FB00000002"));
     }
 
     void the_id_tells_when_it_was_made_and_where_the_decision_is() {

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstddef>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -15,6 +16,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "xa/databases/bitronix_journal.h"
 #include "xa/databases/log_records.h"
 
 namespace indoubt::databases {
@@ -25,12 +27,21 @@ namespace files = std::filesystem;
 
 constexpr std::size_t sniffed_bytes = 512, narayana_record_bytes_max = std::size_t{16} << 20U, atomikos_line_bytes_max = 1U << 20U;
 constexpr std::chrono::milliseconds atomikos_purge_delay = std::chrono::hours(24);  // its default forget_orphaned_log_entries_delay
+constexpr std::size_t log_mebibytes_max = 256, log_bytes_max = log_mebibytes_max << 20U, scanned_entries_max = 200'000;
 // Allows for the difference between the clocks of two machines, and for the time that a manager takes from prepare to its decision.
 constexpr std::int64_t copy_margin_ms = 60'000;
 
 bool has_atomikos_name(const files::path& file) {
     const std::string name = file.filename().string();
     return name.starts_with("tmlog") && name.ends_with(".log");
+}
+
+bool has_bitronix_name(const files::path& file) { return file.filename() == "btm1.tlog" || file.filename() == "btm2.tlog"; }
+
+// The time and the counter that end an Atomikos id.
+std::string atomikos_number(const Maker& maker) {
+    constexpr std::size_t digits = 18;
+    return maker.global.substr(maker.global.size() - std::min(digits, maker.global.size()));
 }
 
 bool has_store_name(const files::path& directory) {
@@ -71,6 +82,10 @@ struct Decisions::Contents {
     void note_written(const files::path& path);
     void read_narayana(const files::path& file);
     void read_atomikos(const files::path& file);
+    void read_bitronix(const files::path& file);
+    void add_bitronix(const BitronixRecord& record, const files::path& file);
+    void require_journal_pairs();
+    Decided meaning_for_bitronix(const Maker& maker, bool current) const;
     Decided meaning_of_absence(const Maker& maker, std::int64_t prepared_by_ms) const;
 
     Manager manager = Manager::unknown;
@@ -82,6 +97,13 @@ struct Decisions::Contents {
     std::set<std::string> writers = {};       // the managers that have a record here
     // Atomikos drops terminated transactions whenever it rewrites its log. This has the start time of the oldest one left, by manager.
     std::map<std::string, std::int64_t> history_from_ms = {};
+    std::set<std::string> numbers = {};  // of the Atomikos ids; they find a record in which the manager's name is damaged
+
+    struct JournalFile {
+        std::size_t size = 0, hash = 0;
+    };
+    std::map<files::path, std::vector<JournalFile>> journals = {};  // of Bitronix, by directory
+    std::map<std::string, bool> undecided = {};  // Bitronix transactions with records before a decision; true: their prepare has begun
 };
 
 class Decisions::Scan {
@@ -91,14 +113,17 @@ class Decisions::Scan {
         const files::path real = files::canonical(path, error);
         if (error || !m_visited.insert(real).second) return error;
         if (has_store_name(path) && m_narayana.place.empty()) m_narayana.place = path;
-        for (files::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) visit(*entry);
+        for (files::directory_iterator entry(path, error), end; !error && !m_refusal && entry != end; entry.increment(error)) visit(*entry);
         return error;
     }
 
+    const std::optional<Text>& refusal() const { return m_refusal; }
+
     std::vector<Decisions> found(std::int64_t copied_ms) && {
+        m_bitronix.require_journal_pairs();
         const auto now = std::chrono::system_clock::now().time_since_epoch();
         std::vector<Decisions> all;
-        for (Contents* log : {&m_narayana, &m_atomikos}) {
+        for (Contents* log : {&m_narayana, &m_atomikos, &m_bitronix}) {
             if (log->place.empty()) continue;
             log->read_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
             log->copied_ms = copied_ms;
@@ -110,6 +135,10 @@ class Decisions::Scan {
   private:
     void visit(const files::directory_entry& entry) {
         const files::path& path = entry.path();
+        if (++m_entries > scanned_entries_max) {
+            m_refusal = msg("it contains more than %1 files; specify the directory of the log itself", std::to_string(scanned_entries_max));
+            return;
+        }
         std::error_code ignored;
         const bool in_store = is_among_records(path) || has_store_name(path);
         if (entry.is_directory(ignored)) {
@@ -117,8 +146,15 @@ class Decisions::Scan {
             return;
         }
         const auto head = first_bytes(path, sniffed_bytes);
-        if (has_atomikos_name(path) || (head && starts_like_atomikos_log(*head)))
+        const bool atomikos = has_atomikos_name(path) || (head && starts_like_atomikos_log(*head));
+        const bool bitronix = has_bitronix_name(path) || (head && starts_like_bitronix_journal(*head));
+        if ((atomikos || bitronix) && head && files::file_size(path, ignored) > log_bytes_max && !ignored)
+            m_refusal = msg("%1 is larger than %2 MiB, the limit for a transaction manager's log", path.string(),
+                            std::to_string(log_mebibytes_max));
+        else if (atomikos)
             m_atomikos.read_atomikos(path);
+        else if (bitronix)
+            m_bitronix.read_bitronix(path);
         else if (in_store || (head && starts_like_narayana_record(*head)))
             m_narayana.read_narayana(path);
         else if (!head && files::is_regular_file(path, ignored))
@@ -127,9 +163,12 @@ class Decisions::Scan {
     void unread(const files::path& path) {
         m_narayana.mark_unread(path);
         m_atomikos.mark_unread(path);
+        m_bitronix.mark_unread(path);
     }
 
-    Contents m_narayana{Manager::narayana}, m_atomikos{Manager::atomikos};
+    Contents m_narayana{Manager::narayana}, m_atomikos{Manager::atomikos}, m_bitronix{Manager::bitronix};
+    std::size_t m_entries = 0;
+    std::optional<Text> m_refusal;
     std::set<files::path> m_visited;
 };
 
@@ -162,6 +201,9 @@ void Decisions::Contents::read_narayana(const files::path& file) {
     const auto record = bytes ? parse_narayana_record(*bytes) : std::nullopt;
     if (!record) return mark_unread(file);
     const Maker own = maker_of({narayana_format, record->uid, {}});
+    // A record has no checksum, but the name of its file repeats its Uid.
+    if (const std::string named = maker_of_name(Manager::narayana, name).record; !named.empty() && named != own.record)
+        return mark_unread(file);
     writers.insert(writer_of(own));
     add(own.global, record->outcome, file);
     // The branches of a subordinate transaction carry the id of its superior, which alone decides.
@@ -184,7 +226,11 @@ void Decisions::Contents::read_atomikos(const files::path& file) {
         }
         const Maker maker = maker_of_name(Manager::atomikos, record->id);
         add(maker.global, record->outcome, file);
-        if (maker.made_ms == 0) continue;
+        if (maker.made_ms == 0 || !is_readable(record->id)) {
+            mark_unread(file);  // Atomikos does not generate such an id, so it may be the damaged id of any transaction
+            continue;
+        }
+        numbers.insert(atomikos_number(maker));
         writers.insert(writer_of(maker));
         newest_id_ms = std::max(newest_id_ms, maker.made_ms);
         if (!record->terminated) continue;
@@ -194,6 +240,40 @@ void Decisions::Contents::read_atomikos(const files::path& file) {
     if (!input.eof()) mark_unread(file);
 }
 
+void Decisions::Contents::read_bitronix(const files::path& file) {
+    if (place.empty()) place = file.parent_path();
+    note_written(file);
+    const auto bytes = first_bytes(file, log_bytes_max);
+    if (!bytes) return mark_unread(file);
+    const BitronixJournal journal = parse_bitronix_journal(*bytes);
+    if (!journal.complete) mark_unread(file);
+    journals[file.parent_path()].push_back({bytes->size(), std::hash<std::string>()(*bytes)});
+    for (const BitronixRecord& record : journal.records) add_bitronix(record, file);
+}
+
+void Decisions::Contents::add_bitronix(const BitronixRecord& record, const files::path& file) {
+    using enum BitronixRecord::Status;
+    const bool commits = record.status == committing || record.status == committed;
+    const bool rolls_back = record.status == rolling_back || record.status == rolled_back;
+    const bool ends = commits || rolls_back || record.status == unknown;
+    if (record.beyond_end && !ends) return;
+    const Maker maker = maker_of({bitronix_format, std::string(record.global), {}});
+    writers.insert(writer_of(maker));
+    if (!ends)
+        undecided[maker.global] |= record.status == preparing || record.status == prepared;
+    else if (record.beyond_end || record.status == unknown)
+        add(maker.global, Recorded::no_decision, file);
+    else
+        add(maker.global, commits ? Recorded::commit : Recorded::rollback, file);
+}
+
+// Bitronix alternates between two files of the same size, and the decision may be in either. Their timestamps cannot tell
+// them apart, because version 2.1.4 writes a file position there at a rollover.
+void Decisions::Contents::require_journal_pairs() {
+    for (const auto& [directory, pair] : journals)
+        if (pair.size() != 2 || pair[0].size != pair[1].size || pair[0].hash == pair[1].hash) mark_unread(directory);
+}
+
 base::Result<std::vector<Decisions>> Decisions::read(const files::path& directory, std::int64_t copied_ms) {
     std::error_code error;
     if (!files::is_directory(directory, error)) return base::not_found(msg("%1 is not a readable directory", directory.string()));
@@ -201,8 +281,10 @@ base::Result<std::vector<Decisions>> Decisions::read(const files::path& director
     const files::path root = files::canonical(directory, error);
     if (!error) error = scan.directory(root);
     if (error) return base::unavailable(msg("cannot read %1: %2", directory.string(), error.message()));
+    if (scan.refusal()) return base::invalid_argument(msg("cannot read %1: %2", directory.string(), *scan.refusal()));
     auto found = std::move(scan).found(copied_ms);
-    if (found.empty()) return base::not_found(msg("%1 contains neither a Narayana object store nor an Atomikos log", directory.string()));
+    if (found.empty())
+        return base::not_found(msg("%1 contains no Narayana object store, Atomikos log or Bitronix journal", directory.string()));
     return found;
 }
 
@@ -212,17 +294,30 @@ Decisions Decisions::unreadable(const std::string& directory) { return Decisions
 
 Manager Decisions::manager() const { return m_contents->manager; }
 
+// A rollover keeps only the commits that Bitronix considers unfinished, and it can be wrong about that. A missing decision therefore counts
+// only while the earlier records of the same transaction are still there.
+Decided Decisions::Contents::meaning_for_bitronix(const Maker& maker, bool current) const {
+    const auto found = undecided.find(maker.global);
+    if (found == undecided.end()) return current ? Decided::purged : Decided::outdated;
+    const bool prepare_began = found->second;
+    return prepare_began && (current || copied_ms == 0) ? Decided::nothing : Decided::outdated;
+}
+
 Decided Decisions::Contents::meaning_of_absence(const Maker& maker, std::int64_t prepared_by_ms) const {
     const bool atomikos = manager == Manager::atomikos;
+    if (atomikos && numbers.contains(atomikos_number(maker))) return Decided::unclear;
     // A copy that was replaced without a new time contains ids that are younger than its stated time.
     const std::int64_t purged_until_ms = (copied_ms == 0 ? read_ms : std::max(copied_ms, newest_id_ms)) - atomikos_purge_delay.count();
     if (atomikos && maker.made_ms <= purged_until_ms) return Decided::purged;
     if (!writers.contains(writer_of(maker))) return Decided::unrelated;
     const auto history = history_from_ms.find(writer_of(maker));
     if (atomikos && (history == history_from_ms.end() || history->second > maker.made_ms)) return Decided::purged;
-    if (copied_ms != 0) return prepared_by_ms != 0 && prepared_by_ms <= copied_ms - copy_margin_ms ? Decided::nothing : Decided::outdated;
-    // This may be a copy too. Its modification time is then that of the copy (scp), or that of the manager's last write (tar, rsync -a).
-    return prepared_by_ms - copy_margin_ms <= written_ms ? Decided::nothing : Decided::outdated;
+    // A log without a stated time may be a copy too. Its modification time is then that of the copy (scp), or that of the manager's last
+    // write (tar, rsync -a).
+    const bool current = copied_ms != 0 ? prepared_by_ms != 0 && prepared_by_ms <= copied_ms - copy_margin_ms
+                                        : prepared_by_ms - copy_margin_ms <= written_ms;
+    if (manager == Manager::bitronix) return meaning_for_bitronix(maker, current);
+    return current ? Decided::nothing : Decided::outdated;
 }
 
 Decisions::Finding Decisions::of(const Maker& maker, std::int64_t prepared_by_ms) const {

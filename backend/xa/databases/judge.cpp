@@ -58,7 +58,8 @@ Keeping keeping(const Maker& maker) {
                     msg("its recovery runs at startup and every few minutes, and resolves the transactions that carry its name")};
         case Manager::bitronix:
             return {msg("in the transaction manager's files btm1.tlog and btm2.tlog"),
-                    msg("a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up"),
+                    msg("a prepare record without a decision means ROLLBACK once the manager is stopped; if there is no record at all, it "
+                        "may have been overwritten"),
                     msg("its recovery runs at startup and every minute, and resolves the transactions that carry its server id")};
         case Manager::seata:
             return {msg("in the tables global_table and branch_table of the coordinator's store"),
@@ -89,8 +90,15 @@ Keeping keeping(const Maker& maker) {
                     msg("the subscription resolves it as soon as the publisher does; resolving it manually stops the subscription "
                         "permanently")};
         case Manager::pgdog:
+            return {msg("in PgDog's write-ahead log if two_phase_commit_wal_dir is set, and otherwise only in its memory"),
+                    msg("a missing record proves nothing, because other shards may have committed; check their data"),
+                    msg("PgDog retries while it runs; after a crash, it can resolve the transaction only from its write-ahead log")};
         case Manager::flink:
         case Manager::seatunnel:
+            return {msg("in the latest completed checkpoint or savepoint of job %1", maker.instance),
+                    msg("a transaction that is not in the checkpoint must be rolled back, because the restored job writes its rows again"),
+                    msg("a restored job commits the transactions in its checkpoint, and normally rolls back its others if the job id is "
+                        "unchanged")};
         case Manager::sqlalchemy:
         case Manager::unknown:
             break;
@@ -124,6 +132,12 @@ Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
 Judgement judge(const Maker& maker, std::int64_t prepared_by_ms, const std::vector<Decisions>& decisions) {
     using Sure = Judgement::Sure;
     if (maker.leave_alone) return {Sure::leave_alone, {}, keeping(maker).by_itself};
+    if (maker.manager == Manager::flink || maker.manager == Manager::seatunnel)
+        return {
+            Sure::unknown,
+            {},
+            msg("only the job's checkpoint holds the decision, so restore the job if you can. A rollback loses rows that the checkpoint "
+                "covers, and a commit duplicates rows that it does not cover")};
     std::map<Decided, std::string> found;
     std::map<Decided, Decisions::Finding> first;
     for (const Decisions& log : decisions) {

@@ -148,7 +148,8 @@ std::optional<NarayanaRecord> parse_narayana_record(std::string_view bytes) {
     in.take(8);    // creation time
     in.boolean();  // whether the second phase has passed its first participant
     read_participants(in, record.branches);
-    if (in.integer() != 0) read_participants(in, record.branches);  // those with a heuristic outcome
+    const bool has_heuristic_list = in.integer() != 0;
+    if (has_heuristic_list) read_participants(in, record.branches);
     const std::uint32_t status = in.integer();
     in.require(in.integer() == 0);  // a top-level action
     const std::uint32_t heuristic = in.integer();
@@ -156,7 +157,9 @@ std::optional<NarayanaRecord> parse_narayana_record(std::string_view bytes) {
     if (!in.at_end()) return std::nullopt;
     // If the first participant rolls back heuristically, Narayana rolls back the others and still records a commit.
     if ((status == status_committing || status == status_committed) && heuristic != heuristic_rollback) record.outcome = Recorded::commit;
-    if (status == status_aborting || status == status_aborted) record.outcome = Recorded::rollback;
+    // An abort is recorded only when a rollback fails. Without a sign of that, this may be a commit record with one damaged bit.
+    if ((status == status_aborting || status == status_aborted) && (has_heuristic_list || heuristic != 0))
+        record.outcome = Recorded::rollback;
     return record;
 }
 

@@ -113,6 +113,42 @@ void seata(const XaId& id, Maker& maker) {
     if (at != std::string::npos) maker.instance = readable(std::string_view(id.global).substr(0, at));
 }
 
+std::uint64_t little_endian(std::string_view bytes) { return big_endian(std::string(bytes.rbegin(), bytes.rend())); }
+
+// The JDBC sinks of Flink and SeaTunnel prepare one transaction for each subtask and checkpoint. Their format ids are small numbers that
+// any program might choose, and they share 201, so the sizes must fit too.
+void streaming_job(const XaId& id, Maker& maker) {
+    constexpr std::int64_t generator_format = 201, flink_sink_v2_format = 202;
+    constexpr std::size_t flink_job_bytes = 16, seatunnel_job_bytes = 32, numbers_bytes = 12;
+    const std::string_view global = id.global, branch = id.branch;
+    const bool generated = id.format == generator_format && branch.size() == 4;
+    const auto describe = [&](Manager manager, const std::string& job, std::uint64_t subtask, const std::string& rest) {
+        maker.manager = manager;
+        maker.instance = job;
+        maker.global = job + " subtask " + std::to_string(subtask) + rest;
+        maker.branch_uid = std::to_string(id.format) + ":" + hex_of(global) + ":" + hex_of(branch);
+    };
+    if (generated && global.size() == flink_job_bytes + numbers_bytes) {
+        const std::uint64_t checkpoint = little_endian(global.substr(flink_job_bytes + 4));
+        describe(Manager::flink, hex_of(global.substr(0, flink_job_bytes)), little_endian(global.substr(flink_job_bytes, 4)),
+                 " checkpoint " + std::to_string(checkpoint));
+        maker.alone = checkpoint == 0;  // every restart of the job begins with this number
+    } else if (generated && global.size() == seatunnel_job_bytes + numbers_bytes) {
+        // The job id is text, padded with zeros. The field for the checkpoint holds the time.
+        const std::uint64_t began_ms = little_endian(global.substr(seatunnel_job_bytes + 4));
+        describe(Manager::seatunnel, readable(global.substr(0, std::min(global.find('\0'), seatunnel_job_bytes))),
+                 little_endian(global.substr(seatunnel_job_bytes, 4)), " at " + std::to_string(began_ms));
+        constexpr std::uint64_t earliest_ms = 1'000'000'000'000, latest_ms = 9'000'000'000'000;
+        if (began_ms >= earliest_ms && began_ms < latest_ms) maker.made_ms = static_cast<std::int64_t>(began_ms);
+    } else if (id.format == flink_sink_v2_format && (global.size() == 20 || global.size() == 34) &&
+               (branch.size() == 12 || branch.size() == 13)) {
+        // Flink passes the unused ends of its buffers too, which explains the larger sizes.
+        describe(Manager::flink, hex_of(global.substr(0, flink_job_bytes)), big_endian(global.substr(flink_job_bytes, 4)),
+                 " checkpoint " + std::to_string(big_endian(branch.substr(4, 8))));
+        maker.alone = true;  // all checkpoints of a subtask have the same global id, but each has its own outcome
+    }
+}
+
 constexpr std::int32_t atomikos_format = 1096044365;  // "ATOM"
 
 // The JDBC drivers of MySQL and MariaDB send a negative format id as an unsigned number, and PostgreSQL's driver keeps its sign.
@@ -159,6 +195,8 @@ const std::vector<Pattern>& patterns() {
         {Manager::citus, std::regex("(citus_\\d+_\\d+_\\d+)_\\d+")},
         // The local transaction, the user mapping that differs between the branches, the process, and the cluster's name.
         {Manager::postgres_fdw_plus, std::regex("pgfdw_(\\d+)_\\d+_(\\d+)_(.+)")},
+        // The deployment and the instance (both optional), a random number, and the shard that differs between the branches.
+        {Manager::pgdog, std::regex("(__pgdog_2pc_(?:(.+)_)?\\d+)_\\d+")},
     };
     return all;
 }
@@ -171,10 +209,11 @@ void by_pattern(const std::string& gid, Maker& maker) {
         if (pattern.manager == Manager::subscription) {
             maker.alone = maker.leave_alone = true;
         } else if (pattern.manager == Manager::postgres_fdw_plus) {
-            maker.instance = found[3] == "null" ? "" : found[3].str();
-            maker.global = "pgfdw " + found[1].str() + " " + found[2].str() + " " + found[3].str();
+            maker.instance = found[3] == "null" ? "" : readable(found[3].str());
+            maker.global = "pgfdw " + found[1].str() + " " + found[2].str() + " " + readable(found[3].str());
         } else {
-            maker.global = found[1];
+            maker.global = readable(found[1].str());
+            if (pattern.manager == Manager::pgdog) maker.instance = readable(found[2].str());
             // Npgsql: the transaction was not a distributed one yet when the branch got its name.
             maker.alone = maker.global == "00000000-0000-0000-0000-000000000000";
         }
@@ -194,7 +233,7 @@ bool reads_as_word(std::string_view text) {
 
 // A plain name can have the form of an encoded XA id by accident: 7_2026_0001 and 7_2026_0002 are not branches of one transaction.
 bool is_encoded(const XaId& id, std::string_view gid) {
-    if (by_format(id.format) != Manager::unknown || (is_readable(id.global) && is_readable(id.branch))) return true;
+    if (maker_of(id).manager != Manager::unknown || (is_readable(id.global) && is_readable(id.branch))) return true;
     const std::size_t first = gid.find('_');
     const std::size_t second = gid.rfind('_');
     return gid_of(id) == gid && !(reads_as_word(gid.substr(first + 1, second - first - 1)) && reads_as_word(gid.substr(second + 1)));
@@ -239,6 +278,8 @@ Maker maker_of(const XaId& id) {
         seata(id, maker);
     else if (from_sqlalchemy(id.global))  // Each of its connections makes an id for itself.
         maker.manager = Manager::sqlalchemy, maker.alone = true;
+    else
+        streaming_job(id, maker);
     if (maker.global.empty()) maker.global = readable(id.global);
     maker.group = std::to_string(signed_format(id.format)) + ":" + id.global + (maker.alone ? ":" + id.branch : "");
     return maker;
@@ -257,7 +298,7 @@ bool is_named(const Maker& maker, std::string_view typed) {
     typed.remove_prefix(std::min(typed.find_first_not_of(padding), typed.size()));
     typed = typed.substr(0, typed.find_last_not_of(padding) + 1);
     if (typed.empty()) return false;
-    if (typed == maker.global) return true;
+    if (typed == maker.global || typed == maker.branch_uid) return true;
     // Bitronix and MySQL print the bytes of the global id in uppercase hexadecimal.
     const std::string_view format = std::string_view(maker.group).substr(0, maker.group.find(':'));
     if (maker.alone || format.size() == maker.group.size() || format == word(maker.manager)) return false;
@@ -273,7 +314,7 @@ std::string_view plain_name(const Maker& maker) {
 
 bool has_unique_ids(Manager manager) {
     using enum Manager;
-    constexpr std::array unique{narayana, atomikos, seata, sqlalchemy, websphere, msdtc, weblogic};
+    constexpr std::array unique{narayana, atomikos, seata, sqlalchemy, websphere, msdtc, weblogic, pgdog, seatunnel};
     return std::find(unique.begin(), unique.end(), manager) != unique.end();
 }
 

@@ -45,7 +45,7 @@ struct Maker {
     std::string global = {};      // the global transaction's id, for people
     std::string record = {};      // Narayana: the name of the file that holds its decision
     bool leave_alone = false;     // a machinery settles it by itself, and breaks if somebody else does
-    std::string branch_uid = {};  // Narayana: the Uid of this branch, in the form of `record`
+    std::string branch_uid = {};  // Narayana: this branch's Uid, like `record`; Flink, SeaTunnel: its id as their logs print it
 };
 
 // A branch as a PostgreSQL server lists it, and as a MariaDB server does.
