@@ -55,6 +55,11 @@ bool is_advice_value(const FilterValue& value, const databases::Judgement& advic
            (advice.resolution && view::same_but_for_case(value.text, word(*advice.resolution)));
 }
 
+// Narayana's log lines name a transaction by its own uid or by that of a branch.
+bool is_manager_name(const Transaction& transaction, const std::string& typed) {
+    return std::ranges::any_of(transaction.branches, [&](const Branch& branch) { return databases::is_named(branch.listed.maker, typed); });
+}
+
 bool is_manager_value(const FilterValue& value, const databases::Maker& maker) {
     const auto fits = [&](std::string_view text) { return view::filter_text_matches(value, text); };
     return fits(word(maker.manager)) || fits(maker.instance) || fits(name(maker.manager)) ||
@@ -81,7 +86,7 @@ bool has_filter_value(const FilterNode& term, const FilterValue& value, const Tr
     const auto any_branch = [&](const auto& holds) { return std::ranges::any_of(transaction.branches, holds); };
     const auto in_database = [&](const Branch& branch) { return fits(branch.listed.database); };
     const auto of_owner = [&](const Branch& branch) { return fits(branch.listed.owner); };
-    const auto is_reference = [&] { return fits(transaction.maker.global); };
+    const auto is_reference = [&] { return fits(transaction.maker.global) || is_manager_name(transaction, value.text); };
     // Released versions also accept `file`, `bic` and `party` for the database, the owner and the manager.
     if (is_own_field(term, "database") || term.field == FilterField::file) return any_branch(in_database);
     if (is_own_field(term, "owner") || term.field == FilterField::bic) return any_branch(of_owner);
@@ -152,7 +157,7 @@ std::vector<const Transaction*> named(const std::vector<Transaction>& transactio
     for (const Transaction& transaction : transactions) {
         const auto is_listed = [&](const Branch& branch) { return branch.listed.listed == typed; };
         if ((!typed.empty() && transaction.id.starts_with(typed)) || transaction.maker.global == typed ||
-            std::ranges::any_of(transaction.branches, is_listed))
+            std::ranges::any_of(transaction.branches, is_listed) || is_manager_name(transaction, typed))
             found.push_back(&transaction);
     }
     return found;
