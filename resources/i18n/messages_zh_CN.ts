@@ -11528,12 +11528,180 @@
         <translation>%1 失败：%2</translation>
     </message>
     <message>
+        <source>an earlier version recorded opposite decisions: %1 (%2) and %3 (%4)</source>
+        <translation>早期版本记录了相反的决定：%1（%2）和 %3（%4）</translation>
+    </message>
+    <message>
+        <source>%1 is the recorded decision (%2)</source>
+        <translation>已记录的决定是 %1（%2）</translation>
+    </message>
+    <message>
+        <source>%1, but %2</source>
+        <translation>%1，但%2</translation>
+    </message>
+    <message>
+        <source>do not resolve this branch: %1</source>
+        <translation>请勿处置此分支：%1</translation>
+    </message>
+    <message>
+        <source>its outcome is not certain: %1</source>
+        <translation>其结果尚不确定：%1</translation>
+    </message>
+    <message>
+        <source>no transaction manager's log confirms this outcome. Make sure that the manager is stopped or has abandoned the transaction</source>
+        <translation>没有事务管理器的日志能证实此结果。请确认事务管理器已停止或已放弃该事务</translation>
+    </message>
+    <message>
+        <source>%1 is no longer attached, so its branch is not resolved</source>
+        <translation>%1 已不再接入，因此不会处置其分支</translation>
+    </message>
+    <message>
+        <source>%1 no longer has its branch, and that outcome is unknown</source>
+        <translation>%1 上的分支已不存在，其结果未知</translation>
+    </message>
+    <message>
+        <source>the transaction has no branch at %1</source>
+        <translation>该事务在 %1 上没有分支</translation>
+    </message>
+    <message>
+        <source>none of its branches is at an attached server</source>
+        <translation>其分支都不在已接入的服务器上</translation>
+    </message>
+    <message>
+        <source>%1 no longer lists this branch, and has not yet reported how it ended. Try again</source>
+        <translation>%1 已不再列出此分支，且尚未报告其结果。请重试</translation>
+    </message>
+    <message>
+        <source>%1 does not remember how its branch ended. This request is recorded as its outcome, so check the data on that server first</source>
+        <translation>%1 没有保留其分支的结果。此请求将被记录为该分支的结果，请先检查该服务器上的数据</translation>
+    </message>
+    <message>
+        <source>%1. Use a separate request for this transaction</source>
+        <translation>%1。请单独处置此事务</translation>
+    </message>
+    <message>
+        <source>%1 is not responding: %2. It may hold a branch of this transaction</source>
+        <translation>%1 没有响应：%2。它可能持有此事务的分支</translation>
+    </message>
+    <message>
+        <source>%1 could not be checked, and may hold a branch of this transaction</source>
+        <translation>无法检查 %1，它可能持有此事务的分支</translation>
+    </message>
+    <message>
+        <source>this replaces the decision %1 by %2, which no server has received</source>
+        <translation>这将取代 %2 所做的决定 %1，该决定尚未发送到任何服务器</translation>
+    </message>
+    <message>
+        <source>the opposite decision is already logged: %1 (%2: %3)</source>
+        <translation>已记录相反的决定：%1（%2：%3）</translation>
+    </message>
+    <message>
+        <source>transaction %1 at %2 has the same name and the opposite outcome, %3. They may belong together</source>
+        <translation>%2 上的事务 %1 名称相同，但结果相反（%3）。两者可能属于同一项工作</translation>
+    </message>
+    <message>
+        <source>transaction %1 at %2 has the same name. If they belong together, they need the same outcome</source>
+        <translation>%2 上的事务 %1 名称相同。如果两者属于同一项工作，结果必须一致</translation>
+    </message>
+    <message>
+        <source>%1 is not responding</source>
+        <translation>%1 没有响应</translation>
+    </message>
+    <message>
         <source>"%1" is not a valid time of a copy; write it like 2026-11-20 14:05, 2026-11-20T13:05:00Z, 14:05 or now</source>
         <translation>“%1”不是有效的复制时间；请写成 2026-11-20 14:05、2026-11-20T13:05:00Z、14:05 或 now</translation>
     </message>
     <message>
         <source>the time of the copy, %1, is in the future; give its date and time zone, such as +01:00</source>
         <translation>复制时间 %1 晚于当前时间；请指定日期和时区，例如 +01:00</translation>
+    </message>
+    <message>
+        <source>the decision record %1 is not writable; check the permissions of the file and its directory</source>
+        <translation>决定记录 %1 不可写；请检查该文件及其目录的权限</translation>
+    </message>
+    <message>
+        <source>cannot write the decision record %1 because the disk is full</source>
+        <translation>磁盘已满，无法写入决定记录 %1</translation>
+    </message>
+    <message>
+        <source>the decision record %1 is locked by another process</source>
+        <translation>决定记录 %1 已被另一个进程锁定</translation>
+    </message>
+    <message>
+        <source>the decision record %1 is damaged or cannot be read. Restore it from a backup. If you remove it instead, Indoubt no longer knows the decisions that it held</source>
+        <translation>决定记录 %1 已损坏或无法读取。请从备份恢复。如果将其删除，Indoubt 将丢失其中的决定</translation>
+    </message>
+    <message>
+        <source>the decision record %1 was written by a newer version of Indoubt; upgrade this program</source>
+        <translation>决定记录 %1 由更新版本的 Indoubt 写入；请升级本程序</translation>
+    </message>
+    <message>
+        <source>only a note, a claim, a release or a repair can be added to the history</source>
+        <translation>只能向历史添加备注、认领、释放或修复</translation>
+    </message>
+    <message>
+        <source>a transaction needs at least one branch</source>
+        <translation>事务至少需要一个分支</translation>
+    </message>
+    <message>
+        <source>no transaction has the id %1</source>
+        <translation>没有 ID 为 %1 的事务</translation>
+    </message>
+    <message>
+        <source>transaction %1 has no mixed outcome to repair</source>
+        <translation>事务 %1 没有需要修复的混合结果</translation>
+    </message>
+    <message>
+        <source>no transaction can be resolved: %1</source>
+        <translation>无法处置任何事务：%1</translation>
+    </message>
+    <message>
+        <source>cannot lock the decision record %1: %2</source>
+        <translation>无法锁定决定记录 %1：%2</translation>
+    </message>
+    <message>
+        <source>another request is still resolving transactions; try again when it has finished</source>
+        <translation>另一个请求仍在处置事务；请在其完成后重试</translation>
+    </message>
+    <message>
+        <source>the request was stopped before this transaction</source>
+        <translation>请求在处理此事务之前已停止</translation>
+    </message>
+    <message>
+        <source>no prepared transaction has the id %1</source>
+        <translation>没有 ID 为 %1 的已准备事务</translation>
+    </message>
+    <message>
+        <source>another process has just changed this transaction. Try again</source>
+        <translation>另一个进程刚刚更改了此事务。请重试</translation>
+    </message>
+    <message>
+        <source>no command was sent to it</source>
+        <translation>未向其发送任何命令</translation>
+    </message>
+    <message>
+        <source>it was resolved at the server: %1</source>
+        <translation>它已在服务器上被处置：%1</translation>
+    </message>
+    <message>
+        <source>its branch at %1 was committed</source>
+        <translation>它在 %1 上的分支已提交</translation>
+    </message>
+    <message>
+        <source>its branch at %1 was rolled back</source>
+        <translation>它在 %1 上的分支已回滚</translation>
+    </message>
+    <message>
+        <source>a transaction with the same id was committed earlier. If this branch belongs to it, commit this one too</source>
+        <translation>此前已提交过 ID 相同的事务。如果此分支属于该事务，也应提交</translation>
+    </message>
+    <message>
+        <source>a transaction with the same id was rolled back earlier. If this branch belongs to it, roll back this one too</source>
+        <translation>此前已回滚过 ID 相同的事务。如果此分支属于该事务，也应回滚</translation>
+    </message>
+    <message>
+        <source>the server lists the branch again</source>
+        <translation>服务器再次列出了该分支</translation>
     </message>
     <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>

@@ -15,6 +15,8 @@
 
 namespace indoubt::recovery {
 
+class Recovery;
+
 struct Options {
     std::filesystem::path attached = databases::Attached::file();  // read again at every refresh; the decision record is beside it
     std::string environment = {};                                  // empty: the servers of all environments
@@ -22,6 +24,9 @@ struct Options {
     databases::Password password = {};
     std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)> open = databases::open;
     std::function<std::int64_t()> now_ms = {};  // empty: the system clock
+    std::int64_t logs_copied_ms = 0;            // when `logs` were copied from their manager's machine; 0: not given
+    // Called before the servers are asked. Each error names an earlier version's data that cannot be read, and so prevents new decisions.
+    std::function<std::vector<base::Error>(Recovery&)> take_over = {};
 };
 
 struct Request {
@@ -34,11 +39,12 @@ struct Request {
     std::string server = {};                    // not empty: only the branches at this server, even if others are unreachable
     Author by = {};
     bool despite_namesakes = false;  // proceed although a namesake has, or is about to get, the opposite outcome
+    bool previewed = false;          // the person sees the preview's warnings first, so a vanished branch needs no second request
 };
 
 // What happens, or would happen, to one transaction of a request.
 struct Outcome {
-    Transaction transaction;  // its state afterwards
+    Transaction transaction;  // its state afterwards; only id and use if it was not found
     std::optional<Resolution> resolution = {};
     std::optional<base::Error> error = {};   // why it was rejected, or why branches are left
     bool namesake_conflict = false;          // it was rejected only for want of `despite_namesakes`
@@ -61,16 +67,22 @@ class Recovery {
     // Both return one outcome for each transaction, in order. The preview runs the same checks and changes nothing.
     virtual base::Result<std::vector<Outcome>> preview(const Request& request) = 0;
     // A decision is on disk before any server is told. `progress` gets the number of finished transactions and returns false to stop.
+    // Transactions are resolved in batches, and the current one is completed; the others get the error ABORTED and stay undecided.
     virtual base::Result<std::vector<Outcome>> resolve(const Request& request, const std::function<bool(std::size_t)>& progress = {}) = 0;
 
     virtual base::Result<> add(const Entry& entry) = 0;  // note, claimed, released or repaired
-    // Stores a transaction and its history from an earlier version's data directory. Repeating the call changes nothing.
+    // Stores a transaction and its history from an earlier version's data directory. Repeating the call changes nothing. It is merged
+    // with the recorded use of its id that it matches, whatever `use` it and the entries have.
     virtual base::Result<> take_over(const Transaction& transaction, const std::vector<Entry>& history) = 0;
+    virtual base::Result<std::string> position(const std::string& source) = 0;  // how far it was taken over; empty: not at all
+    virtual base::Result<> set_position(const std::string& source, const std::string& position) = 0;
 
     virtual base::Result<Transaction> find(const std::string& id, std::uint32_t use = 0) = 0;  // also finished ones; 0: the latest use
     virtual base::Result<std::vector<Entry>> history(const std::string& id) = 0;               // of all its uses, oldest first
     virtual base::Result<std::vector<Entry>> entries_after(std::int64_t sequence, std::size_t limit) = 0;
     virtual base::Result<std::vector<Entry>> latest_entries(std::size_t limit) = 0;  // newest first
 };
+
+std::filesystem::path record_file(const std::filesystem::path& attached);  // the decision record that belongs to this list of servers
 
 }  // namespace indoubt::recovery

@@ -117,6 +117,8 @@ struct Entry {
     Author by = {};
     bool stated = false;   // for ended: the server could not tell the outcome, so `by` has stated it
     std::string key = {};  // where an imported or copied entry came from; an entry with a known key is not added again
+    Decision::Source source = Decision::Source::person;  // for decided and ended: whether `by` is a person, a manager or a server
+    std::string log = {};                                // for decided and advised: the manager's log that it is based on
 };
 
 }  // namespace indoubt::recovery
