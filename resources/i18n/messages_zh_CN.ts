@@ -11704,6 +11704,22 @@
         <translation>服务器再次列出了该分支</translation>
     </message>
     <message>
+        <source>%1 does not start with a description of its cluster</source>
+        <translation>%1 的开头没有集群描述</translation>
+    </message>
+    <message>
+        <source>%1 ends at record %2, but it had %3 records</source>
+        <translation>%1 在第 %2 条记录处结束，但它曾有 %3 条记录</translation>
+    </message>
+    <message>
+        <source>no server's log has the branches of %1</source>
+        <translation>所有服务器的日志中都没有 %1 的分支</translation>
+    </message>
+    <message>
+        <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
+        <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
     </message>

@@ -10,7 +10,8 @@
 namespace indoubt::recovery {
 
 // Opens the decision record after taking over the default data directories and `directories`, which are only read.
-// Every program opens the record through this function.
+// Every program opens the record through this function. An earlier version may still be running, so the directories are checked again
+// before each refresh and resolution. While one cannot be read, snapshots name it in a warning and new decisions are rejected.
 base::Result<std::shared_ptr<Recovery>> open_with_takeover(Options options, const std::vector<std::filesystem::path>& directories = {});
 
 }  // namespace indoubt::recovery
