@@ -18,7 +18,7 @@ __attribute__((weak)) void MallocExtension_ReleaseToSystem(std::size_t bytes);
 namespace indoubt::base {
 namespace {
 
-constexpr double part_least = 0.1, less = 0.95, more = 1.01;
+constexpr double part_least = 0.1, shrink_factor = 0.95, growth_factor = 1.01;
 constexpr std::size_t given_back = 8'000'000;   // at a time: some milliseconds
 constexpr std::size_t spare_most = 24'000'000;  // is kept for what comes next in any case
 
@@ -53,8 +53,8 @@ MemoryUse memory_use() {
 }
 
 double part_of_share(double part, const MemoryUse& use) {
-    if (use.tight()) return std::max(part * less, part_least);
-    return use.roomy() ? std::min(part * more, 1.0) : part;
+    if (use.tight()) return std::max(part * shrink_factor, part_least);
+    return use.roomy() ? std::min(part * growth_factor, 1.0) : part;
 }
 
 void give_spare_back(const MemoryUse& use) {
