@@ -14,7 +14,7 @@ using namespace indoubt::databases;
 
 class BitronixJournalTest : public QObject {
     Q_OBJECT
-    using enum tests::BitronixStatus;
+    using enum databases::BitronixRecord::Status;
     const XaId m_id = tests::bitronix_branch(1), m_other = tests::bitronix_branch(4);
     const std::string m_empty = tests::bitronix_journal("");
 

@@ -76,7 +76,7 @@ inline CommittedLog committed_atomikos_log(const std::filesystem::path& director
 
 // The rollover has come between the prepare and the decision.
 inline CommittedLog committed_bitronix_log(const std::filesystem::path& directory) {
-    using enum BitronixStatus;
+    using enum databases::BitronixRecord::Status;
     const databases::XaId id = bitronix_branch(1), undecided = bitronix_branch(4);
     write_log(directory / "btm1.tlog", bitronix_journal(bitronix_records(id, {active, preparing}), {}, 256));
     const std::string records = bitronix_record(undecided, preparing) + bitronix_records(id, {prepared, committing});

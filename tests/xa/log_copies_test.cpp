@@ -42,7 +42,7 @@ class LogCopiesTest : public QObject {
     }
 
     void absence_counts_only_if_the_prepare_clearly_preceded_the_copy() {
-        using enum tests::BitronixStatus;
+        using enum databases::BitronixRecord::Status;
         const XaId id = tests::bitronix_branch(1);
         tests::write_log(root() / "btm1.tlog", tests::bitronix_journal(tests::bitronix_record(id, preparing)));
         tests::write_log(root() / "btm2.tlog", tests::bitronix_journal(""));
