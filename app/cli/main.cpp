@@ -20,6 +20,7 @@
 #include "cli/common/output.h"
 #include "cli/help/standard_names.h"
 #include "cli/common/usage.h"
+#include "cli/xa/branches.h"
 
 namespace {
 
@@ -90,16 +91,16 @@ int main(int argc, char** argv) {
     add_manual_commands(app, context);
     add_examples(app);
 
+    context.words = with_standard_names(app, std::vector<std::string>(argv, argv + argc));
     // Whatever it is for: it would end in a log, a table or a message to the cluster, and none of them takes it.
     for (int i = 1; i < argc; ++i) {
         if (indoubt::base::valid_utf8(argv[i])) continue;
         context.json = std::any_of(argv + 1, argv + argc, [](const char* word) { return std::string_view(word) == "--json"; });
         context.fail(indoubt::base::invalid_argument("argument " + std::to_string(i) + " is not valid UTF-8; check the encoding of your "
                                                                                        "terminal or script"));
-        return finish_output(context.exit_code);
+        return finish_output(exit_code_for_monitoring(context, context.exit_code, "an argument is not valid UTF-8"));
     }
     app.failure_message([](const CLI::App* program, const CLI::Error& error) { return text_for(stderr, Lines{"indoubtctl: " + explain(*program, error) + "\n"}); });
-    context.words = with_standard_names(app, std::vector<std::string>(argv, argv + argc));
     try {
         app.parse(std::vector<std::string>(context.words.rbegin(), context.words.rend() - 1));  // CLI11 takes them in reverse
     } catch (const CLI::ParseError& error) {
@@ -108,7 +109,7 @@ int main(int argc, char** argv) {
         // Parsing broke off before it may have come to --json: the words themselves are asked.
         if (std::any_of(argv + 1, argv + argc, [](const char* word) { return std::string_view(word) == "--json"; }))
             context.print({{"error", error_json(indoubt::base::invalid_argument(explain(app, error)))}});
-        return finish_output(exit_bad_input);
+        return finish_output(exit_code_for_monitoring(context, exit_bad_input, explain(app, error)));
     } catch (const std::system_error& error) {
         if (std::ferror(stdout) == 0) throw;  // not of printing
         context.exit_code = exit_bad_input;
@@ -118,5 +119,5 @@ int main(int argc, char** argv) {
         std::signal(context.ended_by, SIG_DFL);
         std::raise(context.ended_by);
     }
-    return code;
+    return std::ferror(stdout) != 0 ? exit_code_for_monitoring(context, code, {}) : code;
 }

@@ -5,10 +5,9 @@
 #include <unistd.h>
 
 #include <array>
-#include <csignal>
 
-#include "base/bounded_read.h"
 #include "cli/common/completeness.h"
+#include "cli/common/confirm.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_progress.h"
@@ -23,15 +22,6 @@ using client::Action;
 using commit::Verdict;
 
 constexpr std::size_t results_most = 100;  // on a terminal; of more payments only those are listed that need a look
-
-volatile std::sig_atomic_t g_many_ended_by = 0;
-
-void end_many(int signal) {
-    std::signal(signal, SIG_DFL);
-    g_many_ended_by = signal;
-    constexpr std::string_view text = "\nStopping after the actions in progress; interrupt again to exit now.\n";
-    (void)!::write(STDERR_FILENO, text.data(), text.size());
-}
 
 std::string payments_text(std::size_t count) { return counted(count, "payment"); }
 
@@ -135,14 +125,6 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
             {"groups", groups}};
 }
 
-// A person says yes, once. Nobody is asked who cannot answer.
-bool agreed(const std::string& question) {
-    tell("{}? y/N ", question);
-    constexpr std::size_t answer_bytes_max = 4096;
-    const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
-    return answer && (*answer == "y" || *answer == "Y" || *answer == "yes");
-}
-
 struct Results {
     std::array<std::size_t, 6> count{};
     std::size_t aborted_by_then = 0, committed_by_then = 0, settled = 0;  // the first two: by nobody's order
@@ -186,7 +168,7 @@ Results carry_out(Context& context, client::OperatorClient& client, view::View n
     const bool all_lines = ::isatty(STDOUT_FILENO) != 1 || all <= results_most;
     const auto began = ProgressLine::Clock::now();
     std::size_t over = 0;
-    for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, end_many);
+    stop_on_signal();
     for (const batch::Group& group : summary.groups()) {
         if (!group.order) continue;
         std::vector<bool> heard(group.payments.size());
@@ -200,12 +182,12 @@ Results carry_out(Context& context, client::OperatorClient& client, view::View n
             if (line.is_old()) line.show(progress_text(over, all, std::chrono::duration_cast<std::chrono::milliseconds>(since)));
         };
         const auto outcomes =
-            batch::run(client, surroundings, summary.wanted(), group, intent, on_progress, [] { return g_many_ended_by == 0; });
+            batch::run(client, surroundings, summary.wanted(), group, intent, on_progress, [] { return stop_signal() == 0; });
         line.clear();
         for (std::size_t i = 0; i < outcomes.size(); ++i)  // those that nobody came to
             if (!heard[i]) add(results, context, group, i, outcomes[i], all_lines);
     }
-    context.ended_by = g_many_ended_by;
+    context.ended_by = stop_signal();
     return results;
 }
 
@@ -263,20 +245,9 @@ void order_many(Context& context, Action action, const ForMany& options) {
                   {"summary", summary_json(*summary, options.filter)},
                   {"ordered", false}};
     if (!summary->rest_is_over()) context.fail_expectation();  // something is left that this does not settle
-    if (all == 0) {
+    if (all == 0 || !confirmed(context, options.yes, intention(action, *summary))) {
         if (context.json) context.print(document);
         return;
-    }
-    const bool can_answer = !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
-    if (!options.yes && !can_answer) {
-        if (context.json) context.print(document);
-        context.message(intention(action, *summary) + ": nothing has been done yet. Add --yes to proceed.");
-        context.exit_code = exit_bad_input;
-        return;
-    }
-    if (!options.yes && !agreed(intention(action, *summary))) {
-        context.message("Cancelled; nothing was done.");
-        return context.fail_expectation();
     }
     Results results = carry_out(context, *client, std::move(*nodes), *summary, intent);
     if (results.settled != all) context.fail_expectation();

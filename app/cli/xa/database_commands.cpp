@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// database add|list|remove|drill: PostgreSQL and MariaDB servers whose prepared transactions are watched.
+// database add|list|remove|decisions|drill: the PostgreSQL, MySQL and MariaDB servers whose prepared transactions are watched.
 #include <signal.h>
 
 #include <memory>
 
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "cli/xa/databases.h"
+#include "cli/xa/inspection.h"
+#include "cli/xa/xa_json.h"
 #include "xa/databases/address.h"
 #include "xa/databases/attaching.h"
 #include "xa/databases/decisions.h"
 #include "xa/databases/terminal_password.h"
 #include "xa/drill/stuck.h"
+#include "xa/recovery/copy_time.h"
 
 namespace indoubt::cli {
 
@@ -24,6 +26,12 @@ struct DatabaseOptions {
     AttachedServer server;
     std::string service, option_file, group;
 };
+
+Json surveyed_json(const databases::Surveyed& one) {
+    if (!one.look) return server_json({.attached = one.attached, .error = one.look.error()});
+    return server_json(
+        {.attached = one.attached, .about = one.server->about(), .replica = one.look->replica, .prepared = one.look->branches.size()});
+}
 
 // The address that the options stand for.
 base::Result<std::string> uri_given(const DatabaseOptions& options) {
@@ -47,7 +55,7 @@ void add_database(Context& context, DatabaseOptions options) {
         return context.fail({base::ErrorCode::already_exists,
                              "this server is already attached as " + found.same_as + "; one attachment covers all of its databases"});
     if (const auto written = attached->write(); !written) return context.fail(written.error());
-    if (context.json) return context.print(server_json(found.asked));
+    if (context.json) return context.print(surveyed_json(found.asked));
     const auto& [server, open, look] = found.asked;
     if (!look) {
         context.message(server.name + " is unreachable: " + look.error().message);
@@ -60,20 +68,23 @@ void add_database(Context& context, DatabaseOptions options) {
 }
 
 void list_databases(Context& context) {
-    const auto all = surveyed(context);
-    if (!all) return;
-    if (context.json) return context.print({{"databases", list_of(*all, server_json)}});
-    Table table({{"NAME"}, {"SERVER"}, {"ENVIRONMENT"}, {"PREPARED", Align::right}, {"ADDRESS", Align::left, 0}});
-    for (const auto& [attached, open, look] : *all) {
+    const auto list = Attached::read(Attached::file());
+    if (!context.take(list)) return;
+    if (list->servers().empty()) return context.fail(no_server_attached());
+    const auto all = databases::survey(list->servers(), databases::terminal_password);
+    if (context.json) return context.print({{"databases", list_of(all, surveyed_json)}});
+    Table table({{"NAME", Align::left, 0}, {"SERVER"}, {"ENVIRONMENT"}, {"PREPARED", Align::right}, {"TLS"}, {"ADDRESS", Align::left, 0}});
+    for (const auto& [attached, open, look] : all) {
         if (!look) {
-            table.row({attached.name, Coloured("unreachable", "1;31"), attached.environment, "?", attached.uri});
+            table.row({attached.name, Coloured("unreachable", "1;31"), attached.environment, "?", "?", attached.uri});
             context.message(attached.name + ": " + look.error().message);
             continue;
         }
         for (const auto& warning : open->about().warnings) context.message(attached.name + ": " + warning);
         table.row({attached.name,
                    std::string(databases::name(open->about().engine)) + " " + open->about().version + (look->replica ? ", replica" : ""),
-                   attached.environment, count_text(look->branches.size()), attached.uri});
+                   attached.environment, count_text(look->branches.size()), open->about().tls.empty() ? "none" : open->about().tls,
+                   attached.uri});
     }
     table.print();
 }
@@ -87,7 +98,7 @@ void remove_database(Context& context, const std::string& name) {
     say("{} is detached. Nothing was changed on the server.\n", name);
 }
 
-void read_decisions(Context& context, const std::string& directory, bool forget) {
+void read_decisions(Context& context, const std::string& directory, const std::string& copied_at, bool forget) {
     auto attached = Attached::read(Attached::file());
     if (!context.take(attached)) return;
     const std::string whole = std::filesystem::absolute(directory).string();
@@ -95,7 +106,10 @@ void read_decisions(Context& context, const std::string& directory, bool forget)
         if (const auto gone = attached->remove_decisions(whole); !gone) return context.fail(gone.error());
     } else {
         if (const auto found = databases::Decisions::read(whole); !found) return context.fail(found.error());
-        attached->add_decisions(whole);
+        const auto copied_ms =
+            copied_at.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : recovery::read_copy_time(copied_at, now_ns() / 1'000'000);
+        if (!copied_ms) return context.fail(base::invalid_argument("--copied-at: " + copied_ms.error().message));
+        attached->add_decisions(whole, *copied_ms);
     }
     if (const auto written = attached->write(); !written) return context.fail(written.error());
     if (context.json) return context.print({{"decisions", attached->decisions()}});
@@ -129,46 +143,21 @@ void run_drill(Context& context) {
 
 }  // namespace
 
-std::optional<std::vector<databases::Surveyed>> surveyed(Context& context) {
-    auto attached = Attached::read(Attached::file());
-    if (!context.take(attached)) return std::nullopt;
-    if (attached->servers().empty()) {
-        context.fail(
-            base::not_found("no database is attached. Attach one with `indoubtctl database add NAME URI`, or start two practice servers "
-                            "with `indoubtctl database drill`"));
-        return std::nullopt;
-    }
-    return databases::survey(attached->servers(), databases::terminal_password);
-}
-
-Json server_json(const databases::Surveyed& one) {
-    Json json{
-        {"name", one.attached.name}, {"uri", one.attached.uri}, {"environment", one.attached.environment}, {"reached", bool(one.look)}};
-    if (!one.look) {
-        json["error"] = one.look.error().message;
-        return json;
-    }
-    const auto& about = one.server->about();
-    json["engine"] = databases::name(about.engine);
-    json["version"] = about.version;
-    json["replica"] = one.look->replica;
-    json["prepared"] = one.look->branches.size();
-    json["warnings"] = about.warnings;
-    return json;
-}
-
 void add_database_commands(CLI::App& app, Context& context) {
-    auto* group = add_group(app, "database", "attach PostgreSQL and MariaDB servers to monitor their prepared transactions");
+    auto* group = add_group(app, "database", "attach PostgreSQL, MySQL and MariaDB servers to monitor their prepared transactions");
     auto options = std::make_shared<DatabaseOptions>();
 
     auto* add = group->add_subcommand("add", "attach a server; this changes nothing on the server");
-    add->add_option("name", options->server.name, "a name for the server: 1 to 8 letters, digits or '-'")->required()->type_name("NAME");
-    auto* uri = add->add_option("uri", options->server.uri, "postgresql://USER@HOST/DATABASE or mariadb://USER@HOST, without a password")
+    add->add_option("name", options->server.name, "a name for the server: up to 63 letters, digits, '-', '_' or '.'")
+        ->required()
+        ->type_name("NAME");
+    auto* uri = add->add_option("uri", options->server.uri,
+                                "postgresql://USER@HOST/DATABASE, mysql://USER@HOST or mariadb://USER@HOST, without a password")
                     ->type_name("URI");
     auto* service = add->add_option("--service", options->service, "a service name from PostgreSQL's pg_service.conf")
                         ->type_name("NAME")
                         ->excludes(uri);
-    auto* file = add->add_option("--option-file", options->option_file, "a MariaDB option file")
+    auto* file = add->add_option("--option-file", options->option_file, "a MySQL or MariaDB option file")
                      ->type_name("FILE")
                      ->excludes(uri)
                      ->excludes(service);
@@ -187,13 +176,16 @@ void add_database_commands(CLI::App& app, Context& context) {
     remove->add_option("name", options->server.name, "the name shown by `database list`")->required()->type_name("NAME");
     remove->callback([&context, options] { remove_database(context, options->server.name); });
 
-    auto* decisions = group->add_subcommand(
-        "decisions", "read decisions from a transaction manager's log: Narayana's object store or Atomikos' tmlog*.log");
+    auto* decisions =
+        group->add_subcommand("decisions", "read decisions from the log of Narayana, Atomikos or Bitronix, or from a copy of it");
     auto directory = std::make_shared<std::string>();
     auto forget = std::make_shared<bool>(false);
     decisions->add_option("directory", *directory, "a directory that contains the log, at any depth")->required()->type_name("DIR");
-    decisions->add_flag("--forget", *forget, "stop reading this directory");
-    decisions->callback([&context, directory, forget] { read_decisions(context, *directory, *forget); });
+    auto copied_at = std::make_shared<std::string>();
+    auto* copied = decisions->add_option("--copied-at", *copied_at, "when the log was copied from the transaction manager's machine")
+                       ->type_name("TIME");
+    decisions->add_flag("--forget", *forget, "stop reading this directory")->excludes(copied);
+    decisions->callback([&context, directory, copied_at, forget] { read_decisions(context, *directory, *copied_at, *forget); });
 
     auto* practise = group->add_subcommand("drill", "start two temporary servers with stuck transactions, for practice");
     practise->footer(

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// branches resolve ID: commits or rolls back one transaction.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "cli/common/confirm.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/xa/branches.h"
+#include "cli/xa/daemon_link.h"
+#include "cli/xa/inspection.h"
+#include "cli/xa/resolving.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+// Context::fail() would take an unreachable database server for a missing daemon.
+void reject_resolution(Context& context, const base::Error& error) {
+    if (error.code != base::ErrorCode::unavailable && error.code != base::ErrorCode::deadline_exceeded) return context.fail(error);
+    context.message("indoubtctl: " + events::display_text(error.message));
+    if (context.json) context.print({{"error", error_json(error)}});
+    context.fail_expectation();
+}
+
+// Warns if a namesake has the opposite outcome. Only a person at a terminal is asked, so that existing scripts keep working.
+bool accept_namesakes(Context& context, const BranchOptions& options, recovery::Recovery& recovery, recovery::Request& request) {
+    const auto preview = recovery.preview(request);
+    if (!preview || !preview->front().namesake_conflict) return true;
+    if (const auto& error = preview->front().error) context.message("warning: " + error->message);
+    request.despite_namesakes = true;
+    return confirmed(context, options.yes || !can_answer(context), "Resolve it anyway");
+}
+
+Json resolution_coverage(const recovery::Outcome& outcome, const recovery::Request& request) {
+    Json coverage = Json::array();
+    std::string previous;
+    for (const recovery::Branch& branch : outcome.transaction.branches) {
+        const auto is_in = [&](const auto& servers) { return std::ranges::find(servers, branch.server) != servers.end(); };
+        const bool asked = is_in(outcome.resolved) || (request.server.empty() && is_in(outcome.left));
+        if (!asked || branch.server == previous) continue;
+        previous = branch.server;
+        const bool reached = branch.state != recovery::BranchState::unchecked;
+        coverage.push_back({{"node", branch.server}, {"reached", reached}, {"as_of", nullable(reached ? now_ns() : 0)}});
+    }
+    return coverage;
+}
+
+void report_resolution(Context& context, const recovery::Outcome& outcome, const recovery::Request& request, const DaemonLink& daemon) {
+    if (!is_resolved(outcome, request)) context.fail_expectation();
+    const std::string resolution(word(*outcome.resolution));
+    const std::string rest = outcome.error ? "; " + outcome.error->message.english() : std::string();
+    if (context.json) {
+        std::vector<Text> servers(outcome.resolved.begin(), outcome.resolved.end());
+        return context.print({{"xid", daemon.xid(outcome.transaction).text()},
+                              {"text", "done: forced " + resolution + " at " + base::join_and(servers).english() + rest},
+                              {"left", outcome.left},
+                              {"coverage", resolution_coverage(outcome, request)},
+                              {"id", outcome.transaction.id},
+                              {"resolution", resolution},
+                              {"resolved", outcome.resolved}});
+    }
+    say("{}  done: {} at {}{}\n", outcome.transaction.id, resolution, join(outcome.resolved, ", "), rest);
+    if (!outcome.left.empty())
+        context.message("Not resolved at " + join(outcome.left, ", ") + ". Repeat the command for the remaining branches.");
+}
+
+}  // namespace
+
+void resolve_branches(Context& context, const BranchOptions& options) {
+    auto request = request_for(options);
+    if (!context.take(request)) return;
+    const auto inspection = inspect(context, options);
+    if (!inspection) return;
+    // With --server, a person can also state the outcome of a branch that has vanished.
+    const auto is_open = [](const recovery::Transaction& transaction) { return transaction.open(); };
+    const auto found = options.server.empty() ? find_transaction(context, *inspection, options.id)
+                                              : find_transaction(context, *inspection, options.id, is_open);
+    if (!context.take(found)) return;
+    const recovery::Transaction& transaction = **found;
+    const DaemonLink daemon(context, transaction.environment);
+    if (!context.take(daemon.authorise(transaction, action_for(request->resolution ? request->resolution : transaction.advice.resolution))))
+        return;
+    request->transactions = {{transaction.id, transaction.use}};
+    request->by.actor = context.actor;
+    request->previewed = options.yes;
+    wait_for_managers(context, {&transaction});
+    if (!transaction.namesakes.empty() && !accept_namesakes(context, options, *inspection->recovery, *request)) return;
+    const auto outcomes = inspection->recovery->resolve(*request);
+    if (!outcomes) return reject_resolution(context, outcomes.error());
+    const recovery::Outcome& outcome = outcomes->front();
+    if (outcome.resolved.empty() || !outcome.resolution) {
+        reject_resolution(context, outcome.error.value_or(base::failed_precondition("no branch was resolved: it has already ended there")));
+        if (options.server.empty() && !inspection->unchecked.empty() && !transaction.maker.alone)
+            context.message("To resolve it at one server regardless of the others, add --server NAME.");
+        return;
+    }
+    report_resolution(context, outcome, *request, daemon);
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// XA transactions in words, for the terminal. The functions named *_word also give values of the JSON output.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "xa/recovery/transaction.h"
+
+namespace indoubt::cli {
+
+std::string_view state_word(recovery::BranchState state);
+std::string_view source_word(recovery::Decision::Source source);
+std::string_view kind_word(recovery::Entry::Kind kind);
+
+std::string manager_text(const databases::Maker& maker);                              // "Atomikos, shop-1"
+std::string advice_text(const databases::Judgement& advice);                          // "COMMIT, certain"
+std::string age_text(const recovery::Transaction& transaction, std::int64_t now_ms);  // "at least 5 min 2 s"
+std::string prepared_at_text(const recovery::Transaction& transaction);               // the servers that list it
+
+void say_heading(const recovery::Transaction& transaction);  // its ids and its recorded decision
+void say_history(const std::vector<recovery::Entry>& entries, bool with_ids);
+void say_mixed_outcome(const recovery::Transaction& transaction);
+void say_unconfirmed(const recovery::Transaction& transaction);  // its branches that have vanished or are hidden, and what to do
+void say_unchecked(const std::vector<std::string>& servers);
+
+}  // namespace indoubt::cli
