@@ -9901,7 +9901,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>%1 is not responding</source>
-        <translation>%1 没有响应</translation>
+        <translation>%1 无响应</translation>
     </message>
     <message>
         <source>%1 are not responding</source>
@@ -11057,7 +11057,7 @@ It is kept in memory only.</source>
     </message>
     <message>
         <source>%1 is not responding</source>
-        <translation>%1 没有响应</translation>
+        <translation>%1 无响应</translation>
     </message>
     <message>
         <source>Check that the cluster is running and that the address is correct, then retry.</source>

@@ -11605,7 +11605,7 @@
     </message>
     <message>
         <source>%1 is not responding</source>
-        <translation>%1 没有响应</translation>
+        <translation>%1 无响应</translation>
     </message>
     <message>
         <source>"%1" is not a valid time of a copy; write it like 2026-11-20 14:05, 2026-11-20T13:05:00Z, 14:05 or now</source>

@@ -26,7 +26,6 @@ class Checks {
         if (!m_plan.error) check_decision();
         if (!m_plan.error) check_log();
         check_namesakes();
-        if (m_plan.decides && m_tracked.earlier) m_plan.warnings.push_back(earlier_use_text(*m_tracked.earlier));
         return std::move(m_plan);
     }
 
@@ -171,6 +170,10 @@ class Checks {
 
     void check_namesakes() {
         std::optional<Text> conflict;
+        if (m_plan.decides && m_tracked.earlier) {
+            m_plan.warnings.push_back(earlier_use_text(*m_tracked.earlier));
+            if (m_tracked.may_be_late && m_tracked.earlier != m_plan.resolution) conflict = m_plan.warnings.back();
+        }
         for (const Namesake& namesake : m_evidence.namesakes) {
             const bool differs = namesake.resolution && namesake.resolution != m_plan.resolution;
             m_plan.warnings.push_back(

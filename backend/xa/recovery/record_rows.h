@@ -24,6 +24,7 @@ void columns(Row& row, Visit& visit) {
     visit("decision", row.decision);
     visit("disputed", row.disputed);
     visit("earlier", row.earlier);
+    visit("may_be_late", row.may_be_late);
     visit("advised", row.advised);
     visit("claimed_by", row.claimed_by);
     visit("repaired", row.repaired);

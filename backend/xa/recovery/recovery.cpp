@@ -139,12 +139,12 @@ class SharedRecovery final : public Recovery {
         return m_survey;
     }
 
-    // The latest such transaction of the last refresh that was too young for the record.
+    // The latest such transaction of the last refresh that is not in the record, because it is too young or could not be written.
     std::optional<Tracked> young(const std::string& id, std::uint32_t use) {
         const auto survey = last_survey();
         std::optional<Tracked> found;
         for (auto one = survey->transactions.lower_bound({id, use}); one != survey->transactions.end() && one->first.first == id; ++one)
-            if (!one->second.lasting && (use == 0 || one->second.use == use)) found = one->second;
+            if ((!one->second.lasting || survey->unsaved) && (use == 0 || one->second.use == use)) found = one->second;
         return found;
     }
 

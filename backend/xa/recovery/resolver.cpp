@@ -97,7 +97,8 @@ void Resolver::process(Batch& batch) {
     ask_servers(batch);
     if (m_mode == Mode::preview) return;
 
-    if (std::chrono::steady_clock::now() - m_survey.logs->at > logs_valid) m_survey.logs = m_surveyor.read_logs(m_survey.attached);
+    if (!m_survey.logs->slow || std::chrono::steady_clock::now() - m_survey.logs->at > logs_valid)
+        m_survey.logs = m_surveyor.read_logs(m_survey.attached);
     std::vector<std::pair<Tracked*, Tracked>> before;
     const auto decided = m_surveyor.write([&](Record& record) {
         for (Job& job : batch) {

@@ -37,6 +37,7 @@ struct Tracked {
     std::optional<Decision> decision = {};
     std::optional<Decision> disputed = {};   // the opposite decision, from another data directory of an earlier version
     std::optional<Resolution> earlier = {};  // the outcome of the previous use of its id, if it did not inherit that
+    bool may_be_late = false;                // no time showed whether its first branches belong to that use
     Text advised = {};                       // the last explanation of the manager's log that the history has
     std::string claimed_by = {};
     bool repaired = false;

@@ -296,6 +296,8 @@ class Tracker {
     void admit(Tracked& tracked) const {
         tracked.sort_branches();
         if (tracked.decision) tracked.earlier.reset();
+        tracked.may_be_late =
+            tracked.earlier && std::ranges::all_of(tracked.branches, [](const Branch& one) { return one.listed.prepared_ms == 0; });
         tracked.lasting =
             tracked.decision || tracked.id == m_tracking.wanted || std::ranges::any_of(tracked.branches, &TrackedBranch::aged);
         if (!tracked.lasting) return;
