@@ -98,6 +98,7 @@ if(INDOUBT_CONSOLE)
   # Events by hand, as the view's own tests write them; a webhook's other end; and the load of `bench commit`.
   target_sources(test_console PRIVATE view/script.cpp view/script_outcomes.cpp alerts/channels/alert_server.cpp ${PROJECT_SOURCE_DIR}/app/cli/lab/closed_loop.cpp)
   target_include_directories(test_console PRIVATE ${PROJECT_SOURCE_DIR}/app)
+  indoubt_tests(xa_window GUI LINK console_shell)
 endif()
 indoubt_tests(bench LINK PkgConfig::LIBPQ fmt::fmt)
 add_executable(history_generator bench/history/generator.cpp)

@@ -12,8 +12,8 @@ indoubt_console_library(feed LAYERS session text stream queries filter invariant
 
 # Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
 indoubt_console_library(shell LAYERS startup frame dialogs notifications reports tour xa
-                        ARROWS imports watch desk timeline log money lab feed widgets theme
-                        BACKEND types databases drill client report import load cluster commit)
+                        ARROWS imports watch desk timeline log money lab xa feed widgets theme
+                        BACKEND types databases drill recovery takeover client report import load cluster commit)
 indoubt_translations(console_shell)
 
 indoubt_console_library(places/log      ARROWS feed widgets theme BACKEND view wire)
@@ -24,6 +24,7 @@ indoubt_console_library(places/desk     ARROWS timeline feed widgets theme BACKE
 indoubt_console_library(places/money    ARROWS imports feed widgets theme BACKEND clearing client view)
 indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation commit)
 indoubt_console_library(places/lab      ARROWS lessons feed widgets theme BACKEND commit runtime course simulation)
+indoubt_console_library(places/xa       ARROWS feed widgets theme BACKEND databases drill recovery)
 
 add_executable(indoubt shell/main.cpp)
 target_link_libraries(indoubt PRIVATE console_shell indoubt_settings indoubt_allocator)

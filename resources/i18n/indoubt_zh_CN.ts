@@ -655,109 +655,6 @@
     </message>
 </context>
 <context>
-    <name>DatabaseWords</name>
-    <message>
-        <source>transaction, manager, server, command</source>
-        <translation>事务、管理器、服务器、命令</translation>
-    </message>
-    <message>
-        <source>transaction, manager, is:stuck</source>
-        <translation>事务、管理器、is:stuck</translation>
-    </message>
-    <message>
-        <source>Select a transaction on the left, or press Ctrl+K and type part of its name.</source>
-        <translation>在左侧选择一笔事务，或按 Ctrl+K 输入其名称的一部分。</translation>
-    </message>
-    <message>
-        <source>Select a transaction to see its evidence and the recommended action.</source>
-        <translation>选择一笔事务以查看证据和建议的操作。</translation>
-    </message>
-    <message>
-        <source>created by</source>
-        <translation>创建方</translation>
-    </message>
-    <message>
-        <source>name, transaction manager, advice</source>
-        <translation>名称、事务管理器、建议</translation>
-    </message>
-    <message>
-        <source>oldest first</source>
-        <translation>最早的在前</translation>
-    </message>
-    <message>
-        <source>decided, not applied</source>
-        <translation>已决定，未执行</translation>
-    </message>
-    <message>
-        <source>resolved manually</source>
-        <translation>已手动处置</translation>
-    </message>
-    <message>
-        <source>mixed outcome</source>
-        <translation>分支结果不一致</translation>
-    </message>
-    <message>
-        <source>reminder: review and release</source>
-        <translation>提醒：核对后取消认领</translation>
-    </message>
-    <message>
-        <source>reminders</source>
-        <translation>提醒</translation>
-    </message>
-    <message>
-        <source>Duration</source>
-        <translation>时长</translation>
-    </message>
-    <message>
-        <source>Server map</source>
-        <translation>服务器拓扑</translation>
-    </message>
-    <message>
-        <source>Connecting to your databases</source>
-        <translation>正在连接数据库</translation>
-    </message>
-    <message>
-        <source>Listing the prepared transactions on each server. Nothing is modified.</source>
-        <translation>正在列出各服务器上已准备的事务，不会修改任何数据。</translation>
-    </message>
-    <message>
-        <source>Transactions that stay prepared for more than 5 s appear here.</source>
-        <translation>处于已准备状态超过 5 秒的事务会显示在这里。</translation>
-    </message>
-    <message>
-        <source>No unresolved prepared transactions.</source>
-        <translation>没有待处置的已准备事务。</translation>
-    </message>
-    <message>
-        <source>All decisions have been applied.</source>
-        <translation>所有决定均已执行。</translation>
-    </message>
-    <message>
-        <source>who can view and resolve transactions</source>
-        <translation>谁可以查看和处置事务</translation>
-    </message>
-    <message>
-        <source>stuck transactions and operator actions</source>
-        <translation>滞留的事务和操作记录</translation>
-    </message>
-    <message>
-        <source>transaction</source>
-        <translation>事务</translation>
-    </message>
-    <message>
-        <source>Names</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>Nothing is stuck.</source>
-        <translation>没有滞留项。</translation>
-    </message>
-</context>
-<context>
     <name>Days</name>
     <message>
         <source>d MMMM yyyy</source>
@@ -1818,10 +1715,6 @@
         <translation>可容忍的故障数，0 到 2。复制类协议使用 2F+1 个接受者或副本（默认：数据目录中的设置，否则为 0）。</translation>
     </message>
     <message>
-        <source>Initial view by role: operator (Watch), support (Desk) or trainer (Lab).</source>
-        <translation>按角色选择初始视图：operator（监控）、support（处置台）或 trainer（实验室）。</translation>
-    </message>
-    <message>
         <source>Colour theme: light, dark or system.</source>
         <translation>颜色主题：light、dark 或 system。</translation>
     </message>
@@ -1844,10 +1737,6 @@
     <message>
         <source>Memory budget of the console in MB, at least %1. A bundled cluster gets the same amount again. Older data is read from disk on demand.</source>
         <translation>控制台的内存预算（MB），至少为 %1。内置集群另有同等预算。更早的数据按需从磁盘读取。</translation>
-    </message>
-    <message>
-        <source>Show stuck transactions in your own PostgreSQL and MariaDB servers.</source>
-        <translation>显示您的 PostgreSQL 和 MariaDB 服务器中滞留的事务。</translation>
     </message>
     <message>
         <source>unexpected argument &apos;%1&apos;</source>
@@ -1892,6 +1781,14 @@
     <message>
         <source>--connect and --data cannot be used together: a running cluster has its own data directory</source>
         <translation>--connect 与 --data 不能同时使用：正在运行的集群有自己的数据目录</translation>
+    </message>
+    <message>
+        <source>Initial view by role: operator (Watch), support (Desk) or trainer (Lab). With --databases, viewer makes the window read-only.</source>
+        <translation>按角色选择初始视图：operator（监控）、support（处置台）或 trainer（实验室）。与 --databases 一起使用时，viewer 使窗口只读。</translation>
+    </message>
+    <message>
+        <source>Show stuck transactions in your own PostgreSQL, MySQL and MariaDB servers.</source>
+        <translation>显示您自己的 PostgreSQL、MySQL 和 MariaDB 服务器中滞留的事务。</translation>
     </message>
 </context>
 <context>
@@ -9450,141 +9347,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::AttachDialog</name>
-    <message>
-        <source>production</source>
-        <translation>生产</translation>
-    </message>
-    <message>
-        <source>test</source>
-        <translation>测试</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Attach a database server</source>
-        <translation>连接数据库服务器</translation>
-    </message>
-    <message>
-        <source>Find stuck transactions on a PostgreSQL or MariaDB server. Indoubt only reads from the server until you resolve one.</source>
-        <translation>查找 PostgreSQL 或 MariaDB 服务器上滞留的事务。在您处置事务之前，Indoubt 只会读取数据。</translation>
-    </message>
-    <message>
-        <source>PostgreSQL service</source>
-        <translation>PostgreSQL 服务名</translation>
-    </message>
-    <message>
-        <source>MariaDB option file</source>
-        <translation>MariaDB 选项文件</translation>
-    </message>
-    <message>
-        <source>Browse...</source>
-        <translation>浏览…</translation>
-    </message>
-    <message>
-        <source>default: [client] only</source>
-        <translation>默认仅读取 [client]</translation>
-    </message>
-    <message>
-        <source>display name, e.g. orders</source>
-        <translation>显示名称，例如 orders</translation>
-    </message>
-    <message>
-        <source>Connect by</source>
-        <translation>连接方式</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Environment</source>
-        <translation>环境</translation>
-    </message>
-    <message>
-        <source>Practise on two private servers</source>
-        <translation>用两台临时服务器练习</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
-    <message>
-        <source>Attach</source>
-        <translation>连接</translation>
-    </message>
-    <message>
-        <source>Select a MariaDB option file</source>
-        <translation>选择 MariaDB 选项文件</translation>
-    </message>
-    <message>
-        <source>service name in pg_service.conf</source>
-        <translation>pg_service.conf 中的服务名</translation>
-    </message>
-    <message>
-        <source>Or mariadb://ana@db2. Omit the password: it is read from ~/.pgpass or ~/.my.cnf, or you are prompted for it.</source>
-        <translation>也可使用 mariadb://ana@db2。请勿填写密码：密码从 ~/.pgpass 或 ~/.my.cnf 读取，否则会提示输入。</translation>
-    </message>
-    <message>
-        <source>The password is read from the same file, or you are prompted for it.</source>
-        <translation>密码从同一文件读取，否则会提示输入。</translation>
-    </message>
-    <message>
-        <source>Available: %1.</source>
-        <translation>可用：%1。</translation>
-    </message>
-    <message>
-        <source>Attach anyway</source>
-        <translation>仍然连接</translation>
-    </message>
-    <message>
-        <source>Specify the server.</source>
-        <translation>请指定服务器。</translation>
-    </message>
-    <message>
-        <source>Connecting...</source>
-        <translation>正在连接……</translation>
-    </message>
-    <message>
-        <source>The server rejected the password: %1</source>
-        <translation>服务器拒绝了该密码：%1</translation>
-    </message>
-    <message>
-        <source>%1. Enter the password here. It is kept in memory only, until this window closes.</source>
-        <translation>%1。请在此输入密码。密码仅保存在内存中，窗口关闭后即失效。</translation>
-    </message>
-    <message>
-        <source>This server is already attached as %1, which includes all its databases.</source>
-        <translation>此服务器已连接，名称为 %1，其所有数据库均已包含在内。</translation>
-    </message>
-    <message>
-        <source>Cannot query the server: %1</source>
-        <translation>无法查询服务器：%1</translation>
-    </message>
-    <message>
-        <source>Starting two private servers with stuck transactions. This takes a few seconds.</source>
-        <translation>正在启动两台带有滞留事务的临时服务器，需要几秒钟。</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>组</translation>
-    </message>
-    <message>
-        <source>Password</source>
-        <translation>密码</translation>
-    </message>
-    <message>
-        <source>Service</source>
-        <translation>服务</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>文件</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::shell::CloseGuard</name>
     <message>
         <source>Stop and close</source>
@@ -9984,126 +9746,6 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1: %2 down</source>
         <comment>a time, then nodes</comment>
         <translation>%1：%2 宕机</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::DatabaseCommands</name>
-    <message>
-        <source>The list of attached servers has changed.</source>
-        <translation>已连接的服务器列表有变化。</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>重新加载</translation>
-    </message>
-    <message>
-        <source>That server belongs to another environment, which opens in a separate window.</source>
-        <translation>该服务器属于另一个环境，需在独立窗口中打开。</translation>
-    </message>
-    <message>
-        <source>Open window</source>
-        <translation>打开窗口</translation>
-    </message>
-    <message>
-        <source>%1 requires a password.</source>
-        <translation>%1 需要密码。</translation>
-    </message>
-    <message>
-        <source>Enter password</source>
-        <translation>输入密码</translation>
-    </message>
-    <message>
-        <source>available only in the database window</source>
-        <translation>仅在数据库窗口中可用</translation>
-    </message>
-    <message>
-        <source>Inspect your databases</source>
-        <translation>检查您的数据库</translation>
-    </message>
-    <message>
-        <source>stuck transactions in PostgreSQL and MariaDB, in a separate window</source>
-        <translation>在独立窗口中查看 PostgreSQL 和 MariaDB 中滞留的事务</translation>
-    </message>
-    <message>
-        <source>Add a transaction manager&apos;s log</source>
-        <translation>添加事务管理器日志</translation>
-    </message>
-    <message>
-        <source>reads decisions from Narayana&apos;s object store or Atomikos&apos; tmlog*.log</source>
-        <translation>从 Narayana 对象存储或 Atomikos 的 tmlog*.log 读取决定</translation>
-    </message>
-    <message>
-        <source>Attach a database server</source>
-        <translation>连接数据库服务器</translation>
-    </message>
-    <message>
-        <source>Detach a database server</source>
-        <translation>断开数据库服务器</translation>
-    </message>
-    <message>
-        <source>the server is not modified</source>
-        <translation>不会修改服务器</translation>
-    </message>
-    <message>
-        <source>Reload the list of database servers</source>
-        <translation>重新加载数据库服务器列表</translation>
-    </message>
-    <message>
-        <source>the list is up to date</source>
-        <translation>列表已是最新</translation>
-    </message>
-    <message>
-        <source>Enter the password of a database server</source>
-        <translation>输入数据库服务器的密码</translation>
-    </message>
-    <message>
-        <source>no server needs a password</source>
-        <translation>没有服务器需要密码</translation>
-    </message>
-    <message>
-        <source>Cannot reload while a bulk action is running.</source>
-        <translation>批量操作进行期间无法重新加载。</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>重试</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::DatabasesWindow</name>
-    <message>
-        <source>Password for %1</source>
-        <translation>%1 的密码</translation>
-    </message>
-    <message>
-        <source>Enter the password for %1.
-It is kept in memory only.</source>
-        <translation>请输入 %1 的密码。
-密码仅保存在内存中。</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>连接</translation>
-    </message>
-    <message>
-        <source>Not now</source>
-        <translation>暂不</translation>
-    </message>
-    <message>
-        <source>Select the transaction manager&apos;s log directory</source>
-        <translation>选择事务管理器的日志目录</translation>
-    </message>
-    <message>
-        <source>Log added. Its decisions will appear within seconds.</source>
-        <translation>已添加日志，其中的决定将在几秒内显示。</translation>
-    </message>
-    <message>
-        <source>Select the server to detach. The server is not modified.</source>
-        <translation>请选择要断开的服务器。不会修改该服务器。</translation>
-    </message>
-    <message>
-        <source>Detach a database server</source>
-        <translation>断开数据库服务器</translation>
     </message>
 </context>
 <context>
@@ -11850,6 +11492,14 @@ It is kept in memory only.</source>
     <message>
         <source>Language</source>
         <translation>语言</translation>
+    </message>
+    <message>
+        <source>Inspect your databases</source>
+        <translation>检查您的数据库</translation>
+    </message>
+    <message>
+        <source>stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window</source>
+        <translation>在单独的窗口中查看 PostgreSQL、MySQL 和 MariaDB 中滞留的事务</translation>
     </message>
 </context>
 <context>
@@ -14407,6 +14057,1327 @@ It is kept in memory only.</source>
     <message>
         <source>Events of this payment in causal order</source>
         <translation>该支付的事件（按因果顺序）</translation>
+    </message>
+</context>
+<context>
+    <name>XaDetails</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>session %1 of %2</source>
+        <translation>%2 的会话 %1</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <translation>已等待 %1</translation>
+    </message>
+    <message>
+        <source>behind session %1</source>
+        <translation>排在会话 %1 之后</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
+    </message>
+    <message>
+        <source>1 session</source>
+        <translation>1 个会话</translation>
+    </message>
+    <message>
+        <source>%1 sessions</source>
+        <translation>%1 个会话</translation>
+    </message>
+    <message>
+        <source>1 row</source>
+        <translation>1 行</translation>
+    </message>
+    <message>
+        <source>%1 rows</source>
+        <translation>%1 行</translation>
+    </message>
+    <message>
+        <source>advisory lock %1</source>
+        <translation>咨询锁 %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>waiting sessions</source>
+        <translation>等待中的会话</translation>
+    </message>
+    <message>
+        <source>still connected</source>
+        <translation>仍在连接</translation>
+    </message>
+    <message>
+        <source>not reported</source>
+        <translation>未提供</translation>
+    </message>
+    <message>
+        <source>%1, by %2 at %3: %4</source>
+        <translation>%1，由 %2 于 %3 决定：%4</translation>
+    </message>
+    <message>
+        <source>%1, read from the manager&apos;s log at %2</source>
+        <translation>%1，于 %2 从事务管理器日志读取</translation>
+    </message>
+    <message>
+        <source>%1, because a branch had ended that way by %2</source>
+        <translation>%1，因为截至 %2 已有分支如此结束</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>建议</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>The branch at %1 ended against the decision. Correct the data, and then mark the transaction as repaired.</source>
+        <translation>%1 上的分支结果与决定相反。请先更正数据，再将事务标记为已修复。</translation>
+    </message>
+    <message>
+        <source>recorded decision</source>
+        <translation>已记录的决定</translation>
+    </message>
+    <message>
+        <source>claimed by</source>
+        <translation>认领人</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%2 上的 %1</translation>
+    </message>
+    <message>
+        <source>undecided</source>
+        <translation>尚未决定</translation>
+    </message>
+    <message>
+        <source>same name</source>
+        <translation>同名事务</translation>
+    </message>
+    <message>
+        <source>Transactions with the same name may be parts of the same work, and then need the same outcome.</source>
+        <translation>同名事务可能属于同一项工作，若是如此，它们的结果必须相同。</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>%1, owner %2</source>
+        <translation>%1，所有者 %2</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>结束时间</translation>
+    </message>
+    <message>
+        <source>to commit</source>
+        <translation>提交语句</translation>
+    </message>
+    <message>
+        <source>to roll back</source>
+        <translation>回滚语句</translation>
+    </message>
+    <message>
+        <source>impact</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>VACUUM cannot remove the dead rows of 1 later transaction</source>
+        <translation>VACUUM 无法清理其后 1 笔事务产生的死行</translation>
+    </message>
+    <message>
+        <source>VACUUM cannot remove the dead rows of %1 later transactions</source>
+        <translation>VACUUM 无法清理其后 %1 笔事务产生的死行</translation>
+    </message>
+    <message>
+        <source>reading...</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>Transaction manager</source>
+        <translation>事务管理器</translation>
+    </message>
+    <message>
+        <source>global id</source>
+        <translation>全局 ID</translation>
+    </message>
+    <message>
+        <source>keeps decisions</source>
+        <translation>决定保存位置</translation>
+    </message>
+    <message>
+        <source>without a record</source>
+        <translation>没有记录时</translation>
+    </message>
+    <message>
+        <source>own recovery</source>
+        <translation>自动恢复</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded yet.</source>
+        <translation>尚无记录。</translation>
+    </message>
+    <message>
+        <source>%1 earlier entries are not shown.</source>
+        <translation>未显示更早的 %1 条记录。</translation>
+    </message>
+</context>
+<context>
+    <name>XaOutcomes</name>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>%1 has claimed it.</source>
+        <translation>%1 已认领该事务。</translation>
+    </message>
+    <message>
+        <source>At %1.</source>
+        <translation>在 %1 上执行。</translation>
+    </message>
+    <message>
+        <source>It stays prepared at %1.</source>
+        <translation>在 %1 上仍保持已准备状态。</translation>
+    </message>
+    <message>
+        <source>%1 to commit</source>
+        <translation>%1 笔将提交</translation>
+    </message>
+    <message>
+        <source>%1 to roll back</source>
+        <translation>%1 笔将回滚</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 笔跳过</translation>
+    </message>
+    <message>
+        <source>1 transaction has a warning, and is listed first.</source>
+        <translation>1 笔事务有警告，已列在最前。</translation>
+    </message>
+    <message>
+        <source>%1 transactions have warnings, and are listed first.</source>
+        <translation>%1 笔事务有警告，已列在最前。</translation>
+    </message>
+    <message>
+        <source>%1 at %2.</source>
+        <translation>已在 %2 上执行 %1。</translation>
+    </message>
+    <message>
+        <source>Not resolved at %1.</source>
+        <translation>在 %1 上未处置。</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <source>not resolved</source>
+        <translation>未处置</translation>
+    </message>
+    <message>
+        <source>partly resolved</source>
+        <translation>部分处置</translation>
+    </message>
+    <message>
+        <source>%1 committed</source>
+        <translation>%1 笔已提交</translation>
+    </message>
+    <message>
+        <source>%1 rolled back</source>
+        <translation>%1 笔已回滚</translation>
+    </message>
+    <message>
+        <source>%1 partly resolved</source>
+        <translation>%1 笔部分处置</translation>
+    </message>
+    <message>
+        <source>%1 not resolved</source>
+        <translation>%1 笔未处置</translation>
+    </message>
+</context>
+<context>
+    <name>XaWording</name>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <source>mixed outcome</source>
+        <translation>结果不一致</translation>
+    </message>
+    <message>
+        <source>mixed outcome, repaired</source>
+        <translation>结果不一致，已修复</translation>
+    </message>
+    <message>
+        <source>conflicting decisions</source>
+        <translation>决定相互冲突</translation>
+    </message>
+    <message>
+        <source>leave alone</source>
+        <translation>请勿干预</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1, likely</source>
+        <translation>%1，很可能</translation>
+    </message>
+    <message>
+        <source>%1, certain</source>
+        <translation>%1，确定</translation>
+    </message>
+    <message>
+        <source>prepared</source>
+        <translation>已准备</translation>
+    </message>
+    <message>
+        <source>prepared when the server last answered</source>
+        <translation>服务器上次响应时为已准备</translation>
+    </message>
+    <message>
+        <source>no longer listed, outcome unknown</source>
+        <translation>已不再列出，结果未知</translation>
+    </message>
+    <message>
+        <source>holds its locks until the server restarts</source>
+        <translation>在服务器重启前一直持有锁</translation>
+    </message>
+    <message>
+        <source>password required</source>
+        <translation>需要密码</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>replica without primary</source>
+        <translation>副本，未连接主库</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>replica</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>reachable</source>
+        <translation>可连接</translation>
+    </message>
+    <message>
+        <source>found prepared</source>
+        <translation>发现已准备的分支</translation>
+    </message>
+    <message>
+        <source>no decision in the log</source>
+        <translation>日志中没有决定</translation>
+    </message>
+    <message>
+        <source>decided: %1</source>
+        <translation>已决定：%1</translation>
+    </message>
+    <message>
+        <source>ended, outcome unknown</source>
+        <translation>已结束，结果未知</translation>
+    </message>
+    <message>
+        <source>outcome stated: %1</source>
+        <translation>人工确认结果：%1</translation>
+    </message>
+    <message>
+        <source>not resolved</source>
+        <translation>未处置</translation>
+    </message>
+    <message>
+        <source>note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>claimed</source>
+        <translation>已认领</translation>
+    </message>
+    <message>
+        <source>claim released</source>
+        <translation>已取消认领</translation>
+    </message>
+    <message>
+        <source>marked as repaired</source>
+        <translation>已标记为已修复</translation>
+    </message>
+    <message>
+        <source>0 s</source>
+        <translation>0 秒</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>%1 (ticket %2)</source>
+        <translation>%1（工单 %2）</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::DatabaseReports</name>
+    <message>
+        <source>Reports need the background service, which is not running.</source>
+        <translation>生成报告需要后台服务，但该服务未运行。</translation>
+    </message>
+    <message>
+        <source>Creating the report...</source>
+        <translation>正在生成报告…</translation>
+    </message>
+    <message>
+        <source>Cannot create the report. %1</source>
+        <translation>无法生成报告。%1</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>保存报告</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>The service does not list this transaction yet. Try again in a few seconds.</source>
+        <translation>服务尚未列出该事务，请几秒后重试。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::DatabasesWindow</name>
+    <message>
+        <source>The background service did not start, so this window sends no alerts and saves no reports. You can still resolve transactions.</source>
+        <translation>后台服务未能启动，因此本窗口不会发送告警，也无法保存报告。您仍可处置事务。</translation>
+    </message>
+    <message>
+        <source>The daemon at %1 has not confirmed your permissions, so this window is read-only.</source>
+        <translation>%1 上的守护进程尚未确认您的权限，因此本窗口为只读。</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Theme: system</source>
+        <translation>主题：跟随系统</translation>
+    </message>
+    <message>
+        <source>Theme: light</source>
+        <translation>主题：浅色</translation>
+    </message>
+    <message>
+        <source>Theme: dark</source>
+        <translation>主题：深色</translation>
+    </message>
+    <message>
+        <source>Language: system</source>
+        <translation>语言：跟随系统</translation>
+    </message>
+    <message>
+        <source>Time zone: local</source>
+        <translation>时区：本地</translation>
+    </message>
+    <message>
+        <source>Time zone: UTC</source>
+        <translation>时区：UTC</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>That server belongs to another environment, which opens in a separate window.</source>
+        <translation>该服务器属于另一个环境，需在独立窗口中打开。</translation>
+    </message>
+    <message>
+        <source>Open window</source>
+        <translation>打开窗口</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::AttachDialog</name>
+    <message>
+        <source>Attach a database server</source>
+        <translation>连接数据库服务器</translation>
+    </message>
+    <message>
+        <source>Find stuck transactions on a PostgreSQL, MySQL or MariaDB server. Indoubt only reads from the server until you resolve one.</source>
+        <translation>查找 PostgreSQL、MySQL 或 MariaDB 服务器上滞留的事务。在您处置事务之前，Indoubt 只从服务器读取数据。</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>PostgreSQL service</source>
+        <translation>PostgreSQL 服务名</translation>
+    </message>
+    <message>
+        <source>MySQL or MariaDB option file</source>
+        <translation>MySQL 或 MariaDB 选项文件</translation>
+    </message>
+    <message>
+        <source>Browse...</source>
+        <translation>浏览…</translation>
+    </message>
+    <message>
+        <source>default: [client] only</source>
+        <translation>默认仅读取 [client]</translation>
+    </message>
+    <message>
+        <source>display name, e.g. pg-prod-01</source>
+        <translation>显示名称，例如 pg-prod-01</translation>
+    </message>
+    <message>
+        <source>production</source>
+        <translation>生产</translation>
+    </message>
+    <message>
+        <source>test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>drill</source>
+        <translation>演练</translation>
+    </message>
+    <message>
+        <source>sandbox</source>
+        <translation>沙箱</translation>
+    </message>
+    <message>
+        <source>Connect by</source>
+        <translation>连接方式</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>组</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Practise on two private servers</source>
+        <translation>用两台临时服务器练习</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Attach</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Select an option file</source>
+        <translation>选择选项文件</translation>
+    </message>
+    <message>
+        <source>service name in pg_service.conf</source>
+        <translation>pg_service.conf 中的服务名</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Or mysql://ana@db2, or mariadb://ana@db3. Omit the password: it is read from ~/.pgpass or ~/.my.cnf, or you are prompted for it.</source>
+        <translation>也可以是 mysql://ana@db2 或 mariadb://ana@db3。请勿填写密码：程序会从 ~/.pgpass 或 ~/.my.cnf 读取，或提示您输入。</translation>
+    </message>
+    <message>
+        <source>The password is read from the same file, or you are prompted for it.</source>
+        <translation>密码从同一文件读取，否则会提示输入。</translation>
+    </message>
+    <message>
+        <source>Available: %1.</source>
+        <translation>可用：%1。</translation>
+    </message>
+    <message>
+        <source>Attach anyway</source>
+        <translation>仍然连接</translation>
+    </message>
+    <message>
+        <source>Specify the server.</source>
+        <translation>请指定服务器。</translation>
+    </message>
+    <message>
+        <source>Connecting...</source>
+        <translation>正在连接……</translation>
+    </message>
+    <message>
+        <source>The server rejected the password: %1</source>
+        <translation>服务器拒绝了该密码：%1</translation>
+    </message>
+    <message>
+        <source>%1. Enter the password here. It is kept in memory only, until this window closes.</source>
+        <translation>%1。请在此输入密码。密码仅保存在内存中，窗口关闭后即失效。</translation>
+    </message>
+    <message>
+        <source>This server is already attached as %1, which includes all its databases.</source>
+        <translation>此服务器已连接，名称为 %1，其所有数据库均已包含在内。</translation>
+    </message>
+    <message>
+        <source>Cannot query the server: %1</source>
+        <translation>无法查询服务器：%1</translation>
+    </message>
+    <message>
+        <source>Starting two private servers with stuck transactions. This takes a few seconds.</source>
+        <translation>正在启动两台带有滞留事务的临时服务器，需要几秒钟。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::DetailPane</name>
+    <message>
+        <source>Details of the transaction</source>
+        <translation>事务详情</translation>
+    </message>
+    <message>
+        <source>Resolve...</source>
+        <translation>处置…</translation>
+    </message>
+    <message>
+        <source>Mark as repaired...</source>
+        <translation>标记为已修复…</translation>
+    </message>
+    <message>
+        <source>Add note...</source>
+        <translation>添加备注…</translation>
+    </message>
+    <message>
+        <source>Save report...</source>
+        <translation>保存报告…</translation>
+    </message>
+    <message>
+        <source>Select a transaction to see its advice, branches and history.</source>
+        <translation>选择一笔事务以查看其建议、分支和历史。</translation>
+    </message>
+    <message>
+        <source>prepared at %1 or earlier</source>
+        <translation>于 %1 或更早准备</translation>
+    </message>
+    <message>
+        <source>prepared at %1</source>
+        <translation>于 %1 准备</translation>
+    </message>
+    <message>
+        <source>The transaction is finished.</source>
+        <translation>该事务已结束。</translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <translation>认领</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>取消认领</translation>
+    </message>
+    <message>
+        <source>Take over</source>
+        <translation>接手</translation>
+    </message>
+    <message>
+        <source>Add note</source>
+        <translation>添加备注</translation>
+    </message>
+    <message>
+        <source>Mark as repaired</source>
+        <translation>标记为已修复</translation>
+    </message>
+    <message>
+        <source>The note is added to the history of &lt;b&gt;%1&lt;/b&gt; under your name.</source>
+        <translation>备注将以您的名义添加到 &lt;b&gt;%1&lt;/b&gt; 的历史中。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt; will no longer be listed as a mixed outcome. Your name and the description of the repair are recorded.</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt; 将不再列为结果不一致。您的姓名和修复说明会被记录。</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>How it was repaired</source>
+        <translation>修复说明</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::FactList</name>
+    <message>
+        <source>Copy: %1</source>
+        <translation>复制：%1</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::HistoryPage</name>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>id</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Load earlier entries</source>
+        <translation>加载更早的记录</translation>
+    </message>
+    <message>
+        <source>id, event, server, user, reason or ticket</source>
+        <translation>ID、事件、服务器、用户、理由或工单</translation>
+    </message>
+    <message>
+        <source>Save report</source>
+        <translation>保存报告</translation>
+    </message>
+    <message>
+        <source>Last 8 hours...</source>
+        <translation>最近 8 小时…</translation>
+    </message>
+    <message>
+        <source>Last 24 hours...</source>
+        <translation>最近 24 小时…</translation>
+    </message>
+    <message>
+        <source>Last 7 days...</source>
+        <translation>最近 7 天…</translation>
+    </message>
+    <message>
+        <source>Last 30 days...</source>
+        <translation>最近 30 天…</translation>
+    </message>
+    <message>
+        <source>only the newest %1 entries</source>
+        <translation>仅最新的 %1 条记录</translation>
+    </message>
+    <message>
+        <source>newest first</source>
+        <translation>最新在前</translation>
+    </message>
+    <message>
+        <source>Cannot read the decision record</source>
+        <translation>无法读取决定记录</translation>
+    </message>
+    <message>
+        <source>No entry contains this text</source>
+        <translation>没有包含该文本的记录</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded yet</source>
+        <translation>尚无记录</translation>
+    </message>
+    <message>
+        <source>Decisions, outcomes and notes appear here, including those made on the command line.</source>
+        <translation>决定、结果和备注会显示在这里，包括通过命令行做出的。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::LogDialog</name>
+    <message>
+        <source>Add a transaction manager&apos;s log</source>
+        <translation>添加事务管理器日志</translation>
+    </message>
+    <message>
+        <source>Indoubt reads the logs of Narayana, Atomikos and Bitronix in this directory and below it. It never changes them.</source>
+        <translation>Indoubt 会读取此目录及其子目录中 Narayana、Atomikos 和 Bitronix 的日志，绝不会修改它们。</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Browse...</source>
+        <translation>浏览…</translation>
+    </message>
+    <message>
+        <source>If this is a copy from another machine: when was it copied?</source>
+        <translation>如果是从其他机器复制而来：何时复制的？</translation>
+    </message>
+    <message>
+        <source>Add log</source>
+        <translation>添加日志</translation>
+    </message>
+    <message>
+        <source>Select the transaction manager&apos;s log directory</source>
+        <translation>选择事务管理器的日志目录</translation>
+    </message>
+    <message>
+        <source>Reading the directory...</source>
+        <translation>正在读取目录…</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::Monitor</name>
+    <message>
+        <source>Your role is read-only.</source>
+        <translation>您的角色为只读。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::Pages</name>
+    <message>
+        <source>Prepared</source>
+        <translation>已准备</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Open Prepared, Servers or History</source>
+        <translation>打开“已准备”“服务器”或“历史”</translation>
+    </message>
+    <message>
+        <source>Filter the list</source>
+        <translation>筛选列表</translation>
+    </message>
+    <message>
+        <source>Sort the transactions by the next column</source>
+        <translation>按下一列对事务排序</translation>
+    </message>
+    <message>
+        <source>Select several rows, or all</source>
+        <translation>选择多行或全部</translation>
+    </message>
+    <message>
+        <source>Copy the selected rows</source>
+        <translation>复制所选行</translation>
+    </message>
+    <message>
+        <source>Resolve the selected transactions</source>
+        <translation>处置所选事务</translation>
+    </message>
+    <message>
+        <source>Resolve all transactions that match the filter</source>
+        <translation>处置所有符合筛选条件的事务</translation>
+    </message>
+    <message>
+        <source>Confirm in the dialog</source>
+        <translation>在对话框中确认</translation>
+    </message>
+    <message>
+        <source>Zoom in or out</source>
+        <translation>放大或缩小</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>1 server</source>
+        <translation>1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::PasswordPrompt</name>
+    <message>
+        <source>Password for %1</source>
+        <translation>%1 的密码</translation>
+    </message>
+    <message>
+        <source>Enter the password for %1.
+It is kept in memory only.</source>
+        <translation>请输入 %1 的密码。
+密码仅保存在内存中。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>暂不</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::ResolveDialog</name>
+    <message>
+        <source>Resolve 1 transaction</source>
+        <translation>处置 1 笔事务</translation>
+    </message>
+    <message>
+        <source>Resolve %1 transactions</source>
+        <translation>处置 %1 笔事务</translation>
+    </message>
+    <message>
+        <source>id</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>global id</source>
+        <translation>全局 ID</translation>
+    </message>
+    <message>
+        <source>outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>remark</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>Allow opposite outcomes for transactions with the same name. I have checked that they are unrelated.</source>
+        <translation>允许同名事务的结果相反。我已确认它们互不相关。</translation>
+    </message>
+    <message>
+        <source>Outcome of each transaction</source>
+        <translation>每笔事务的结果</translation>
+    </message>
+    <message>
+        <source>Remark on the current row</source>
+        <translation>当前行的说明</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>This takes effect immediately and cannot be undone. If the transaction manager decided otherwise, these databases will be inconsistent with its other databases.</source>
+        <translation>此操作立即生效且无法撤销。如果事务管理器的决定与此相反，这些数据库将与它的其他数据库不一致。</translation>
+    </message>
+    <message>
+        <source>Reason (your evidence)</source>
+        <translation>理由（判断依据）</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Number of transactions</source>
+        <translation>事务笔数</translation>
+    </message>
+    <message>
+        <source>Resolve</source>
+        <translation>处置</translation>
+    </message>
+    <message>
+        <source>Stopping...</source>
+        <translation>正在停止…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 finished.</source>
+        <translation>已完成 %1 笔，共 %2 笔。</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>As advised</source>
+        <translation>按建议</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>回滚</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>On all servers</source>
+        <translation>在所有服务器上</translation>
+    </message>
+    <message>
+        <source>Only on %1</source>
+        <translation>仅在 %1 上</translation>
+    </message>
+    <message>
+        <source>Checking the servers...</source>
+        <translation>正在检查服务器…</translation>
+    </message>
+    <message>
+        <source>Commit %1</source>
+        <translation>提交 %1 笔</translation>
+    </message>
+    <message>
+        <source>Roll back %1</source>
+        <translation>回滚 %1 笔</translation>
+    </message>
+    <message>
+        <source>Resolve %1</source>
+        <translation>处置 %1 笔</translation>
+    </message>
+    <message>
+        <source>Nothing can be resolved as advised. Without certain advice, choose Commit or Roll back.</source>
+        <translation>没有可按建议处置的事务。若没有确定的建议，请选择“提交”或“回滚”。</translation>
+    </message>
+    <message>
+        <source>Nothing can be resolved this way.</source>
+        <translation>没有可按此方式处置的事务。</translation>
+    </message>
+    <message>
+        <source>To continue in production, type the number of transactions that will be resolved: %1.</source>
+        <translation>要在生产环境中继续，请输入将被处置的事务笔数：%1。</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The request failed</source>
+        <translation>请求失败</translation>
+    </message>
+    <message>
+        <source>The list shows which transactions are still prepared.</source>
+        <translation>列表会显示哪些事务仍处于已准备状态。</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>重新检查</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::ServersPage</name>
+    <message>
+        <source>name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>TLS</source>
+        <translation>TLS</translation>
+    </message>
+    <message>
+        <source>prepared branches</source>
+        <translation>已准备的分支</translation>
+    </message>
+    <message>
+        <source>address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>directory</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>copied at</source>
+        <translation>复制时间</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Transaction manager logs</source>
+        <translation>事务管理器日志</translation>
+    </message>
+    <message>
+        <source>Problems and warnings</source>
+        <translation>问题和警告</translation>
+    </message>
+    <message>
+        <source>their decisions make the advice certain</source>
+        <translation>其中的决定可使建议变为确定</translation>
+    </message>
+    <message>
+        <source>Enter password...</source>
+        <translation>输入密码…</translation>
+    </message>
+    <message>
+        <source>Detach...</source>
+        <translation>移除…</translation>
+    </message>
+    <message>
+        <source>Attach a server...</source>
+        <translation>连接服务器…</translation>
+    </message>
+    <message>
+        <source>Stop reading</source>
+        <translation>停止读取</translation>
+    </message>
+    <message>
+        <source>Add a log...</source>
+        <translation>添加日志…</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>not used</source>
+        <translation>未使用</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>This is a replica. Attach its primary, where prepared transactions are listed and resolved.</source>
+        <translation>这是副本。请连接其主库，已准备的事务在主库上列出和处置。</translation>
+    </message>
+    <message>
+        <source>There are no warnings.</source>
+        <translation>没有警告。</translation>
+    </message>
+    <message>
+        <source>not a copy</source>
+        <translation>原始日志</translation>
+    </message>
+    <message>
+        <source>Detach %1</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>The server is not modified, and the recorded decisions are kept.</source>
+        <translation>服务器不会被修改，已记录的决定会保留。</translation>
+    </message>
+    <message>
+        <source>Its prepared branches keep their locks, and cannot be resolved here until you attach it again.</source>
+        <translation>其已准备的分支会继续持有锁，重新连接该服务器之前无法在此处置。</translation>
+    </message>
+    <message>
+        <source>Detach</source>
+        <translation>移除</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::TransactionsModel</name>
+    <message>
+        <source>id</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>global id</source>
+        <translation>全局 ID</translation>
+    </message>
+    <message>
+        <source>manager</source>
+        <translation>事务管理器</translation>
+    </message>
+    <message>
+        <source>age</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>advice</source>
+        <translation>建议</translation>
+    </message>
+    <message>
+        <source>claimed by</source>
+        <translation>认领人</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::xa::TransactionsPage</name>
+    <message>
+        <source>Prepared transactions</source>
+        <translation>已准备的事务</translation>
+    </message>
+    <message>
+        <source>Attach a server...</source>
+        <translation>连接服务器…</translation>
+    </message>
+    <message>
+        <source>Resolve selected...</source>
+        <translation>处置所选…</translation>
+    </message>
+    <message>
+        <source>Cannot check the servers. %1</source>
+        <translation>无法检查服务器。%1</translation>
+    </message>
+    <message>
+        <source>This list is from %1 and may be out of date.</source>
+        <translation>此列表来自 %1，可能已过时。</translation>
+    </message>
+    <message>
+        <source>The prepared transactions at %1 are unknown: %2.</source>
+        <translation>%1 上已准备的事务未知：%2。</translation>
+    </message>
+    <message>
+        <source>%1 more problems are listed under Servers.</source>
+        <translation>另有 %1 个问题列在“服务器”页。</translation>
+    </message>
+    <message>
+        <source>Checking the servers...</source>
+        <translation>正在检查服务器…</translation>
+    </message>
+    <message>
+        <source>No transaction matches the filter</source>
+        <translation>没有符合筛选条件的事务</translation>
+    </message>
+    <message>
+        <source>No server is attached</source>
+        <translation>尚未连接服务器</translation>
+    </message>
+    <message>
+        <source>Attach a PostgreSQL, MySQL or MariaDB server to see its prepared transactions.</source>
+        <translation>连接 PostgreSQL、MySQL 或 MariaDB 服务器以查看其已准备的事务。</translation>
+    </message>
+    <message>
+        <source>No prepared transactions</source>
+        <translation>没有已准备的事务</translation>
+    </message>
+    <message>
+        <source>Every server has answered. They are checked once a second.</source>
+        <translation>所有服务器均已响应，每秒检查一次。</translation>
+    </message>
+    <message>
+        <source>The list is incomplete</source>
+        <translation>列表不完整</translation>
+    </message>
+    <message>
+        <source>A server that could not be checked may hold prepared transactions.</source>
+        <translation>未能检查的服务器上可能存在已准备的事务。</translation>
+    </message>
+    <message>
+        <source>Resolve all matching...</source>
+        <translation>处置所有匹配项…</translation>
+    </message>
+    <message>
+        <source>Resolve all...</source>
+        <translation>全部处置…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 match</source>
+        <translation>%2 笔中有 %1 笔匹配</translation>
+    </message>
+    <message>
+        <source>1 transaction</source>
+        <translation>1 笔事务</translation>
+    </message>
+    <message>
+        <source>%1 transactions</source>
+        <translation>%1 笔事务</translation>
+    </message>
+    <message>
+        <source>%1 selected</source>
+        <translation>已选 %1 笔</translation>
+    </message>
+    <message>
+        <source>checked at %1</source>
+        <translation>检查于 %1</translation>
     </message>
 </context>
 </TS>

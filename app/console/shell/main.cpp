@@ -4,6 +4,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <memory>
 #include <optional>
 #include <string_view>
 
@@ -11,6 +12,7 @@
 #include "shell/startup/options.h"
 #include "shell/startup/stop_signals.h"
 #include "shell/startup/zoom.h"
+#include "shell/xa/databases_window.h"
 
 using namespace indoubt::console;
 
@@ -65,9 +67,21 @@ int main(int argc, char** argv) {
     const auto parsed = shell::parseOptions(QApplication::arguments());
     if (const auto code = answer(parsed)) return *code;
     const shell::Options& options = *parsed;
-    shell::MainWindow window(options);
+    std::unique_ptr<shell::MainWindow> payments;
+    std::unique_ptr<shell::DatabasesWindow> databases;
+    const auto showDatabases = [&](const shell::Options& chosen) {
+        databases = std::make_unique<shell::DatabasesWindow>(chosen);
+        databases->show();
+        payments.reset();
+    };
+    if (options.databases && options.connectTarget.isEmpty()) {
+        showDatabases(options);
+    } else {
+        payments = std::make_unique<shell::MainWindow>(options);
+        QObject::connect(payments.get(), &shell::MainWindow::databasesReached, &app, showDatabases, Qt::QueuedConnection);
+        payments->show();
+    }
     stop.listen();
-    QObject::connect(&stop, &shell::StopSignals::asked, &window, &shell::MainWindow::closeNow);
-    window.show();
+    QObject::connect(&stop, &shell::StopSignals::asked, &app, [&] { payments ? payments->closeNow() : QCoreApplication::exit(0); });
     return QApplication::exec();
 }

@@ -5,7 +5,6 @@
 #include <QCloseEvent>
 #include <QPointer>
 #include <QScreen>
-#include <QSettings>
 #include <QThread>
 #include <QTimer>
 
@@ -19,42 +18,26 @@
 #include "shell/frame/place_stack.h"
 #include "shell/reports/report_commands.h"
 #include "shell/sandbox_restart.h"
+#include "shell/startup/appearance.h"
 #include "shell/startup/gui_stats.h"
 #include "shell/tour/drill.h"
 #include "shell/tour/traffic.h"
 #include "shell/view_snapshot.h"
 #include "shell/window_commands.h"
-#include "shell/xa/database_commands.h"
 #include "ui/widgets/environment_band.h"
 
 namespace indoubt::console::shell {
 
-namespace {
-
-theme::ThemeChoice rememberedTheme() {
-    const QString name = QSettings().value(QStringLiteral("view/theme")).toString();
-    return name == QLatin1String("light") ? theme::ThemeChoice::Light : name == QLatin1String("dark") ? theme::ThemeChoice::Dark : theme::ThemeChoice::System;
-}
-
-}  // namespace
-
 MainWindow::MainWindow(const Options& options, QWidget* parent)
     : QMainWindow(parent), m_language(options.languageGiven ? options.language : rememberedLanguage()), m_parts(std::make_unique<Parts>()) {
     m_parts->feed.setMemory(static_cast<std::size_t>(options.memoryMb) * 1'000'000);
-    const auto choice = options.themeGiven ? options.theme : rememberedTheme();
-    auto* colours = theme::Theme::installed() ? theme::Theme::installed() : theme::Theme::install(*qobject_cast<QApplication*>(QCoreApplication::instance()), choice);
-    if (colours->choice() != choice) colours->setChoice(choice);
-    shell::speak(m_language, options.databases);
+    applyTheme(options);
+    shell::speak(m_language);
     m_stats = new GuiStats(this);
     for (const auto& [name, role] : {std::pair{"operator", feed::Role::Operator}, {"support", feed::Role::Support}, {"trainer", feed::Role::Trainer}})
         if (options.role == QLatin1String(name)) m_parts->session.setRole(role);
-    const auto chooseServers = [this](Options& start) {
-        const bool chosen = m_databases.ready(start, this);
-        if (!chosen) close();
-        return chosen;
-    };
-    m_cluster = new ClusterConnection(options, *m_parts, chooseServers, this);
-    connect(m_cluster, &ClusterConnection::kindChanged, this, [this] { QTimer::singleShot(0, this, [this] { speak(m_language); }); });
+    m_cluster = new ClusterConnection(options, *m_parts, this);
+    connect(m_cluster, &ClusterConnection::databasesReached, this, &MainWindow::databasesReached);
     connect(m_cluster, &ClusterConnection::started, this, &MainWindow::onStarted);
     m_closeGuard = new CloseGuard(*m_parts, *m_cluster, this);
     m_lasting = children();
@@ -92,10 +75,8 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     auto* files = new FileImport(m_parts->file, *m_cluster, workspace);
     m_paymentEntry = new PaymentEntry(context(), workspace.notice(), places(), lastPaid, &workspace);
     connect(m_paymentEntry, &PaymentEntry::fileWanted, files, &FileImport::chooseFile);
-    auto* databases = new DatabaseCommands(context(), *m_cluster, m_databases, workspace.notice(), &workspace);
-    connect(databases, &DatabaseCommands::restartRequested, this, &MainWindow::restartCluster);
     auto* commands = new WindowCommands(context(), *m_cluster, workspace);
-    commands->addCommands(m_paymentEntry, files, databases);
+    commands->addCommands(m_paymentEntry, files);
     commands->addShortcuts();
     connect(commands, &WindowCommands::languageChosen, this, &MainWindow::chooseLanguage);
     workspace.band()->setPersonMenu(new UserMenu(context(), *m_cluster, m_language, this));
@@ -116,12 +97,6 @@ void MainWindow::onStarted() {
     m_workspace->openStartPlace();
     if (!std::exchange(m_tornOffRestored, true)) m_workspace->restoreTornOff();
     emit becameLive();
-}
-
-void MainWindow::restartCluster() {
-    m_workspace->saveLayout();
-    connect(this, &MainWindow::becameLive, this, [this, place = places()->current()] { m_workspace->openPlace(place); }, Qt::SingleShotConnection);
-    m_cluster->restart();
 }
 
 // The other sandbox has other nodes, accounts and payments, so the workspace is built again.
@@ -157,7 +132,7 @@ void MainWindow::chooseLanguage(Language language) {
 void MainWindow::speak(Language language) {
     if (m_cluster->closing()) return;
     m_language = language;
-    shell::speak(language, m_cluster->options().databases);
+    shell::speak(language);
     const ViewSnapshot snapshot(*m_workspace);
     const auto lastPaid = m_paymentEntry->lastAccounts();
     std::unique_ptr<Traffic> traffic(m_traffic);

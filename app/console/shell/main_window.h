@@ -7,7 +7,6 @@
 
 #include "shell/dialogs/new_payment_dialog.h"
 #include "shell/workspace.h"
-#include "shell/xa/databases_window.h"
 
 namespace indoubt::console::shell {
 
@@ -35,6 +34,7 @@ class MainWindow : public QMainWindow {
 
   signals:
     void becameLive();
+    void databasesReached(const indoubt::console::shell::Options& options);  // see ClusterConnection
 
   protected:
     void closeEvent(QCloseEvent* event) override;
@@ -43,12 +43,10 @@ class MainWindow : public QMainWindow {
     void build(const NewPaymentDialog::Accounts& lastPaid);
     void onStarted();
     void removeWorkspace();
-    void restartCluster();
     void restartSandbox(const std::string& protocol);
     void chooseLanguage(Language language);
 
     Language m_language;
-    DatabasesWindow m_databases{this};
     std::unique_ptr<Parts> m_parts;
     GuiStats* m_stats;
     ClusterConnection* m_cluster;

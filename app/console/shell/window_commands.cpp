@@ -2,7 +2,6 @@
 #include "shell/window_commands.h"
 
 #include <QApplication>
-#include <QSettings>
 #include <QShortcut>
 
 #include "feed/actions/may_order.h"
@@ -14,9 +13,10 @@
 #include "shell/dialogs/time_jump.h"
 #include "shell/file_import.h"
 #include "shell/frame/place_stack.h"
+#include "shell/startup/appearance.h"
 #include "shell/startup/zoom.h"
 #include "shell/tour/first_run.h"
-#include "shell/xa/database_commands.h"
+#include "shell/xa/databases_window.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/command_palette.h"
 #include "ui/widgets/typed_text.h"
@@ -26,7 +26,7 @@ namespace indoubt::console::shell {
 WindowCommands::WindowCommands(const feed::Context& context, const ClusterConnection& cluster, Workspace& workspace)
     : QObject(&workspace), m_context(context), m_cluster(cluster), m_workspace(workspace) {}
 
-void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files, DatabaseCommands* databases) {
+void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
     auto& commands = *m_context.commands;
     const auto live = [this] { return m_cluster.live() ? QString() : tr("not connected"); };
     const auto act = [this, live] { return m_cluster.live() ? feed::insideSentence(m_context.session->whyNot(&view::Person::act)) : live(); };
@@ -46,7 +46,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files, Data
     commands.add(this, {QStringLiteral("copy.ticket"), tr("Copy ticket text"), tr("reference, parties, amount, state, evidence"), QStringLiteral("Ctrl+Shift+C"), theme::Glyph::Copy, [this] { copyTicket(); },
                         [this] { return m_context.selection->xid().empty() ? tr("no payment is selected") : desk::whyNotOne(m_context); }});
     commands.add(this, {QStringLiteral("window.tearoff"), tr("Open this view in a separate window"), {}, {}, theme::Glyph::TearOff, [this] { m_workspace.places()->tearOff(m_workspace.places()->current()); }, live});
-    databases->addCommands();
+    commands.add(this, {QStringLiteral("databases.open"), tr("Inspect your databases"), tr("stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window"), {}, theme::Glyph::InDoubt, [] { openDatabases(); }, {}});
     commands.add(this, {QStringLiteral("help.keys"), tr("Keyboard shortcuts"), {}, QStringLiteral("F1"), theme::Glyph::None,
                         [this] {
                             auto* sheet = new KeysSheet(m_context.session->singleKeys(), m_workspace.window());
@@ -61,10 +61,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files, Data
                         },
                         [this, act] { return m_context.session->environment() == theme::Environment::Sandbox ? act() : tr("available only in the sandbox"); }});
     for (const auto& [choice, label] : {std::pair{theme::ThemeChoice::System, tr("Theme: system")}, {theme::ThemeChoice::Light, tr("Theme: light")}, {theme::ThemeChoice::Dark, tr("Theme: dark")}})
-        commands.add(this, {QStringLiteral("theme.") + nameOf(choice), label, {}, {}, theme::Glyph::None, [choice = choice] {
-                                theme::Theme::installed()->setChoice(choice);
-                                QSettings().setValue(QStringLiteral("view/theme"), nameOf(choice));
-                            }, {}});
+        commands.add(this, {QStringLiteral("theme.") + nameOf(choice), label, {}, {}, theme::Glyph::None, [choice = choice] { chooseTheme(choice); }, {}});
     commands.add(this, {QStringLiteral("view.larger"), tr("Zoom in"), {}, QStringLiteral("Ctrl++"), theme::Glyph::None, [this] { zoom(1); }, {}});
     commands.add(this, {QStringLiteral("view.smaller"), tr("Zoom out"), {}, QStringLiteral("Ctrl+-"), theme::Glyph::None, [this] { zoom(-1); }, {}});
     commands.add(this, {QStringLiteral("view.usual"), tr("Reset zoom"), {}, QStringLiteral("Ctrl+0"), theme::Glyph::None, [this] { zoom(0); }, {}});

@@ -5,7 +5,6 @@
 
 namespace indoubt::console::shell {
 
-class DatabaseCommands;
 class FileImport;
 class PaymentEntry;
 
@@ -13,7 +12,7 @@ class WindowCommands : public QObject {
     Q_OBJECT
   public:
     WindowCommands(const feed::Context& context, const ClusterConnection& cluster, Workspace& workspace);  // a child of the workspace
-    void addCommands(PaymentEntry* payments, FileImport* files, DatabaseCommands* databases);
+    void addCommands(PaymentEntry* payments, FileImport* files);
     void addShortcuts();
 
   signals:

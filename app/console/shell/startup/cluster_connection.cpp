@@ -17,12 +17,8 @@
 
 namespace indoubt::console::shell {
 
-ClusterConnection::ClusterConnection(Options options, Parts& parts, std::function<bool(Options&)> chooseServers, QObject* parent)
-    : QObject(parent),
-      m_options(std::move(options)),
-      m_parts(parts),
-      m_chooseServers(std::move(chooseServers)),
-      m_host(new ClusterHost(this)) {
+ClusterConnection::ClusterConnection(Options options, Parts& parts, QObject* parent)
+    : QObject(parent), m_options(std::move(options)), m_parts(parts), m_host(new ClusterHost(this)) {
     const auto environment = environmentOf(m_options.environment.toStdString());
     parts.session.setCluster(environment, m_options.clusterName.isEmpty() ? tr("Local sandbox") : m_options.clusterName,
                              environment == theme::Environment::Sandbox || environment == theme::Environment::Drill);
@@ -59,7 +55,6 @@ void ClusterConnection::offerOrStart() {
 }
 
 void ClusterConnection::start() {
-    if (m_options.databases && bundled() && !m_chooseServers(m_options)) return;
     m_failure.reset();
     m_running.clear();
     showProgress();
@@ -116,9 +111,13 @@ void ClusterConnection::nameCluster() {
 
 void ClusterConnection::attach() {
     m_fallback.reset();
+    if (view::has_databases(m_host->info().shape)) {
+        Options options = m_options;
+        options.environment = feed::exact(m_host->info().shape.environment);
+        options.environmentGiven = true;
+        return emit databasesReached(options);
+    }
     nameCluster();
-    const bool databases = view::has_databases(m_host->info().shape);
-    if (std::exchange(m_options.databases, databases) != databases) emit kindChanged();
     m_parts.executor.setClient(m_host->client());
     m_parts.feed.attach(m_host->client());
     emit clientChanged(m_host->client());

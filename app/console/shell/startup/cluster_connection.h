@@ -2,8 +2,6 @@
 // The life cycle of the window's cluster: choosing one, starting or connecting to it, attaching the feed and the executor, and stopping it.
 // It reports its progress on the start page and outlives a change of language.
 #pragma once
-#include <functional>
-
 #include "client/api/running.h"
 #include "shell/startup/cluster_host.h"
 #include "shell/startup/parts.h"
@@ -15,8 +13,7 @@ class StartPage;
 class ClusterConnection : public QObject {
     Q_OBJECT
   public:
-    // `chooseServers` completes the options before a bundled cluster for databases starts. It returns false to cancel the start.
-    ClusterConnection(Options options, Parts& parts, std::function<bool(Options&)> chooseServers, QObject* parent);
+    ClusterConnection(Options options, Parts& parts, QObject* parent);
     void setStartPage(StartPage* page);
 
     ClusterHost* host() const { return m_host; }
@@ -27,7 +24,6 @@ class ClusterConnection : public QObject {
     bool closing() const { return m_closing; }
 
     void offerOrStart();
-    void restart();
     // Each protocol of a sandbox has its own data directory, because the number of coordinator nodes is fixed when a directory is created.
     // The protocol that the console started with keeps the original directory, and the others use protocols/NAME inside it.
     Options optionsFor(const std::string& protocol) const;
@@ -39,13 +35,15 @@ class ClusterConnection : public QObject {
   signals:
     void progressShown();  // the start page belongs in front
     void clientChanged(const std::shared_ptr<indoubt::client::OperatorClient>& client);
-    void kindChanged();  // the cluster has databases where payments were assumed, or the reverse
+    // The cluster is a daemon for databases, which has its own window. `options` open that one, and this connection never becomes live.
+    void databasesReached(const indoubt::console::shell::Options& options);
     void started();
     void restartFailed(const indoubt::base::Error& error);  // of restartWith()
 
   private:
     Options originalOptions() const;
     void start();
+    void restart();
     void connectTo(const client::Connection& running);
     void openElsewhere();
     void attach();
@@ -54,7 +52,6 @@ class ClusterConnection : public QObject {
     Options m_options;
     std::optional<Options> m_original, m_fallback;  // before the first restartWith(), and before the one under way
     Parts& m_parts;
-    std::function<bool(Options&)> m_chooseServers;
     ClusterHost* m_host;
     StartPage* m_page = nullptr;
     std::optional<base::Error> m_failure;

@@ -2,7 +2,6 @@
 #include "shell/startup/cluster_host.h"
 
 #include "cluster/cluster.h"
-#include "cluster/xa/for_databases.h"
 
 #include <sys/resource.h>
 #include <unistd.h>
@@ -28,7 +27,7 @@ ClusterHost::~ClusterHost() {
     m_cluster.reset();
 }
 
-base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options& options, const QString& dataDirectory) {
+base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa) {
     auto up = std::make_shared<Up>();
     client::Connection connection;
     if (options.connectTarget.isEmpty()) {
@@ -42,10 +41,8 @@ base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options&
         wanted.environment = options.environment.toStdString();
         if (!options.clusterName.isEmpty()) wanted.name = options.clusterName.toStdString();
         else if (options.environment != QLatin1String("sandbox")) wanted.name = "Local " + wanted.environment;
-        if (options.databases) {
-            wanted.name = "Databases";
-            if (const auto chosen = cluster::choose_databases(wanted); !chosen) return chosen.error();
-        }
+        if (xa) wanted.name = "Databases";
+        wanted.xa = xa;
         yieldToTheWindow();
         auto cluster = cluster::Cluster::start(std::move(wanted));
         if (!cluster.ok()) return cluster.error();
@@ -63,12 +60,12 @@ base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options&
     return up;
 }
 
-void ClusterHost::start(const Options& options) {
+void ClusterHost::start(const Options& options, const std::shared_ptr<recovery::Recovery>& xa) {
     if (m_busy) return;
     m_busy = true;
     m_dataDirectory = options.dataDirectory.isEmpty() ? defaultDataDirectory() : options.dataDirectory;
-    m_pool.start([this, options, dataDirectory = m_dataDirectory] {
-        auto up = std::make_shared<base::Result<std::shared_ptr<Up>>>(bring(options, dataDirectory));
+    m_pool.start([this, options, xa, dataDirectory = m_dataDirectory] {
+        auto up = std::make_shared<base::Result<std::shared_ptr<Up>>>(bring(options, dataDirectory, xa));
         const auto heldBy = up->ok() || !options.connectTarget.isEmpty() ? std::nullopt : client::running_on(dataDirectory.toStdString());
         QMetaObject::invokeMethod(this, [this, up, heldBy] {
             m_busy = false;

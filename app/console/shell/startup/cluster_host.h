@@ -13,6 +13,9 @@
 namespace indoubt::cluster {
 class Cluster;
 }
+namespace indoubt::recovery {
+class Recovery;
+}
 
 namespace indoubt::console::shell {
 
@@ -21,7 +24,7 @@ class ClusterHost : public QObject {
   public:
     explicit ClusterHost(QObject* parent = nullptr);
     ~ClusterHost() override;
-    void start(const Options& options);
+    void start(const Options& options, const std::shared_ptr<recovery::Recovery>& xa = {});  // with `xa`, the service for databases
     void stop();                               // `stopped` follows, also when nothing runs
     bool busy() const { return m_busy; }
     std::shared_ptr<client::OperatorClient> client() const { return m_client; }
@@ -41,7 +44,7 @@ class ClusterHost : public QObject {
         std::shared_ptr<client::OperatorClient> client;
         client::ClusterInfo info;
     };
-    static base::Result<std::shared_ptr<Up>> bring(const Options& options, const QString& dataDirectory);
+    static base::Result<std::shared_ptr<Up>> bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa);
     feed::SerialQueue m_pool{"cluster host"};
     std::unique_ptr<cluster::Cluster> m_cluster;
     std::shared_ptr<client::OperatorClient> m_client;

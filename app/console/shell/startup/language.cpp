@@ -7,8 +7,6 @@
 #include <QSettings>
 #include <QTranslator>
 
-#include "shell/startup/database_words.h"
-
 // Of a static library: nobody else asks for it. Outside of any namespace, as the macro wants it.
 static void bringTranslations() { Q_INIT_RESOURCE(indoubt_i18n); }
 
@@ -64,19 +62,13 @@ Language resolved(Language language) {
     return Language::English;
 }
 
-void speak(Language language, bool databases) {
+void speak(Language language) {
     bringTranslations();
     const bool chinese = resolved(language) == Language::Chinese;
     auto* qt = translator(QStringLiteral("translator.qt"));
     auto* own = translator(QStringLiteral("translator.indoubt"));
     use(qt, chinese && qt->load(QStringLiteral("qtbase_zh_CN"), QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
     use(own, chinese && own->load(QStringLiteral(":/i18n/indoubt_zh_CN.qm")));
-    auto* app = QCoreApplication::instance();
-    delete app->findChild<QTranslator*>(QStringLiteral("translator.databases"), Qt::FindDirectChildrenOnly);
-    if (!databases) return;
-    auto* words = new DatabaseWords(chinese ? own : nullptr, app);
-    words->setObjectName(QStringLiteral("translator.databases"));
-    QCoreApplication::installTranslator(words);
 }
 
 }  // namespace indoubt::console::shell

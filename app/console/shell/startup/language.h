@@ -17,7 +17,6 @@ void rememberLanguage(Language language);
 Language resolved(Language language);
 // From now on texts are made in that language, those of Qt's own dialogs too where the system has them. What is on the screen stays
 // as it was made: MainWindow::speak builds its parts anew.
-// `databases`: the window shows those, and says transaction for payment.
-void speak(Language language, bool databases = false);
+void speak(Language language);
 
 }  // namespace indoubt::console::shell

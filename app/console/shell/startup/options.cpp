@@ -53,7 +53,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
                                                                               "protocols use 2F+1 acceptors or replicas (default: the "
                                                                               "data directory's setting, or 0)."), QStringLiteral("F"), QStringLiteral("0"));
     const QCommandLineOption role(QStringLiteral("role"), OptionTexts::tr("Initial view by role: operator (Watch), support (Desk) or "
-                                                                          "trainer (Lab)."), QStringLiteral("ROLE"));
+                                                                          "trainer (Lab). With --databases, viewer makes the window read-only."), QStringLiteral("ROLE"));
     const QCommandLineOption theme(QStringLiteral("theme"), OptionTexts::tr("Colour theme: light, dark or system."), QStringLiteral("THEME"));
     const QCommandLineOption language(QStringLiteral("language"), OptionTexts::tr("Language: en, zh_CN (Simplified Chinese) or system."), QStringLiteral("LANGUAGE"));
     const QCommandLineOption environment(QStringLiteral("environment"), OptionTexts::tr("Environment of the bundled cluster: sandbox, "
@@ -63,7 +63,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     const QCommandLineOption memory(QStringLiteral("memory"), OptionTexts::tr("Memory budget of the console in MB, at least %1. A "
                                                                               "bundled cluster gets the same amount again. Older data "
                                                                               "is read from disk on demand.").arg(memory_mb_min), QStringLiteral("MB"), QStringLiteral("600"));
-    const QCommandLineOption databases(QStringLiteral("databases"), OptionTexts::tr("Show stuck transactions in your own PostgreSQL and "
+    const QCommandLineOption databases(QStringLiteral("databases"), OptionTexts::tr("Show stuck transactions in your own PostgreSQL, MySQL and "
                                                                                     "MariaDB servers."));
     parser.addOptions({databases, help, version, data, connect, token, participants, protocol, cooperative, faults, role, theme, language, environment, name, story, memory});
 
@@ -102,7 +102,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     if (!number || options.memoryMb < memory_mb_min || options.memoryMb > memory_mb_max)
         return wrong(OptionTexts::tr("--memory must be a number of megabytes from %1 to %2, not '%3'").arg(memory_mb_min).arg(memory_mb_max).arg(parser.value(memory)));
     options.role = parser.value(role);
-    if (!options.role.isEmpty() && !QStringList{QStringLiteral("operator"), QStringLiteral("support"), QStringLiteral("trainer")}.contains(options.role))
+    const bool viewer = options.databases && options.role == QLatin1String("viewer");
+    if (!options.role.isEmpty() && !viewer && !QStringList{QStringLiteral("operator"), QStringLiteral("support"), QStringLiteral("trainer")}.contains(options.role))
         return wrong(OptionTexts::tr("--role must be operator, support or trainer, not '%1'").arg(options.role));
     if (parser.isSet(theme)) {
         const QString choice = parser.value(theme);

@@ -22,7 +22,7 @@ struct Options {
     bool cooperative = false;
     int faults = 0;                   // F: 2F+1 managers; without --faults: as in the data directory
     bool faultsGiven = false;
-    QString role;                     // "operator", "support", "trainer"; empty: owner, as last time
+    QString role;                     // "operator", "support", "trainer", or with `databases` "viewer"; empty: owner, as last time
     theme::ThemeChoice theme = theme::ThemeChoice::System;
     bool themeGiven = false;
     Language language = Language::System;
@@ -31,7 +31,7 @@ struct Options {
     QString clusterName;              // empty: by environment
     int memoryMb = 600;               // what the console keeps in memory; older history is asked from the cluster
     bool freshStory = false;          // show the guided first payment even if it was done
-    bool databases = false;           // stand for the attached database servers, in place of participants
+    bool databases = false;           // open the window for XA transactions
     bool environmentGiven = false;
     bool help = false, version = false;
     QString helpText;

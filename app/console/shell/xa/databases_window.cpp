@@ -1,167 +1,249 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/xa/databases_window.h"
 
+#include <QActionGroup>
 #include <QApplication>
-#include <QFileDialog>
-#include <QInputDialog>
+#include <QMenu>
 #include <QProcess>
+#include <QScreen>
+#include <QSettings>
+#include <QShortcut>
 #include <QStandardPaths>
+#include <QVBoxLayout>
 #include <algorithm>
+#include <utility>
 
-#include "feed/text/localized.h"
-#include "shell/xa/attach_dialog.h"
-#include "ui/widgets/typed_text.h"
-#include "xa/databases/decisions.h"
-#include "xa/databases/typed_passwords.h"
+#include "feed/text/wording.h"
+#include "places/xa/attach_dialog.h"
+#include "places/xa/pages.h"
+#include "shell/startup/appearance.h"
+#include "shell/startup/cluster_host.h"
+#include "shell/startup/zoom.h"
+#include "shell/xa/database_reports.h"
+#include "ui/widgets/alert_bar.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/environment_band.h"
 #include "xa/drill/stuck.h"
+#include "xa/takeover/takeover.h"
 
 namespace indoubt::console::shell {
 
-using databases::Attached;
-using databases::AttachedServer;
-using databases::TypedPasswords;
-
 namespace {
 
-constexpr int between_looks_ms = 500;
+std::vector<databases::AttachedServer> attachedServers() {
+    const auto attached = databases::Attached::read(databases::Attached::file());
+    return attached ? attached->servers() : std::vector<databases::AttachedServer>();
+}
 
-// The one that is asked for or was shown before; else production, or what there is.
-QString environmentIn(const std::vector<AttachedServer>& servers, const Options& options, const QString& before) {
-    const auto has = [&](const QString& environment) {
-        return std::any_of(servers.begin(), servers.end(),
-                           [&](const auto& server) { return QString::fromStdString(server.environment) == environment; });
-    };
-    if (options.environmentGiven) return has(options.environment) ? options.environment : QString();
-    if (has(before)) return before;
-    if (has(QStringLiteral("production"))) return QStringLiteral("production");
-    return servers.empty() ? QString() : QString::fromStdString(servers.front().environment);
+bool hasServers(const QString& environment) {
+    return std::ranges::count(attachedServers(), environment.toStdString(), &databases::AttachedServer::environment) > 0;
+}
+
+// The one that was asked for, or production, or else the first that has a server.
+QString initialEnvironment(const Options& options) {
+    if (options.environmentGiven) return options.environment;
+    const auto servers = attachedServers();
+    const QString production = QStringLiteral("production");
+    return servers.empty() || hasServers(production) ? production : QString::fromStdString(servers.front().environment);
 }
 
 }  // namespace
 
-DatabasesWindow::DatabasesWindow(QObject* parent) : QObject(parent) { connect(&m_timer, &QTimer::timeout, this, &DatabasesWindow::look); }
+DatabasesWindow::DatabasesWindow(Options options, QWidget* parent) : QMainWindow(parent), m_options(std::move(options)) {
+    applyTheme(m_options);
+    if (!m_options.languageGiven) m_options.language = rememberedLanguage();
+    speak(m_options.language);
+    setMinimumSize(900, 520);
+    resize(QSize(1440, 900).boundedTo(screen()->availableSize() - QSize(8, 40)).expandedTo(minimumSize()));
+    restoreGeometry(QSettings().value(QStringLiteral("databases/geometry")).toByteArray());
 
-bool DatabasesWindow::ready(Options& options, QWidget* window) {
-    m_window = window;
-    m_timer.stop();
-    const auto all = Attached::read(Attached::file());
-    QString environment = all ? environmentIn(all->servers(), options, m_environment) : QString();
-    if (environment.isEmpty()) {
-        AttachDialog dialog(window);
-        if (dialog.exec() != QDialog::Accepted) return false;
-        environment = dialog.environment();
-        if (dialog.practice()) m_practice = dialog.practice();
-    }
-    options.environment = m_environment = environment;
-    m_choosesDirectory |= options.dataDirectory.isEmpty();
-    if (m_choosesDirectory)
-        options.dataDirectory =
-            m_practice && environment == QLatin1String("drill")
-                ? QString::fromStdString((m_practice->logs().parent_path() / "indoubt").string())  // goes with its servers
-                : QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/indoubt/databases-") +
-                      environment;
-    m_shown = m_reported = attached();
-    m_timer.start(between_looks_ms);
-    return true;
+    const auto key = [this](const char* sequence, const auto& action) {
+        connect(new QShortcut(QKeySequence(QLatin1String(sequence)), this), &QShortcut::activated, this, action);
+    };
+    key("Ctrl+Q", [this] { close(); });
+    key("F1", [this] { showShortcuts(); });
+    key("F11", [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
+    for (const auto& [sequence, direction] : {std::pair{"Ctrl++", 1}, {"Ctrl+=", 1}, {"Ctrl+-", -1}, {"Ctrl+0", 0}})
+        key(sequence, [step = direction] { changeZoom(step); });
+    connect(&m_permissionTimer, &QTimer::timeout, this, &DatabasesWindow::readPermissions);
+
+    showEnvironment(initialEnvironment(m_options));
+    if (!hasServers(m_environment) && m_monitor->whyReadOnly().isEmpty()) QTimer::singleShot(0, this, &DatabasesWindow::attach);
 }
 
-std::vector<AttachedServer> DatabasesWindow::attached() const {
-    const auto all = Attached::read(Attached::file());
-    if (!all) return m_reported;  // it is being written, or damaged: nothing is known to have changed
-    std::vector<AttachedServer> here;
-    for (const auto& server : all->servers())
-        if (QString::fromStdString(server.environment) == m_environment) here.push_back(server);
-    return here;
+DatabasesWindow::~DatabasesWindow() {
+    QSettings().setValue(QStringLiteral("databases/geometry"), saveGeometry());
+    delete takeCentralWidget();
 }
 
-void DatabasesWindow::look() {
-    if (auto now = attached(); now != m_reported) {
-        m_reported = std::move(now);
-        if (m_reported != m_shown) emit serversChanged(false);
-    }
-    if (m_question || QApplication::activeModalWidget()) return;
-    for (const auto& wanted : TypedPasswords::here().wanted())
-        for (const auto& server : m_shown)
-            if (server.uri == wanted.uri && !m_notNow.contains(QString::fromStdString(wanted.uri)))
-                return ask(server, QString::fromStdString(wanted.whose), feed::localized(wanted.refused));
+QString DatabasesWindow::dataDirectory() const {
+    if (!m_options.dataDirectory.isEmpty()) return m_options.dataDirectory;
+    if (m_practice && m_environment == QLatin1String("drill"))
+        return QString::fromStdString((m_practice->logs().parent_path() / "indoubt").string());  // it is removed with the servers
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/indoubt/databases-") + m_environment;
 }
 
-void DatabasesWindow::ask(const AttachedServer& server, const QString& whose, const QString& refused) {
-    const QString name = QString::fromStdString(server.name), uri = QString::fromStdString(server.uri);
-    m_question = new QInputDialog(m_window);
-    m_question->setObjectName(QStringLiteral("databasePassword"));
-    m_question->setAttribute(Qt::WA_DeleteOnClose);
-    m_question->setWindowTitle(widgets::titleText(tr("Password for %1").arg(name)));
-    m_question->setTextEchoMode(QLineEdit::Password);
-    m_question->setLabelText((refused.isEmpty() ? QString() : refused + QStringLiteral("\n\n")) +
-                             tr("Enter the password for %1.\nIt is kept in memory only.").arg(whose));
-    m_question->setOkButtonText(tr("Connect"));
-    m_question->setCancelButtonText(tr("Not now"));
-    connect(m_question, &QInputDialog::textValueSelected, this,
-            [uri](const QString& typed) { TypedPasswords::here().give(uri.toStdString(), typed.toStdString()); });
-    connect(m_question, &QDialog::rejected, this, [this, uri, name] {
-        m_notNow.insert(uri);
-        emit passwordRefused(name);
+void DatabasesWindow::showEnvironment(const QString& environment) {
+    delete takeCentralWidget();
+    m_pages = nullptr;
+    m_service.reset();
+    m_serviceError.reset();
+    m_environment = environment;
+    m_session.setCluster(environmentOf(environment.toStdString()), {}, false);
+    const bool connects = !m_options.connectTarget.isEmpty();
+    if (connects || m_options.role == QLatin1String("viewer")) setReadOnly();  // a daemon has yet to confirm the token's permissions
+
+    const auto open = [name = environment.toStdString(), directory = std::filesystem::path(dataDirectory().toStdString())] {
+        return recovery::open_with_takeover({.environment = name}, {directory});
+    };
+    m_monitor = std::make_unique<xa::Monitor>(m_session, open);
+    m_service = std::make_unique<ClusterHost>();
+    connect(m_service.get(), &ClusterHost::failed, this, [this](const base::Error& error) {
+        m_serviceError = error;
+        showServiceProblem();
     });
-    m_question->open();
+    if (connects) {
+        connect(m_service.get(), &ClusterHost::started, this, &DatabasesWindow::readPermissions);
+        m_permissionTimer.start(5000);
+        m_service->start(m_options);
+    } else {
+        connect(m_monitor.get(), &xa::Monitor::changed, this, &DatabasesWindow::startService);
+    }
+    build();
 }
 
-QString DatabasesWindow::withoutPassword() const {
-    for (const auto& wanted : TypedPasswords::here().wanted())
-        for (const auto& server : m_shown)
-            if (server.uri == wanted.uri) return QString::fromStdString(server.name);
-    return {};
+// An environment without servers gets no service, so that looking at an empty window creates no data directory.
+void DatabasesWindow::startService() {
+    if (!m_monitor->snapshot() || m_monitor->snapshot()->servers.empty()) return;
+    disconnect(m_monitor.get(), &xa::Monitor::changed, this, &DatabasesWindow::startService);
+    Options options = m_options;
+    options.environment = m_environment;
+    options.dataDirectory = dataDirectory();
+    m_service->start(options, m_monitor->recovery());
 }
 
-void DatabasesWindow::askForPassword() {
-    m_notNow.clear();
-    look();
+void DatabasesWindow::setReadOnly() {
+    view::Users users;
+    users.you.name = m_session.actor();
+    m_session.setUsers(users);
 }
 
-QString DatabasesWindow::readDecisions(QWidget* window) {
-    const QString directory = QFileDialog::getExistingDirectory(window, tr("Select the transaction manager's log directory"));
-    if (directory.isEmpty()) return {};
-    auto all = Attached::read(Attached::file());
-    if (!all) return feed::localized(all.error().message);
-    if (const auto found = databases::Decisions::read(directory.toStdString()); !found) return feed::localized(found.error().message);
-    all->add_decisions(directory.toStdString());
-    if (const auto written = all->write(); !written) return feed::localized(written.error().message);
-    return tr("Log added. Its decisions will appear within seconds.");
+// Without an answer, the token may have been revoked, so the window is read-only until the daemon answers again.
+void DatabasesWindow::readPermissions() {
+    if (!m_service->client()) return m_service->start(m_options);
+    if (std::exchange(m_readingPermissions, true)) return;
+    m_calls.start([this, client = m_service->client()] {
+        const auto take = [this, users = client->people()] {
+            m_readingPermissions = false;
+            const bool tooOld = !users && users.error().code == base::ErrorCode::unimplemented;  // it knows only its owner
+            m_serviceError = users || tooOld ? std::nullopt : std::optional(users.error());
+            if (users) m_session.setUsers(*users);
+            if (tooOld) m_session.setUsers({{}, {}, {{}, true}, true});
+            if (m_serviceError || m_options.role == QLatin1String("viewer")) setReadOnly();
+            showServiceProblem();
+        };
+        QMetaObject::invokeMethod(this, take, Qt::QueuedConnection);
+    });
 }
 
-void DatabasesWindow::attachMore(QWidget* window) {
-    AttachDialog dialog(window);
-    if (dialog.exec() != QDialog::Accepted) return;
-    if (dialog.practice()) m_practice = dialog.practice();
-    if (dialog.environment() != m_environment) return emit attachedElsewhere(dialog.environment());
-    m_reported = attached();
-    emit serversChanged(true);
+void DatabasesWindow::showServiceProblem() {
+    if (!m_serviceError) return m_pages->setServiceProblem({});
+    const QString consequence =
+        m_options.connectTarget.isEmpty()
+            ? tr("The background service did not start, so this window sends no alerts and saves no reports. You can still resolve "
+                 "transactions.")
+            : tr("The daemon at %1 has not confirmed your permissions, so this window is read-only.").arg(m_options.connectTarget);
+    m_pages->setServiceProblem(consequence + u' ' + feed::errorText(*m_serviceError));
 }
 
-QString DatabasesWindow::detach(QWidget* window) {
-    QStringList names;
-    for (const auto& server : attached()) names << QString::fromStdString(server.name + ", " + server.uri);
-    bool chosen = false;
-    const QString name = QInputDialog::getItem(window, tr("Detach a database server"),
-                                               tr("Select the server to detach. The server is not modified."), names, 0, false, &chosen);
-    if (!chosen) return {};
-    const std::string called = name.section(u',', 0, 0).toStdString();
-    auto all = Attached::read(Attached::file());
-    if (!all) return feed::localized(all.error().message);
-    const auto before = all->servers();
-    if (const auto removed = all->remove(called); !removed) return feed::localized(removed.error().message);
-    if (const auto written = all->write(); !written) return feed::localized(written.error().message);
-    for (const auto& server : before)
-        if (server.name == called) TypedPasswords::here().forget(server.uri);
-    m_reported = attached();
-    emit serversChanged(true);
-    return {};
+// Texts are translated when widgets are built, so a change of language calls this again.
+void DatabasesWindow::build() {
+    const QString page = m_pages ? m_pages->current() : QStringLiteral("transactions");
+    delete takeCentralWidget();
+    const view::Users users = m_session.people();
+    m_session.setCluster(m_session.environment(), tr("Databases"), false);
+    m_session.setUsers(users);
+    setWindowTitle(widgets::titleText(widgets::EnvironmentBand::environmentWord(m_session.environment()) + u' ' + m_session.cluster()));
+    m_pages = new xa::Pages(*m_monitor, this);
+    setCentralWidget(m_pages);
+    m_pages->band()->setPersonMenu(makeMenu());
+    m_pages->open(page);
+    new DatabaseReports(*m_service, m_session, m_pages);
+    connect(m_pages, &xa::Pages::attachRequested, this, &DatabasesWindow::attach);
+    connect(m_pages->notice(), &widgets::Notice::actionTriggered, this, [this] { openDatabases(m_otherEnvironment); });
+    showServiceProblem();
+}
+
+QMenu* DatabasesWindow::makeMenu() {
+    auto* menu = new QMenu(m_pages);
+    QActionGroup* group = nullptr;
+    const auto beginGroup = [&] {
+        menu->addSeparator();
+        group = new QActionGroup(menu);
+    };
+    const auto add = [&](const QString& label, bool checked, const auto& action) {
+        QAction* item = group->addAction(menu->addAction(label, this, action));
+        item->setCheckable(true);
+        item->setChecked(checked);
+    };
+    beginGroup();
+    for (const auto& [choice, label] : {std::pair{theme::ThemeChoice::System, tr("Theme: system")},
+                                        {theme::ThemeChoice::Light, tr("Theme: light")},
+                                        {theme::ThemeChoice::Dark, tr("Theme: dark")}})
+        add(label, theme::Theme::installed()->choice() == choice, [chosen = choice] { chooseTheme(chosen); });
+    beginGroup();
+    for (const auto& [language, label] : {std::pair{Language::System, tr("Language: system")},
+                                          {Language::English, QStringLiteral("English")},
+                                          {Language::Chinese, QStringLiteral("简体中文")}})
+        add(label, m_options.language == language, [this, chosen = language] {
+            rememberLanguage(m_options.language = chosen);
+            speak(chosen);
+            QTimer::singleShot(0, this, &DatabasesWindow::build);  // which deletes this menu
+        });
+    beginGroup();
+    for (const auto& [zone, label] : {std::pair{feed::Zone::Local, tr("Time zone: local")}, {feed::Zone::Utc, tr("Time zone: UTC")}})
+        add(label, m_session.zone() == zone, [this, chosen = zone] { m_session.setZone(chosen); });
+    menu->addSeparator();
+    menu->addAction(tr("Keyboard shortcuts"), this, &DatabasesWindow::showShortcuts);
+    menu->addAction(tr("Quit"), this, &QWidget::close);
+    return menu;
+}
+
+void DatabasesWindow::showShortcuts() {
+    auto* dialog = new widgets::DialogFrame(m_session.environment(), m_session.cluster(), tr("Keyboard shortcuts"), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto* list = new xa::FactList("xa.shortcuts", dialog);
+    list->layout()->setContentsMargins({});
+    list->setLines(xa::Pages::shortcuts());
+    dialog->body()->addWidget(list);
+    dialog->setSafeButton(tr("Close"));
+    dialog->open();
+}
+
+void DatabasesWindow::attach() {
+    auto* dialog = new xa::AttachDialog(m_environment, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        if (dialog->practice()) m_practice = dialog->practice();
+        if (dialog->environment() == m_environment) return m_monitor->refresh();
+        if (!hasServers(m_environment) && m_options.connectTarget.isEmpty()) return showEnvironment(dialog->environment());
+        m_otherEnvironment = dialog->environment();
+        m_pages->notice()->keep(tr("That server belongs to another environment, which opens in a separate window."), theme::Glyph::InDoubt,
+                                tr("Open window"));
+    });
+    dialog->open();
 }
 
 void openDatabases(const QString& environment) {
     QStringList arguments{QStringLiteral("--databases")};
     if (!environment.isEmpty()) arguments << QStringLiteral("--environment") << environment;
-    QProcess::startDetached(QCoreApplication::applicationFilePath(), arguments);
+    QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
+    variables.remove(QStringLiteral("INDOUBT_CONNECT"));  // it names the cluster of this window
+    QProcess process;
+    process.setProgram(QCoreApplication::applicationFilePath());
+    process.setArguments(arguments);
+    process.setProcessEnvironment(variables);
+    process.startDetached();
 }
 
 }  // namespace indoubt::console::shell

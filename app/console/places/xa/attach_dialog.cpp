@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/xa/attach_dialog.h"
+#include "places/xa/attach_dialog.h"
 
 #include <QComboBox>
 #include <QCompleter>
@@ -18,20 +18,20 @@
 #include "xa/databases/typed_passwords.h"
 #include "xa/drill/stuck.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::xa {
 
 using databases::Attached;
 using databases::AttachedServer;
 using databases::TypedPasswords;
 
-AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
+AttachDialog::AttachDialog(const QString& environment, QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("attachDialog"));
     setWindowTitle(tr("Attach a database server"));
     setMinimumWidth(620);
     auto* lines = theme::padded<QVBoxLayout>(this, {24, 20, 24, 20}, 12);
     lines->addWidget(new widgets::TextLabel(tr("Attach a database server"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* words = new widgets::TextLabel(
-        tr("Find stuck transactions on a PostgreSQL or MariaDB server. Indoubt only reads from the server until you resolve one."),
+        tr("Find stuck transactions on a PostgreSQL, MySQL or MariaDB server. Indoubt only reads from the server until you resolve one."),
         theme::TextRole::Body, widgets::Ink::Muted, this);
     words->setWordWrap(true);
     lines->addWidget(words);
@@ -45,7 +45,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     m_form->setSpacing(10);
     m_method = new QComboBox(this);
     m_method->setObjectName(QStringLiteral("attach.way"));
-    m_method->addItems({tr("Address"), tr("PostgreSQL service"), tr("MariaDB option file")});
+    m_method->addItems({tr("Address"), tr("PostgreSQL service"), tr("MySQL or MariaDB option file")});
     m_address = field("address");
     m_choose = widgets::secondaryButton(tr("Browse..."), this);
     auto* place = new QHBoxLayout;
@@ -54,12 +54,14 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     m_group = field("group");
     m_group->setPlaceholderText(tr("default: [client] only"));
     m_name = field("name");
-    m_name->setPlaceholderText(tr("display name, e.g. orders"));
-    m_name->setMaxLength(8);
+    m_name->setPlaceholderText(tr("display name, e.g. pg-prod-01"));
     m_where = new QComboBox(this);
     m_where->setObjectName(QStringLiteral("attach.environment"));
     for (const auto& [name, word] : {std::pair{"production", tr("production")}, {"test", tr("test")}})
         m_where->addItem(word, QString::fromLatin1(name));
+    if (m_where->findData(environment) < 0)
+        m_where->addItem(environment == QLatin1String("drill") ? tr("drill") : tr("sandbox"), environment);
+    m_where->setCurrentIndex(m_where->findData(environment));
     m_password = field("password");
     m_password->setEchoMode(QLineEdit::Password);
     m_form->addRow(tr("Connect by"), m_method);
@@ -86,8 +88,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     m_buttons = {drill, m_go};
     connect(m_method, &QComboBox::currentIndexChanged, this, &AttachDialog::showMethod);
     connect(m_choose, &QPushButton::clicked, this, [this] {
-        if (const QString file = QFileDialog::getOpenFileName(this, tr("Select a MariaDB option file")); !file.isEmpty())
-            m_address->setText(file);
+        if (const QString file = QFileDialog::getOpenFileName(this, tr("Select an option file")); !file.isEmpty()) m_address->setText(file);
     });
     connect(m_go, &QPushButton::clicked, this, &AttachDialog::attach);
     connect(drill, &QPushButton::clicked, this, &AttachDialog::practise);
@@ -116,8 +117,8 @@ void AttachDialog::showMethod() {
         for (const auto& name : databases::known_services()) services << QString::fromStdString(name);
     delete m_address->completer();
     if (method == Service) m_address->setCompleter(new QCompleter(services, m_address));
-    say(method == Address
-            ? tr("Or mariadb://ana@db2. Omit the password: it is read from ~/.pgpass or ~/.my.cnf, or you are prompted for it.")
+    say(method == Address    ? tr("Or mysql://ana@db2, or mariadb://ana@db3. Omit the password: it is read from ~/.pgpass or ~/.my.cnf, or "
+                                     "you are prompted for it.")
         : services.isEmpty() ? tr("The password is read from the same file, or you are prompted for it.")
                              : tr("Available: %1.").arg(feed::listed(services)),
         false);
@@ -214,4 +215,4 @@ void AttachDialog::practise() {
     });
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::xa

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Attaches a database server, or starts two private ones to practise on. Nothing is kept before the server was asked; one that does not
-// answer, or has a flaw, is attached if the person says so.
+// Attaches a database server, or starts two private ones to practise on. The server is queried first. If it does not answer or has a
+// warning, the user has to confirm it.
 #pragma once
 #include <QDialog>
 #include <QThreadPool>
@@ -23,12 +23,12 @@ namespace indoubt::console::widgets {
 class TextLabel;
 }
 
-namespace indoubt::console::shell {
+namespace indoubt::console::xa {
 
 class AttachDialog : public QDialog {
     Q_OBJECT
   public:
-    explicit AttachDialog(QWidget* parent = nullptr);
+    explicit AttachDialog(const QString& environment, QWidget* parent = nullptr);  // the one that is proposed
     ~AttachDialog() override;
     QString environment() const { return m_environment; }  // accepted: of the servers that were attached
     // Of "Practise": they end when the last owner lets go.
@@ -56,4 +56,4 @@ class AttachDialog : public QDialog {
     QThreadPool m_pool;
 };
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::xa

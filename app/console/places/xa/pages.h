@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The contents of the XA window: the environment band and the pages Transactions, Servers and History.
+#pragma once
+#include <QWidget>
+
+#include "places/xa/fact_list.h"
+#include "places/xa/monitor.h"
+
+class QStackedWidget;
+
+namespace indoubt::console::widgets {
+class EnvironmentBand;
+class Notice;
+class Rail;
+}  // namespace indoubt::console::widgets
+
+namespace indoubt::console::xa {
+
+class Pages : public QWidget {
+    Q_OBJECT
+  public:
+    Pages(Monitor& monitor, QWidget* parent);  // the monitor must outlive it
+    widgets::EnvironmentBand* band() const { return m_band; }
+    widgets::Notice* notice() const { return m_notice; }
+    QString current() const;
+    void open(const QString& page);                  // "transactions", "servers" or "history"
+    void setServiceProblem(const QString& problem);  // stays at the foot of every page; empty: there is none
+    static QList<Line> shortcuts();
+
+  signals:
+    void attachRequested();
+    void transactionReportRequested(const indoubt::recovery::Transaction& transaction);
+    void periodReportRequested(int hours);
+
+  private:
+    void showStatus();
+
+    Monitor& m_monitor;
+    widgets::EnvironmentBand* m_band;
+    widgets::Rail* m_rail;
+    QStackedWidget* m_stack;
+    FactList* m_serviceProblem;
+    widgets::Notice* m_notice;
+};
+
+}  // namespace indoubt::console::xa

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/xa/wording.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <algorithm>
+
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::xa {
+
+using feed::qs;
+using recovery::BranchState;
+using recovery::Resolution;
+using theme::Glyph;
+
+namespace {
+
+struct XaWording {
+    Q_DECLARE_TR_FUNCTIONS(XaWording)
+};
+
+constexpr std::int64_t ns_per_ms = 1'000'000;
+
+Status endedAs(Resolution resolution) {
+    return {glyphOf(resolution), resolution == Resolution::commit ? XaWording::tr("committed") : XaWording::tr("rolled back")};
+}
+
+}  // namespace
+
+Glyph glyphOf(Resolution resolution) { return resolution == Resolution::commit ? Glyph::Committed : Glyph::Aborted; }
+
+Status statusOf(const recovery::Transaction& transaction) {
+    using Sure = databases::Judgement::Sure;
+    const auto has = [&](BranchState state) {
+        return std::ranges::any_of(transaction.branches, [state](const auto& branch) { return branch.state == state; });
+    };
+    if (!transaction.against().empty() || (has(BranchState::committed) && has(BranchState::rolled_back))) {
+        if (!transaction.repaired) return {Glyph::Damage, XaWording::tr("mixed outcome")};
+        if (!transaction.open()) return {Glyph::Check, XaWording::tr("mixed outcome, repaired")};
+    }
+    if (!transaction.open()) return endedAs(has(BranchState::committed) ? Resolution::commit : Resolution::rollback);
+    const auto& advice = transaction.advice;
+    if (advice.conflict) return {Glyph::Blocked, XaWording::tr("conflicting decisions")};
+    if (advice.sure == Sure::leave_alone) return {Glyph::Clock, XaWording::tr("leave alone")};
+    if (!advice.resolution || advice.sure == Sure::unknown) return {Glyph::InDoubt, XaWording::tr("unknown")};
+    const QString resolution = resolutionText(*advice.resolution);
+    if (advice.sure == Sure::likely) return {Glyph::Undetermined, XaWording::tr("%1, likely").arg(resolution)};
+    return {advice.resolution == Resolution::commit ? Glyph::Committing : Glyph::Aborting, XaWording::tr("%1, certain").arg(resolution)};
+}
+
+Status statusOf(const recovery::Branch& branch) {
+    switch (branch.state) {
+        case BranchState::prepared:
+            return {Glyph::InDoubt, XaWording::tr("prepared")};
+        case BranchState::unchecked:
+            return {Glyph::Undetermined, XaWording::tr("prepared when the server last answered")};
+        case BranchState::committed:
+            return endedAs(Resolution::commit);
+        case BranchState::rolled_back:
+            return endedAs(Resolution::rollback);
+        case BranchState::vanished:
+            return {Glyph::Undetermined, XaWording::tr("no longer listed, outcome unknown")};
+        case BranchState::hidden:
+            return {Glyph::Blocked, XaWording::tr("holds its locks until the server restarts")};
+    }
+    return {};
+}
+
+Status statusOf(const recovery::ServerStatus& server) {
+    if (server.error)
+        return server.error->code == base::ErrorCode::unauthenticated ? Status{Glyph::Lock, XaWording::tr("password required")}
+                                                                      : Status{Glyph::Blocked, XaWording::tr("unreachable")};
+    if (!server.checked)
+        return {Glyph::Undetermined, server.replica ? XaWording::tr("replica without primary") : XaWording::tr("not checked")};
+    return {Glyph::Check, server.replica ? XaWording::tr("replica") : XaWording::tr("reachable")};
+}
+
+Status statusOf(const recovery::Entry& entry) {
+    using Kind = recovery::Entry::Kind;
+    const QString resolution = entry.resolution ? resolutionText(*entry.resolution) : QString();
+    switch (entry.kind) {
+        case Kind::found:
+            return {Glyph::InDoubt, XaWording::tr("found prepared")};
+        case Kind::advised:
+            return {Glyph::Undetermined, XaWording::tr("no decision in the log")};
+        case Kind::decided:
+            return {entry.resolution == Resolution::commit ? Glyph::Committing : Glyph::Aborting,
+                    XaWording::tr("decided: %1").arg(resolution)};
+        case Kind::ended:
+            if (!entry.resolution) return {Glyph::Undetermined, XaWording::tr("ended, outcome unknown")};
+            return entry.stated ? Status{glyphOf(*entry.resolution), XaWording::tr("outcome stated: %1").arg(resolution)}
+                                : endedAs(*entry.resolution);
+        case Kind::refused:
+            return {Glyph::Blocked, XaWording::tr("not resolved")};
+        case Kind::note:
+            return {Glyph::Dot, XaWording::tr("note")};
+        case Kind::claimed:
+            return {Glyph::Person, XaWording::tr("claimed")};
+        case Kind::released:
+            return {Glyph::Person, XaWording::tr("claim released")};
+        case Kind::repaired:
+            return {Glyph::Check, XaWording::tr("marked as repaired")};
+    }
+    return {};
+}
+
+QString resolutionText(Resolution resolution) { return qs(databases::word(resolution)); }
+
+QString managerText(const databases::Maker& maker) {
+    const QString name = qs(databases::name(maker.manager));
+    if (name.isEmpty()) return XaWording::tr("unknown");
+    return maker.instance.empty() ? name : feed::listed({name, qs(maker.instance)});
+}
+
+QString globalIdText(const recovery::Transaction& transaction) {
+    const bool unnamed = transaction.maker.global.empty() && !transaction.branches.empty();
+    return qs(unnamed ? transaction.branches.front().listed.listed : transaction.maker.global);
+}
+
+QString namesText(const std::vector<std::string>& names) {
+    QStringList shown;
+    for (const auto& name : names) shown << qs(name);
+    shown.removeDuplicates();
+    return feed::listed(shown);
+}
+
+QString serversText(const recovery::Transaction& transaction) {
+    std::vector<std::string> names;
+    for (const auto& branch : transaction.branches) names.push_back(branch.server);
+    return namesText(names);
+}
+
+QString durationText(std::int64_t ms) {
+    constexpr std::int64_t second = 1000;
+    return ms < second        ? XaWording::tr("0 s")
+           : ms < 10 * second ? feed::exactDurationText(ms / second * second * ns_per_ms)
+                              : feed::ageText(ms * ns_per_ms);
+}
+
+QString ageText(const recovery::Transaction& transaction, std::int64_t nowMs) {
+    if (transaction.since_ms == 0) return XaWording::tr("unknown");
+    const QString age = durationText(nowMs - transaction.since_ms);
+    return transaction.since_is_bound ? XaWording::tr("at least %1").arg(age) : age;
+}
+
+QString clockText(std::int64_t ms, feed::Zone zone) {
+    return feed::momentText(ms * ns_per_ms, QDateTime::currentMSecsSinceEpoch() * ns_per_ms, zone);
+}
+
+QString sentence(const Text& text) { return text.empty() ? QString() : feed::errorText(base::invalid_argument(text)); }
+
+QString reasonText(const recovery::Author& author) {
+    const QString reason = feed::localized(author.reason);
+    return author.ticket.empty() ? reason : XaWording::tr("%1 (ticket %2)").arg(reason, qs(author.ticket));
+}
+
+}  // namespace indoubt::console::xa

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/startup/appearance.h"
+
+#include <QApplication>
+#include <QSettings>
+
+namespace indoubt::console::shell {
+
+namespace {
+
+theme::ThemeChoice rememberedTheme() {
+    const QString name = QSettings().value(QStringLiteral("view/theme")).toString();
+    return name == QLatin1String("light")  ? theme::ThemeChoice::Light
+           : name == QLatin1String("dark") ? theme::ThemeChoice::Dark
+                                           : theme::ThemeChoice::System;
+}
+
+}  // namespace
+
+void applyTheme(const Options& options) {
+    const auto choice = options.themeGiven ? options.theme : rememberedTheme();
+    auto* installed = theme::Theme::installed() ? theme::Theme::installed() : theme::Theme::install(*qApp, choice);
+    if (installed->choice() != choice) installed->setChoice(choice);
+}
+
+void chooseTheme(theme::ThemeChoice choice) {
+    theme::Theme::installed()->setChoice(choice);
+    QSettings().setValue(QStringLiteral("view/theme"), nameOf(choice));
+}
+
+}  // namespace indoubt::console::shell
