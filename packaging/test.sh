@@ -3,10 +3,14 @@
 # Installs what is missing, builds Release and runs every test except those labelled nightly or bench. Arguments go to ctest.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
+source "$root/packaging/lib/test_servers.sh"
 mkdir -p "$root/build"
 
-packages+=(chromium fonts-liberation clang-format clang-tidy-22 mypy poppler-utils postgresql mariadb-server-core mariadb-client-core)
+packages+=(chromium fonts-liberation clang-format clang-tidy-22 mypy poppler-utils postgresql mariadb-server-core mariadb-client-core
+  openssl default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
+  python3-psycopg2 python3-pymysql)
 install_packages
+install_test_servers
 configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
 build_targets "the programs and the tests" 60 all
 

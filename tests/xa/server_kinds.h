@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The database servers that tests run against: Debian's, and those that packaging/test.sh installs from conda-forge.
 #pragma once
+#include <unistd.h>
+
 #include <QtTest>
 #include <filesystem>
 #include <string>
@@ -25,7 +27,7 @@ struct ServerKind {
 
 // The same directory as in packaging/lib/test_servers.sh. It is read before main() gives the tests a temporary home directory.
 inline const std::filesystem::path test_servers_directory = [] {
-    const QString cache = qEnvironmentVariable("XDG_CACHE_HOME", QDir::homePath() + "/.cache");
+    const QString cache = ::geteuid() == 0 ? "/var/cache" : qEnvironmentVariable("XDG_CACHE_HOME", QDir::homePath() + "/.cache");
     return qEnvironmentVariable("INDOUBT_TEST_SERVERS", cache + "/indoubt-test-servers").toStdString();
 }();
 
