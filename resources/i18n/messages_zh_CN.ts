@@ -11005,7 +11005,7 @@
     </message>
     <message>
         <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MariaDB), or you are prompted for it</source>
-        <translation>其中含有密码，而地址会被保存到文件中；请去掉密码。密码将从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MariaDB）读取，或提示您输入</translation>
+        <translation type="vanished">其中含有密码，而地址会被保存到文件中；请去掉密码。密码将从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MariaDB）读取，或提示您输入</translation>
     </message>
     <message>
         <source>it has an @ after the host name, which can happen if a password contains / or #. Remove the password, and percent-encode any @ in a name</source>
@@ -11033,11 +11033,11 @@
     </message>
     <message>
         <source>unknown parameter %1; the supported parameters are socket, defaults-file and group</source>
-        <translation>未知参数 %1；支持的参数为 socket、defaults-file 和 group</translation>
+        <translation type="vanished">未知参数 %1；支持的参数为 socket、defaults-file 和 group</translation>
     </message>
     <message>
         <source>it must begin with postgresql:// or mariadb://</source>
-        <translation>必须以 postgresql:// 或 mariadb:// 开头</translation>
+        <translation type="vanished">必须以 postgresql:// 或 mariadb:// 开头</translation>
     </message>
     <message>
         <source>sandbox</source>
@@ -11325,7 +11325,7 @@
     </message>
     <message>
         <source>MySQL %1 is not supported; Indoubt supports PostgreSQL and MariaDB</source>
-        <translation>不支持 MySQL %1；Indoubt 支持 PostgreSQL 和 MariaDB</translation>
+        <translation type="vanished">不支持 MySQL %1；Indoubt 支持 PostgreSQL 和 MariaDB</translation>
     </message>
     <message>
         <source>the PROCESS privilege is required to verify that the server executes the statement: GRANT PROCESS ON *.* TO %1</source>
@@ -11345,7 +11345,7 @@
     </message>
     <message>
         <source>MariaDB does not report locks per branch, so this covers all prepared branches on the server</source>
-        <translation>MariaDB 不按分支报告锁，因此以上信息涵盖该服务器上所有已准备的分支</translation>
+        <translation type="vanished">MariaDB 不按分支报告锁，因此以上信息涵盖该服务器上所有已准备的分支</translation>
     </message>
     <message>
         <source>it is no longer prepared, and MariaDB does not remember how it ended</source>
@@ -11377,7 +11377,7 @@
     </message>
     <message>
         <source>another session has resolved it, and MariaDB does not record the outcome</source>
-        <translation>其他会话已处置该分支，且 MariaDB 不保留其结果</translation>
+        <translation type="vanished">其他会话已处置该分支，且 MariaDB 不保留其结果</translation>
     </message>
     <message>
         <source>the connection that prepared it is still open, so its application may still resolve it</source>
@@ -11417,7 +11417,7 @@
     </message>
     <message>
         <source>the response was lost (%1). The branch is no longer prepared, and MariaDB does not record the outcome; check the data</source>
-        <translation>响应丢失（%1）。该分支已不处于准备状态，且 MariaDB 不保留其结果；请检查数据</translation>
+        <translation type="vanished">响应丢失（%1）。该分支已不处于准备状态，且 MariaDB 不保留其结果；请检查数据</translation>
     </message>
     <message>
         <source>it is still prepared: %1</source>
@@ -11722,6 +11722,106 @@
     <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MySQL, MariaDB), or you are prompted for it</source>
+        <translation>其中包含密码，该密码会被存入文件；请将其删除。密码从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MySQL、MariaDB）读取，或提示您输入</translation>
+    </message>
+    <message>
+        <source>unknown parameter %1; the supported parameters are socket, defaults-file, group, ssl-mode, ssl-ca, ssl-capath, ssl-cert, ssl-key, ssl-cipher and ssl-crl</source>
+        <translation>未知参数 %1；支持的参数为 socket、defaults-file、group、ssl-mode、ssl-ca、ssl-capath、ssl-cert、ssl-key、ssl-cipher 和 ssl-crl</translation>
+    </message>
+    <message>
+        <source>it must begin with postgresql://, mysql:// or mariadb://</source>
+        <translation>必须以 postgresql://、mysql:// 或 mariadb:// 开头</translation>
+    </message>
+    <message>
+        <source>cannot pass the option files to the client library through /proc/self/fd</source>
+        <translation>无法通过 /proc/self/fd 将选项文件传给客户端库</translation>
+    </message>
+    <message>
+        <source>TLS is required, but the server does not offer it</source>
+        <translation>要求使用 TLS，但服务器未提供</translation>
+    </message>
+    <message>
+        <source>sessions waiting for a table metadata lock: %1. MariaDB does not report who holds these locks</source>
+        <translation>正在等待表元数据锁的会话数：%1。MariaDB 不报告这些锁的持有者</translation>
+    </message>
+    <message>
+        <source>performance_schema is disabled, so the server does not report locks</source>
+        <translation>performance_schema 已禁用，因此服务器不报告锁</translation>
+    </message>
+    <message>
+        <source>the server holds %1 row locks; listing them could stall it</source>
+        <translation>服务器持有 %1 个行锁；列出这些锁可能使其停顿</translation>
+    </message>
+    <message>
+        <source>GRANT SELECT ON performance_schema.* TO %1 would show the locks and the waiting sessions</source>
+        <translation>执行 GRANT SELECT ON performance_schema.* TO %1 后可显示锁和正在等待的会话</translation>
+    </message>
+    <message>
+        <source>%1 does not report which locks belong to this branch, so this also covers other prepared branches</source>
+        <translation>%1 不报告哪些锁属于此分支，因此这里也包含其他已准备的分支</translation>
+    </message>
+    <message>
+        <source>this server is read-only: resolve the branch on the primary, or turn off read_only if this is the primary</source>
+        <translation>此服务器为只读：请在主库上处置该分支；如果它就是主库，请关闭 read_only</translation>
+    </message>
+    <message>
+        <source>it was prepared again just now, so its application may still resolve it</source>
+        <translation>它刚刚被再次准备，因此其应用程序仍可能处置它</translation>
+    </message>
+    <message>
+        <source>connection %1 (%2 at %3) is still open and holds this branch, so its application may still resolve it. If the application has given up, end the connection with KILL %1. The branch stays prepared</source>
+        <translation>连接 %1（%2，来自 %3）仍未关闭并持有此分支，因此其应用程序仍可能处置它。如果应用程序已放弃，请用 KILL %1 结束该连接。分支仍保持已准备状态</translation>
+    </message>
+    <message>
+        <source>the response was lost (%1). The branch is no longer prepared, and %2 does not record the outcome; check the data</source>
+        <translation>响应已丢失（%1）。该分支已不再处于已准备状态，而 %2 不记录结果；请检查数据</translation>
+    </message>
+    <message>
+        <source>MySQL %1 is not supported; Indoubt needs MySQL 8.0 or later</source>
+        <translation>不支持 MySQL %1；Indoubt 需要 MySQL 8.0 或更高版本</translation>
+    </message>
+    <message>
+        <source>a privilege is required to check that this server is not a replica: GRANT REPLICATION CLIENT ON *.* TO %1</source>
+        <translation>确认此服务器不是副本需要权限：GRANT REPLICATION CLIENT ON *.* TO %1</translation>
+    </message>
+    <message>
+        <source>a privilege is required to list prepared transactions: GRANT XA_RECOVER_ADMIN ON *.* TO %1</source>
+        <translation>列出已准备的事务需要权限：GRANT XA_RECOVER_ADMIN ON *.* TO %1</translation>
+    </message>
+    <message>
+        <source>the server does not renew information_schema.innodb_trx, because another program keeps reading it</source>
+        <translation>另一个程序在持续读取 information_schema.innodb_trx，因此服务器不刷新它</translation>
+    </message>
+    <message>
+        <source>it is no longer prepared, and MySQL does not remember how it ended</source>
+        <translation>它已不再处于已准备状态，而 MySQL 不记录其结果</translation>
+    </message>
+    <message>
+        <source>ssl-mode=VERIFY_CA requires ssl-ca</source>
+        <translation>ssl-mode=VERIFY_CA 需要同时指定 ssl-ca</translation>
+    </message>
+    <message>
+        <source>cannot read the TLS file %1</source>
+        <translation>无法读取 TLS 文件 %1</translation>
+    </message>
+    <message>
+        <source>the client library does not support ssl-mode=PREFERRED; choose another mode</source>
+        <translation>客户端库不支持 ssl-mode=PREFERRED；请选择其他模式</translation>
+    </message>
+    <message>
+        <source>%1: the option files include each other</source>
+        <translation>%1：选项文件相互包含</translation>
+    </message>
+    <message>
+        <source>PostgreSQL cannot count the rows that a branch has inserted, or has changed in a savepoint</source>
+        <translation>PostgreSQL 无法统计分支插入的行，也无法统计其在保存点内修改的行</translation>
+    </message>
+    <message>
+        <source>ssl-mode must be DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY</source>
+        <translation>ssl-mode 必须是 DISABLED、PREFERRED、REQUIRED、VERIFY_CA 或 VERIFY_IDENTITY</translation>
     </message>
 </context>
 </TS>

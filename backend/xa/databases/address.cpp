@@ -23,7 +23,7 @@ using base::invalid_argument;
 base::Error no_password() {
     return invalid_argument(
         msg("it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or "
-            "~/.my.cnf (MariaDB), or you are prompted for it"));
+            "~/.my.cnf (MySQL, MariaDB), or you are prompted for it"));
 }
 
 // A part of the URI with its escapes read; empty: it has none.
@@ -121,6 +121,9 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
         rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
         const std::size_t equals = std::min(pair.find('='), pair.size());
         const std::string name = unescaped(pair.substr(0, equals)), value = unescaped(pair.substr(std::min(equals + 1, pair.size())));
+        const auto is_tls = address.tls.set(name, value);
+        if (!is_tls) return is_tls.error();
+        if (*is_tls) continue;
         if (name == "socket")
             address.socket = value;
         else if (name == "defaults-file" && value.empty())
@@ -132,7 +135,10 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
         else if (name == "password")
             return no_password();
         else
-            return invalid_argument(msg("unknown parameter %1; the supported parameters are socket, defaults-file and group", name));
+            return invalid_argument(
+                msg("unknown parameter %1; the supported parameters are socket, defaults-file, group, ssl-mode, ssl-ca, ssl-capath, "
+                    "ssl-cert, ssl-key, ssl-cipher and ssl-crl",
+                    name));
     }
     return address;
 }
@@ -179,7 +185,7 @@ Result<Engine> check(const std::string& uri) {
         if (const auto good = mariadb_address(uri); !good) return good.error();
         return Engine::mariadb;
     }
-    return invalid_argument(msg("it must begin with postgresql:// or mariadb://"));
+    return invalid_argument(msg("it must begin with postgresql://, mysql:// or mariadb://"));
 }
 
 }  // namespace indoubt::databases

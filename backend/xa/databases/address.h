@@ -6,14 +6,16 @@
 #include <vector>
 
 #include "xa/databases/server.h"
+#include "xa/databases/tls_options.h"
 
 namespace indoubt::databases {
 
-// mariadb://[USER@][HOST[:PORT]][/DATABASE][?socket=PATH&defaults-file=PATH&group=NAME]. What is left out comes from MariaDB's option
-// files: group [client], and the one that is named here.
+// mariadb://[USER@][HOST[:PORT]][/DATABASE][?socket=PATH&defaults-file=PATH&group=NAME&ssl-mode=MODE...], or the same with mysql://. What
+// is left out comes from the option files (option_files.h).
 struct MariadbAddress {
     std::string user, host, database, socket, option_file, group;
     unsigned port = 0;
+    TlsOptions tls;
 };
 Result<MariadbAddress> mariadb_address(const std::string& uri);
 

@@ -3,12 +3,15 @@
 
 #include <mysql.h>
 #include <mysqld_error.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include <algorithm>
 
-#include "base/bounded_read.h"
 #include "base/text.h"
 #include "xa/databases/address.h"
+#include "xa/databases/mariadb_tls.h"
+#include "xa/databases/option_files.h"
 #include "xa/databases/typed_passwords.h"
 
 namespace indoubt::databases {
@@ -21,6 +24,7 @@ using base::ErrorCode;
 const char* or_null(const std::string& text) { return text.empty() ? nullptr : text.c_str(); }
 
 ErrorCode code_of(unsigned number) {
+    constexpr unsigned mysql_idle_timeout = 4031;  // MariaDB has another error with this number, which none of our statements can cause
     switch (number) {
         case ER_ACCESS_DENIED_ERROR:
         case ER_ACCESS_DENIED_NO_PASSWORD_ERROR:
@@ -31,6 +35,7 @@ ErrorCode code_of(unsigned number) {
             return ErrorCode::permission_denied;
         case ER_SERVER_SHUTDOWN:
         case ER_CONNECTION_KILLED:
+        case mysql_idle_timeout:
             return ErrorCode::unavailable;
         // From 2000 on the client library speaks: there is no connection, or it is lost.
         default:
@@ -45,6 +50,27 @@ std::string whose(const MariadbAddress& address) {
     return address.user.empty() ? place : address.user + " at " + place;
 }
 
+// The client library takes most options only from a file. This one exists in memory, since it can hold a password.
+class OptionsInMemory {
+  public:
+    explicit OptionsInMemory(const std::string& lines) : m_file(::memfd_create("options", MFD_CLOEXEC)) {
+        const std::string content = "[client]\n" + lines;
+        const std::string path = "/proc/self/fd/" + std::to_string(m_file);
+        if (::write(m_file, content.data(), content.size()) == static_cast<ssize_t>(content.size()) && ::access(path.c_str(), R_OK) == 0)
+            m_path = path;
+    }
+    OptionsInMemory(const OptionsInMemory&) = delete;
+    OptionsInMemory& operator=(const OptionsInMemory&) = delete;
+    ~OptionsInMemory() {
+        if (m_file >= 0) ::close(m_file);
+    }
+    const std::string& path() const { return m_path; }  // empty: it could not be created
+
+  private:
+    int m_file;
+    std::string m_path;
+};
+
 }  // namespace
 
 void MariadbConnection::End::operator()(st_mysql* connection) const { mysql_close(connection); }
@@ -57,11 +83,12 @@ base::Error MariadbConnection::error() {
 Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::string& password) {
     const auto address = mariadb_address(opening.uri);
     if (!address) return address.error();
-    if (!address->option_file.empty()) {  // the client library reads it without a limit
-        constexpr std::size_t option_file_bytes_max = std::size_t{1} << 20;
-        const auto options = base::read_file(address->option_file, option_file_bytes_max);
-        if (!options && options.error().code == ErrorCode::invalid_argument) return options.error();
-    }
+    const auto options = read_option_files(address->option_file, address->group.empty() ? "indoubt" : address->group);
+    if (!options) return options.error();
+    TlsOptions tls = address->tls;
+    tls.fill_from(options->tls);
+    const OptionsInMemory others(options->others);
+    if (others.path().empty()) return base::unavailable(msg("cannot pass the option files to the client library through /proc/self/fd"));
     const unsigned seconds = static_cast<unsigned>(std::max(1, (opening.timeout_ms + 999) / 1000));
     const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<MariadbConnection> {
         MariadbConnection connection(mysql_init(nullptr));
@@ -69,13 +96,15 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
         if (!raw) return Error{ErrorCode::resource_exhausted, msg("cannot allocate a connection: out of memory")};
         for (const auto option : {MYSQL_OPT_CONNECT_TIMEOUT, MYSQL_OPT_READ_TIMEOUT, MYSQL_OPT_WRITE_TIMEOUT})
             mysql_options(raw, option, &seconds);
-        if (!address->option_file.empty()) mysql_options(raw, MYSQL_READ_DEFAULT_FILE, address->option_file.c_str());
-        // Without a group the library reads no option file at all; [client] it always reads beside the one that is named.
-        mysql_options(raw, MYSQL_READ_DEFAULT_GROUP, address->group.empty() ? "indoubt" : address->group.c_str());
+        mysql_options(raw, MYSQL_READ_DEFAULT_FILE, others.path().c_str());
+        if (const auto set = use_tls(raw, tls); !set) return set.error();
         mysql_options(raw, MYSQL_SET_CHARSET_NAME, "utf8mb4");
         if (mysql_real_connect(raw, or_null(address->host), or_null(address->user), or_null(known), or_null(address->database),
-                               address->port, or_null(address->socket), CLIENT_MULTI_RESULTS))
+                               address->port, or_null(address->socket), 0)) {
+            if (tls.effective_mode() >= TlsMode::required && connection.tls().empty())  // in case another version of the library goes on
+                return base::failed_precondition(msg("TLS is required, but the server does not offer it"));
             return connection;
+        }
         const Error error = connection.error();
         last = {whose(*address), error.message.english().find("(using password: NO)") == std::string::npos};
         return error;
@@ -84,31 +113,13 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
 }
 
 Result<Rows> MariadbConnection::ask(const std::string& query) {
-    auto all = ask_block(query);
-    if (!all) return all.error();
-    return all->empty() ? Rows{} : std::move(all->front());
-}
-
-Result<std::vector<Rows>> MariadbConnection::ask_block(const std::string& block) {
     st_mysql* const raw = m_connection.get();
     m_error = 0;
-    if (mysql_real_query(raw, block.data(), block.size()) != 0) return error();
-    std::vector<Rows> all;
-    for (int more = 0; more == 0; more = mysql_next_result(raw)) {
-        auto rows = next();
-        if (!rows) return rows.error();
-        if (*rows) all.push_back(std::move(**rows));
-    }
-    if (mysql_errno(raw) != 0) return error();  // a later statement failed
-    return all;
-}
-
-Result<std::optional<Rows>> MariadbConnection::next() {
-    st_mysql* const raw = m_connection.get();
+    if (mysql_real_query(raw, query.data(), query.size()) != 0) return error();
     const std::unique_ptr<MYSQL_RES, void (*)(MYSQL_RES*)> result(mysql_store_result(raw), mysql_free_result);
     if (!result) {
         if (mysql_field_count(raw) != 0) return error();
-        return std::optional<Rows>();
+        return Rows{};
     }
     Rows rows;
     rows.reserve(static_cast<std::size_t>(mysql_num_rows(result.get())));
@@ -119,11 +130,15 @@ Result<std::optional<Rows>> MariadbConnection::next() {
         for (unsigned column = 0; column < columns; ++column)
             texts.push_back(row[column] ? std::optional(std::string(row[column], sizes[column])) : std::nullopt);
     }
-    return std::optional(std::move(rows));
+    return rows;
 }
 
 bool MariadbConnection::reset() { return mysql_reset_connection(m_connection.get()) == 0; }
 
-std::string MariadbConnection::version() const { return mysql_get_server_info(m_connection.get()); }
+std::string MariadbConnection::tls() const {
+    const char* version = nullptr;
+    if (mysql_get_ssl_cipher(m_connection.get())) mariadb_get_infov(m_connection.get(), MARIADB_CONNECTION_TLS_VERSION, &version);
+    return version ? version : "";
+}
 
 }  // namespace indoubt::databases

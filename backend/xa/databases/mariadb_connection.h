@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One connection to a MariaDB server.
+// One connection to a MariaDB or MySQL server.
 #pragma once
 #include <memory>
-#include <optional>
 #include <string>
-#include <vector>
 
 #include "xa/databases/rows.h"
 #include "xa/databases/server.h"
@@ -20,10 +18,9 @@ class MariadbConnection {
 
     // UNAVAILABLE: the connection is lost, or no answer came in time; nobody knows whether it was done.
     Result<Rows> ask(const std::string& query);
-    Result<std::vector<Rows>> ask_block(const std::string& block);  // BEGIN NOT ATOMIC ... END: the rows of each statement that has any
-    bool reset();                                                   // as pools do between two users of a connection
-    unsigned error_number() const { return m_error; }               // of the last answer; 0: none
-    std::string version() const;                                    // "10.11.19-MariaDB-0+deb12u1"
+    bool reset();                                      // as pools do between two users of a connection
+    unsigned error_number() const { return m_error; }  // of the last answer; 0: none
+    std::string tls() const;                           // "TLSv1.3"; empty: the connection is not encrypted
 
   private:
     struct End {
@@ -31,7 +28,6 @@ class MariadbConnection {
     };
     explicit MariadbConnection(st_mysql* connection) : m_connection(connection) {}
     base::Error error();
-    Result<std::optional<Rows>> next();  // of what was asked; nothing: that statement has no rows
 
     std::unique_ptr<st_mysql, End> m_connection;
     unsigned m_error = 0;

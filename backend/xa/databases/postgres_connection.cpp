@@ -45,23 +45,38 @@ void PostgresConnection::Clear::operator()(pg_result* result) const { PQclear(re
 int PostgresConnection::version() const { return PQserverVersion(m_connection.get()); }
 int PostgresConnection::session() const { return PQbackendPID(m_connection.get()); }
 
-Result<PostgresConnection> PostgresConnection::open(const Opening& opening, const std::string& database, std::string& password) {
+std::string PostgresConnection::tls() const {
+    const char* const protocol = PQsslInUse(m_connection.get()) == 1 ? PQsslAttribute(m_connection.get(), "protocol") : nullptr;
+    return protocol ? protocol : "";
+}
+
+PostgresConnection PostgresConnection::connect(const Opening& opening, const std::string& database, const std::string& password) {
     const std::string seconds = std::to_string(std::max(2, (opening.timeout_ms + 999) / 1000));
+    // What stands before the URI is a default, and what stands behind it overrides it. Texts come as the server has them: a gid may hold
+    // any bytes, and the same ones have to go back.
+    std::vector<const char*> names{"connect_timeout", "fallback_application_name", "dbname", "client_encoding"};
+    std::vector<const char*> values{seconds.c_str(), "indoubt", opening.uri.c_str(), "SQL_ASCII"};
+    if (!database.empty()) names.push_back("dbname"), values.push_back(database.c_str());
+    if (!password.empty()) names.push_back("password"), values.push_back(password.c_str());
+    names.push_back(nullptr), values.push_back(nullptr);
+    PostgresConnection connection(PQconnectdbParams(names.data(), values.data(), 1), opening.timeout_ms);
+    const auto ignore = [](void*, const char*) {};  // else libpq writes notices to standard error
+    PQsetNoticeProcessor(connection.m_connection.get(), ignore, nullptr);
+    return connection;
+}
+
+std::optional<PostgresConnection> PostgresConnection::sibling(const Opening& opening, const std::string& database) const {
+    const char* const password = PQpass(m_connection.get());
+    PostgresConnection connection = connect(opening, database, password ? password : "");
+    if (PQstatus(connection.m_connection.get()) != CONNECTION_OK) return std::nullopt;
+    return connection;
+}
+
+Result<PostgresConnection> PostgresConnection::open(const Opening& opening, const std::string& database, std::string& password) {
     const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<PostgresConnection> {
-        // What stands before the URI is a default, and what stands behind it overrides it. Texts come as the server has them: a gid may
-        // hold any bytes, and the same ones have to go back.
-        std::vector<const char*> names{"connect_timeout", "fallback_application_name", "dbname", "client_encoding"};
-        std::vector<const char*> values{seconds.c_str(), "indoubt", opening.uri.c_str(), "SQL_ASCII"};
-        if (!database.empty()) names.push_back("dbname"), values.push_back(database.c_str());
-        if (!known.empty()) names.push_back("password"), values.push_back(known.c_str());
-        names.push_back(nullptr), values.push_back(nullptr);
-        PostgresConnection connection(PQconnectdbParams(names.data(), values.data(), 1), opening.timeout_ms);
+        PostgresConnection connection = connect(opening, database, known);
         PGconn* const raw = connection.m_connection.get();
-        if (PQstatus(raw) == CONNECTION_OK) {
-            PQsetNoticeProcessor(
-                raw, [](void*, const char*) {}, nullptr);  // else libpq writes them to standard error
-            return connection;
-        }
+        if (PQstatus(raw) == CONNECTION_OK) return connection;
         const char *user = PQuser(raw), *host = PQhost(raw);
         const bool none = PQconnectionNeedsPassword(raw) == 1;
         last = {std::string(user ? user : "") + " at " + (host ? host : ""), !none && PQconnectionUsedPassword(raw) == 1};

@@ -3,6 +3,7 @@
 // pool such as PgBouncer the next client gets the same session.
 #pragma once
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "xa/databases/rows.h"
@@ -17,6 +18,8 @@ class PostgresConnection {
   public:
     // `database` empty: the one that the URI names. `password` is filled in if the server wants one that no file holds.
     static Result<PostgresConnection> open(const Opening& opening, const std::string& database, std::string& password);
+    // Connects to another database with this connection's password. Nobody is asked for another one, and a refusal is not remembered.
+    std::optional<PostgresConnection> sibling(const Opening& opening, const std::string& database) const;
 
     // UNAVAILABLE: the connection is lost, or no answer came in time. Whatever else is wrong, the server has said so and goes on.
     Result<Rows> read(const std::string& query);
@@ -25,6 +28,7 @@ class PostgresConnection {
     std::string quoted(const std::string& text) const;  // as a literal
     int version() const;                                // 150018
     std::string version_text() const;
+    std::string tls() const;                       // "TLSv1.3"; empty: the connection is not encrypted
     int session() const;                           // the server's process behind it
     std::string state() const { return m_state; }  // the SQLSTATE of the last error
 
@@ -37,6 +41,7 @@ class PostgresConnection {
     };
     using Answer = std::unique_ptr<pg_result, Clear>;
     PostgresConnection(pg_conn* connection, int timeout_ms) : m_connection(connection), m_timeout_ms(timeout_ms) {}
+    static PostgresConnection connect(const Opening& opening, const std::string& database, const std::string& password);  // may have failed
     Result<Answer> ask(const std::string& query);  // the last answer that has rows, or the last one
 
     std::unique_ptr<pg_conn, End> m_connection;

@@ -3,9 +3,12 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
+#include <sstream>
 
 #include "base/text.h"
 #include "xa/databases/query_values.h"
+#include "xa/databases/wait_queue.h"
 
 namespace indoubt::databases {
 
@@ -64,13 +67,26 @@ constexpr const char* list_query =
 
 constexpr const char* sessions_listed = "5";  // the largest groups
 
-// What lets the user who is connected settle branches of `owner`, a literal; no row: nothing is missing.
-std::string missing_grant(const std::string& owner) {
-    return "SELECT 'GRANT ' || quote_ident(" + owner +
-           ") || ' TO ' || quote_ident(current_user) FROM pg_roles me WHERE me.rolname = current_user AND NOT me.rolsuper AND NOT"
-           " pg_has_role(" +
-           owner + ", 'MEMBER')";
+constexpr const char* maintenance_database = "postgres";
+
+// Two columns: whether the connected user can take the role `owner`, an expression, and the statement that would allow it. From version 16
+// on, membership alone does not permit SET ROLE, and a plain GRANT keeps the options of an existing membership.
+std::string role_columns(const PostgresConnection& server, const std::string& owner) {
+    constexpr int has_set_option = 160000;
+    const bool set = server.version() >= has_set_option;
+    return "pg_has_role(" + owner + (set ? ", 'SET')" : ", 'MEMBER')") + ", 'GRANT ' || quote_ident(" + owner +
+           ") || ' TO ' || quote_ident(current_user)" + (set ? " || ' WITH SET TRUE'" : "");
 }
+
+// Whether the lock `w` has to wait for the lock `l`: they are on the same object, and their modes conflict as in the manual's table.
+constexpr const char* lock_conflicts =
+    "l.locktype = w.locktype AND (l.database, l.relation, l.page, l.tuple, l.transactionid::text, l.classid, l.objid, l.objsubid)"
+    " IS NOT DISTINCT FROM (w.database, w.relation, w.page, w.tuple, w.transactionid::text, w.classid, w.objid, w.objsubid)"
+    " AND substr((ARRAY['.......X', '......XX', '....XXXX', '...XXXXX', '..XX.XXX', '..XXXXXX', '.XXXXXXX', 'XXXXXXXX'])"
+    "[array_position(modes, l.mode)], array_position(modes, w.mode), 1) = 'X'";
+constexpr const char* lock_modes =
+    "(SELECT ARRAY['AccessShareLock', 'RowShareLock', 'RowExclusiveLock', 'ShareUpdateExclusiveLock', 'ShareLock',"
+    " 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock'] AS modes) m";
 
 std::string low_bits(const Branch& branch) { return std::to_string(static_cast<std::uint32_t>(branch.transaction)); }
 
@@ -86,13 +102,29 @@ std::string locks_of(const Branch& branch) {
 
 Result<std::unique_ptr<Server>> PostgresServer::open(const Opening& opening) {
     std::unique_ptr<PostgresServer> server(new PostgresServer(opening));
+    const Leave leave{*server};
     if (const auto connected = server->connection({}); !connected) return connected.error();
     return std::unique_ptr<Server>(std::move(server));
 }
 
+PostgresServer::Leave::~Leave() {
+    server.m_looked_at.reset();
+    server.move_to_maintenance_database();
+}
+
+void PostgresServer::move_to_maintenance_database() {
+    if (!m_watched || m_database == maintenance_database || m_watched->database == maintenance_database) return;
+    auto moved = m_may_move ? m_watched->connection.sibling(m_opening, maintenance_database) : std::nullopt;
+    m_watched.reset();
+    // Behind a pool, that name may lead elsewhere.
+    const auto reached = moved ? identify(*moved) : Result<ServerIdentity>(ServerIdentity{});
+    m_may_move = reached && reached->started == m_started && reached->database == maintenance_database;
+    if (m_may_move) m_watched.emplace(Open{maintenance_database, std::move(*moved)});
+}
+
 Result<PostgresConnection*> PostgresServer::connection(const std::string& database) {
     std::optional<Open>& place = database.empty() ? m_watched : m_looked_at;
-    const bool is_new = !place || place->database != database;
+    const bool is_new = !place || (!database.empty() && place->database != database);
     if (is_new) {
         place.reset();
         // Behind a pool, the URI may have an alias for this database, and the real name may lead elsewhere.
@@ -127,7 +159,7 @@ Result<> PostgresServer::read_about(PostgresConnection& server) {
     if (!identity) return identity.error();
     m_started = identity->started;
     m_database = identity->database;
-    m_about = {Engine::postgresql, server.version_text(), identity->system, {}, identity->system + ' ' + identity->started};
+    m_about = {Engine::postgresql, server.version_text(), identity->system, {}, identity->system + ' ' + identity->started, server.tls()};
     if (identity->max_prepared == "0")
         m_about.warnings.emplace_back(
             msg("prepared transactions are disabled on this server (max_prepared_transactions = 0), so none can be stuck"));
@@ -141,6 +173,7 @@ Result<> PostgresServer::read_about(PostgresConnection& server) {
 }
 
 Result<Look> PostgresServer::look() {
+    const Leave leave{*this};
     const auto ask = [this]() -> Result<Rows> {
         const auto server = connection({});
         if (!server) return server.error();
@@ -172,51 +205,75 @@ Result<Look> PostgresServer::look() {
     return look;
 }
 
-Result<Held> PostgresServer::held(const Branch& branch) {
-    const auto connected = connection(branch.database);
-    if (!connected) return connected.error();
-    PostgresConnection* const server = *connected;
-    const auto failed = [&](const Error& why) {
-        if (why.code == ErrorCode::unavailable) m_looked_at.reset();
-        return why;
-    };
+Result<> PostgresServer::add_tables(PostgresConnection& server, const Branch& branch, Held& held) {
     const std::string locks = locks_of(branch);
     const auto tables =
-        server->read("SELECT c.oid::regclass, string_agg(DISTINCT l.mode, ', '), has_table_privilege(c.oid, 'SELECT') FROM " + locks +
-                     " l JOIN pg_class c ON c.oid = l.relation"
-                     " WHERE l.database IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))"
-                     " AND c.relkind IN ('r', 'm') GROUP BY c.oid ORDER BY 1");
-    if (!tables) return failed(tables.error());
-    Held held;
+        server.read("SELECT c.oid::regclass, string_agg(DISTINCT l.mode, ', '), has_table_privilege(c.oid, 'SELECT') FROM " + locks +
+                    " l JOIN pg_class c ON c.oid = l.relation"
+                    " WHERE l.database IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))"
+                    " AND c.relkind IN ('r', 'm') GROUP BY c.oid ORDER BY 1");
+    if (!tables) return tables.error();
     // Finding the rows reads the whole table: only where that is 80 MB at most, and while there is time.
     constexpr std::int64_t bytes_max = 80'000'000;
     // Both questions read the table, and would queue up behind whoever waits to have it alone.
     const std::string at_once = "SET LOCAL lock_timeout = 100; SELECT ";
     const auto counts_until = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+    bool uncounted = false;
     for (const Row& row : *tables) {
         Held::Table table{text(row, 0), text(row, 1), {}};
         if (text(row, 2) != "t")
             held.missing.push_back(msg("GRANT SELECT ON %1 would show how many of its rows are locked", table.name));
         else if (std::chrono::steady_clock::now() < counts_until) {
-            const auto size = server->read(at_once + "pg_relation_size(" + server->quoted(table.name) + "::regclass)");
+            const auto size = server.read(at_once + "pg_relation_size(" + server.quoted(table.name) + "::regclass)");
             const bool small = size && !size->empty() && number<std::int64_t>(size->front(), 0) <= bytes_max;
             const auto rows =
-                small ? server->read(at_once + "count(*) FROM " + table.name + " WHERE xmax = '" + low_bits(branch) + "'::xid") : size;
-            if (!rows && rows.error().code == ErrorCode::unavailable) return failed(rows.error());
+                small ? server.read(at_once + "count(*) FROM " + table.name + " WHERE xmax = '" + low_bits(branch) + "'::xid") : size;
+            if (!rows && rows.error().code == ErrorCode::unavailable) return rows.error();
             if (small && rows && !rows->empty()) table.rows = number<std::uint64_t>(rows->front(), 0);
+            // Other sessions cannot see its new rows, and rows that it changed in a savepoint or locked with others carry another number.
+            if (table.rows == 0U && table.mode != "AccessShareLock") table.rows.reset(), uncounted = true;
         }
         held.tables.push_back(std::move(table));
     }
-    // pg_blocking_pids says 0 for "a prepared transaction", so a session that waits for a table counts if the branch has locked that one.
-    const auto waiters = server->read(
-        "SELECT a.pid, a.usename, left(a.query, 500), (extract(epoch FROM clock_timestamp() - a.query_start) * 1000)::bigint"
-        " FROM pg_stat_activity a WHERE a.pid IN (SELECT w.pid FROM pg_locks w WHERE NOT w.granted AND (w.transactionid = '" +
-        low_bits(branch) + "'::xid OR (w.relation IN (SELECT relation FROM " + locks +
-        " l) AND 0 = ANY (pg_blocking_pids(w.pid))))) ORDER BY a.query_start");
-    if (!waiters) return failed(waiters.error());
-    for (const Row& row : *waiters)
-        held.waiters.push_back({text(row, 0), text(row, 1), without_values(text(row, 2), Engine::postgresql),
-                                row[3] ? std::optional(number<std::int64_t>(row, 3)) : std::nullopt});
+    if (uncounted)
+        held.missing.push_back(msg("PostgreSQL cannot count the rows that a branch has inserted, or has changed in a savepoint"));
+    return base::Ok{};
+}
+
+Result<Held> PostgresServer::held(const Branch& branch) {
+    const Leave leave{*this};
+    const auto connected = connection(branch.database);
+    if (!connected) return connected.error();
+    PostgresConnection* const server = *connected;
+    Held held;
+    if (const auto added = add_tables(*server, branch, held); !added) return added.error();
+    const std::string locks = locks_of(branch);
+    const auto advisory = server->read(
+        "SELECT DISTINCT CASE objsubid WHEN 1 THEN (classid::bigint << 32 | objid::bigint)::text ELSE classid::int || ', ' || objid::int "
+        "END"
+        " FROM " +
+        locks + " l WHERE locktype = 'advisory' ORDER BY 1");
+    if (!advisory) return advisory.error();
+    for (const Row& row : *advisory) held.advisory_locks.push_back(text(row, 0));
+    // pg_blocking_pids says 0 for any prepared transaction, so the branch's own locks decide who waits for this one.
+    const auto waiters =
+        server->read("WITH l AS " + locks +
+                     " SELECT a.pid, a.usename, left(a.query, 500), (extract(epoch FROM clock_timestamp() - a.query_start) * 1000)::bigint,"
+                     " EXISTS (SELECT 1 FROM l WHERE " +
+                     lock_conflicts +
+                     "), array_to_string(pg_blocking_pids(w.pid), ' ')"
+                     " FROM pg_locks w JOIN pg_stat_activity a ON a.pid = w.pid, " +
+                     lock_modes + " WHERE NOT w.granted ORDER BY a.query_start");
+    if (!waiters) return waiters.error();
+    std::vector<Wait> waits;
+    for (const Row& row : *waiters) {
+        waits.push_back({{text(row, 0), text(row, 1), without_values(text(row, 2), Engine::postgresql),
+                          row[3] ? std::optional(number<std::int64_t>(row, 3)) : std::nullopt},
+                         text(row, 4) == "t"});
+        std::istringstream blockers(text(row, 5));
+        for (std::string blocker; blockers >> blocker;) waits.back().blockers.push_back(blocker);
+    }
+    held.waiters = held_up(waits);
     if (std::any_of(held.waiters.begin(), held.waiters.end(),
                     [](const auto& waiter) { return waiter.query == "<insufficient privilege>"; }))
         if (const auto me = server->read("SELECT quote_ident(current_user)"))
@@ -227,11 +284,11 @@ Result<Held> PostgresServer::held(const Branch& branch) {
         "SELECT usename, application_name, client_addr, count(*) FROM pg_stat_activity WHERE usename = " + owner +
         " AND datid IS NOT NULL AND pid <> pg_backend_pid() AND application_name <> 'indoubt' GROUP BY 1, 2, 3 ORDER BY 4 DESC, 2 LIMIT " +
         sessions_listed);
-    if (!sessions) return failed(sessions.error());
+    if (!sessions) return sessions.error();
     for (const Row& row : *sessions) held.connected.push_back({text(row, 0), text(row, 1), text(row, 2), number<std::uint64_t>(row, 3)});
-    const auto grant = server->read(missing_grant(owner));
-    if (grant && !grant->empty())
-        held.missing.push_back(msg("to resolve it, run %1 or connect as %2", text(grant->front(), 0), branch.owner));
+    const auto grant = server->read("SELECT " + role_columns(*server, owner));
+    if (grant && !grant->empty() && text(grant->front(), 0) != "t")
+        held.missing.push_back(msg("to resolve it, run %1 or connect as %2", text(grant->front(), 1), branch.owner));
     return held;
 }
 
@@ -239,90 +296,165 @@ std::string PostgresServer::command(const Branch& branch, Resolution resolution)
     return std::string(word(resolution)) + " PREPARED " + as_literal(branch.listed) + ";";
 }
 
-Result<PostgresServer::Privileges> PostgresServer::rights(const Branch& branch) {
+std::vector<PostgresServer::Privileges> PostgresServer::rights(const std::vector<const Branch*>& branches) {
+    const auto refuse_all = [&](const Text& why) { return std::vector<Privileges>(branches.size(), {.refusal = why}); };
     m_looked_at.reset();  // a pool or a failover may have put another server behind an old connection
-    const auto connected = connection(branch.database);
-    if (!connected) return connected.error();
-    PostgresConnection* const server = *connected;
-    constexpr int has_set_option = 160000;  // from this version on, membership alone does not permit SET ROLE
-    const std::string needed = server->version() >= has_set_option ? "SET" : "MEMBER";
-    const auto facts = server->read(
-        "SELECT pg_is_in_recovery(), current_user = p.owner OR (SELECT rolsuper FROM pg_roles WHERE rolname = current_user),"
-        " pg_has_role(p.owner, '" +
-        needed +
-        "'), p.transaction, 'GRANT ' || quote_ident(p.owner) || ' TO ' || quote_ident(current_user) FROM "
-        "(SELECT 1) one LEFT JOIN pg_prepared_xacts p ON p.gid = " +
-        server->quoted(branch.listed));
-    if (!facts) return facts.error();
-    const Row& row = facts->front();
-    if (text(row, 0) == "t") return base::failed_precondition(msg("this server is a replica: resolve the branch on its primary"));
-    if (text(row, 3) != low_bits(branch)) return Privileges{.gone = true};
-    if (text(row, 1) != "t" && text(row, 2) != "t")
-        return base::failed_precondition(
-            msg("only %1 or a superuser can resolve it: connect as one of them, or run %2", branch.owner, text(row, 4)));
-    return Privileges{.takes_role = text(row, 1) != "t"};
+    const auto connected = connection(branches.front()->database);
+    if (!connected) return refuse_all(connected.error().message);
+    std::string numbers;
+    for (const Branch* const branch : branches) numbers += (numbers.empty() ? "" : ",") + low_bits(*branch);
+    const auto facts =
+        (*connected)
+            ->read(
+                "SELECT pg_is_in_recovery(), p.gid, p.transaction, current_user = p.owner OR (SELECT rolsuper FROM pg_roles WHERE rolname ="
+                " current_user), " +
+                role_columns(**connected, "p.owner") + " FROM (SELECT 1) one LEFT JOIN pg_prepared_xacts p ON p.transaction = ANY ('{" +
+                numbers + "}'::xid[])");
+    if (!facts) return refuse_all(facts.error().message);
+    if (text(facts->front(), 0) == "t") return refuse_all(msg("this server is a replica: resolve the branch on its primary"));
+    std::map<std::string, const Row*> by_number;
+    for (const Row& row : *facts) by_number[text(row, 2)] = &row;
+    std::vector<Privileges> all;
+    for (const Branch* const branch : branches) {
+        const Row* const row = by_number[low_bits(*branch)];
+        if (!row || text(*row, 1) != branch->listed)
+            all.push_back({.gone = true});
+        else if (text(*row, 3) != "t" && text(*row, 4) != "t")
+            all.push_back(
+                {.refusal = msg("only %1 or a superuser can resolve it: connect as one of them, or run %2", branch->owner, text(*row, 5))});
+        else
+            all.push_back({.takes_role = text(*row, 3) != "t"});
+    }
+    return all;
 }
 
-std::optional<Text> PostgresServer::refuses(const Branch& branch) {
-    const auto may = rights(branch);
-    return may ? std::nullopt : std::optional(may.error().message);
+std::vector<std::optional<Text>> PostgresServer::refuses_each(const std::vector<Branch>& branches) {
+    const Leave leave{*this};
+    std::map<std::string, std::vector<const Branch*>> by_database;
+    for (const Branch& branch : branches) by_database[branch.database].push_back(&branch);
+    std::vector<std::optional<Text>> reasons(branches.size());
+    for (const auto& [database, group] : by_database) {
+        const auto may = rights(group);
+        for (std::size_t at = 0; at < group.size(); ++at) reasons[static_cast<std::size_t>(group[at] - branches.data())] = may[at].refusal;
+    }
+    return reasons;
 }
 
-Settled PostgresServer::settle(const Branch& branch, Resolution resolution) {
+std::vector<Settled> PostgresServer::settle_each(const std::vector<Order>& orders) {
+    const Leave leave{*this};
+    std::vector<Settled> results(orders.size(), {Settled::End::refused, {}, msg("the connection was lost before anything was sent")});
+    std::map<std::string, std::vector<Attempt>> by_database;
+    for (std::size_t at = 0; at < orders.size(); ++at)
+        by_database[orders[at].branch.database].push_back({&orders[at].branch, &results[at], orders[at].resolution});
+    for (const auto& [database, wanted] : by_database) read_back(send(wanted));
+    return results;
+}
+
+std::vector<Settled> PostgresServer::ended_each(const std::vector<Branch>& branches) {
+    const Leave leave{*this};
+    std::vector<Settled> results(branches.size());
+    std::map<std::string, std::vector<Attempt>> by_database;
+    for (std::size_t at = 0; at < branches.size(); ++at) by_database[branches[at].database].push_back({&branches[at], &results[at]});
+    for (const auto& [database, attempts] : by_database) read_back(attempts);
+    return results;
+}
+
+std::vector<PostgresServer::Attempt> PostgresServer::send(const std::vector<Attempt>& wanted) {
+    std::vector<const Branch*> branches;
+    for (const Attempt& attempt : wanted) branches.push_back(attempt.branch);
+    const auto may = rights(branches);
+    std::vector<Attempt> attempts;
+    for (std::size_t at = 0; at < wanted.size(); ++at) {
+        Attempt attempt = wanted[at];
+        if (may[at].refusal) attempt.result->text = *may[at].refusal;
+        if (may[at].gone) attempts.push_back(attempt);
+        if (may[at].refusal || may[at].gone || !m_looked_at) continue;
+        PostgresConnection& server = m_looked_at->connection;
+        const auto fail = [&](const Error& error) {
+            attempt.result->text = error.message;
+            if (error.code == ErrorCode::unavailable) m_looked_at.reset();
+        };
+        // While earlier branches were resolved, this one may have ended, and another one may have taken its name.
+        const auto status = server.read("SELECT txid_status(" + std::to_string(attempt.branch->transaction) + ")");
+        if (!status) {
+            fail(status.error());
+            continue;
+        }
+        if (text(status->front(), 0) != "in progress") {
+            attempts.push_back(attempt);
+            continue;
+        }
+        if (may[at].takes_role)
+            if (const auto role = server.command("SET ROLE " + server.quoted(attempt.branch->owner)); !role) {
+                fail(role.error());
+                continue;
+            }
+        attempt.session = server.session();
+        const auto answer = server.command(std::string(word(attempt.resolution)) + " PREPARED " + server.quoted(attempt.branch->listed));
+        const bool lost = !answer && answer.error().code == ErrorCode::unavailable;
+        const bool unknown_id = !answer && server.state() == "42704";  // somebody else was quicker
+        if (lost) attempt.lost = answer.error().message;
+        if (unknown_id) attempt.session = 0;
+        if (answer || lost || unknown_id)
+            attempts.push_back(attempt);
+        else
+            attempt.result->text = answer.error().message;
+        if (lost || (may[at].takes_role && !server.command("RESET ROLE"))) m_looked_at.reset();
+    }
+    return attempts;
+}
+
+void PostgresServer::read_back(const std::vector<Attempt>& attempts) {
     using End = Settled::End;
-    const auto may = rights(branch);
-    if (!may) return {End::refused, {}, may.error().message};
-    if (may->gone) return read_back(branch, resolution, {}, 0);
-    const auto connected = connection(branch.database);  // that same one
-    if (!connected) return {End::refused, {}, connected.error().message};
-    PostgresConnection* const server = *connected;
-    if (may->takes_role)
-        if (const auto role = server->command("SET ROLE " + server->quoted(branch.owner)); !role)
-            return {End::refused, {}, role.error().message};
-    const int session = server->session();
-    const std::string command = std::string(word(resolution)) + " PREPARED";
-    const auto answer = server->command(command + " " + server->quoted(branch.listed));
-    const std::string state = server->state();
-    if (answer || answer.error().code != ErrorCode::unavailable) static_cast<void>(server->command("RESET ROLE"));
-    if (answer) return read_back(branch, resolution, {}, session);
-    const bool unknown_id = state == "42704";  // somebody else was quicker
-    if (!unknown_id && answer.error().code != ErrorCode::unavailable) return {End::refused, {}, answer.error().message};
-    return read_back(branch, resolution, unknown_id ? Text() : answer.error().message, unknown_id ? 0 : session);
-}
-
-// What the server holds of the branch now. `lost`: why no answer came; empty: one came. `session`: that was asked to resolve it; 0: none
-// was.
-Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, const Text& lost, int session) {
-    using End = Settled::End;
-    const bool sent = session != 0;
-    if (!lost.empty()) m_looked_at.reset();
-    auto server = connection(branch.database);
-    if (!server && !sent && server.error().code == ErrorCode::failed_precondition) server = connection({});  // any database has the status
-    const std::string number = std::to_string(branch.transaction);
-    const auto facts = server ? (*server)->read("SELECT txid_status(" + number +
-                                                "), EXISTS (SELECT 1 FROM pg_prepared_xacts WHERE transaction = '" + low_bits(branch) +
-                                                "'::xid), EXISTS (SELECT 1 FROM pg_stat_activity WHERE pid = " + std::to_string(session) +
-                                                "), pg_is_in_recovery()")
+    if (attempts.empty()) return;
+    std::string values;
+    bool any_sent = false;
+    for (std::size_t at = 0; at < attempts.size(); ++at) {
+        const Attempt& attempt = attempts[at];
+        values += (at == 0 ? "(" : ", (") + std::to_string(at) + ", " + std::to_string(attempt.branch->transaction) + "::bigint, '" +
+                  low_bits(*attempt.branch) + "'::xid, " + std::to_string(attempt.session) + ")";
+        any_sent = any_sent || attempt.session != 0;
+    }
+    auto server = connection(attempts.front().branch->database);
+    // Any database has the status, and that of the branch may have been dropped since.
+    if (!server && !any_sent) {
+        const std::string listed_by = m_about.identity;
+        m_watched.reset();
+        if (auto other = connection({}); other && m_about.identity == listed_by) server = other;
+    }
+    const auto facts = server ? (*server)->read(
+                                    "SELECT txid_status(number), low IN (SELECT transaction FROM pg_prepared_xacts),"
+                                    " session IN (SELECT pid FROM pg_stat_activity), pg_is_in_recovery() FROM (VALUES " +
+                                    values + ") v (place, number, low, session) ORDER BY place")
                               : Result<Rows>(server.error());
-    if (!facts) {
-        m_looked_at.reset();
-        return {End::unknown,
-                {},
-                msg("the response was lost (%1), and the server could not be queried again", lost.empty() ? facts.error().message : lost)};
+    const auto outcome = [](const Attempt& attempt, const Row& row) -> Settled {
+        const Text& lost = attempt.lost;
+        if (text(row, 3) == "t")
+            return {End::unknown, {}, msg("this server is now a replica: check the outcome of the branch on its primary")};
+        if (text(row, 1) == "t") {
+            if (!lost.empty() && text(row, 2) == "t")
+                return {End::unknown, {}, msg("the response was lost (%1), and the statement may still be running", lost)};
+            return {End::refused, {}, lost.empty() ? msg("it is still prepared") : msg("it is still prepared: %1", lost)};
+        }
+        const std::string &status = text(row, 0), id = std::to_string(attempt.branch->transaction);
+        const auto finished = [&](Resolution way, const Text& reported) {
+            return Settled{attempt.session != 0 && attempt.resolution == way ? End::done : End::before, way, reported};
+        };
+        if (status == "committed") return finished(Resolution::commit, msg("transaction %1 is committed", id));
+        if (status == "aborted") return finished(Resolution::rollback, msg("transaction %1 is aborted", id));
+        if (status == "in progress") return {End::unknown, {}, msg("transaction %1 is about to finish", id)};
+        return {End::before, {}, msg("it is no longer prepared, and the server no longer has the outcome of transaction %1", id)};
+    };
+    for (std::size_t at = 0; at < attempts.size(); ++at) {
+        const Attempt& attempt = attempts[at];
+        if (facts)
+            *attempt.result = outcome(attempt, facts->at(at));
+        else
+            *attempt.result = {End::unknown,
+                               {},
+                               msg("the response was lost (%1), and the server could not be queried again",
+                                   attempt.lost.empty() ? facts.error().message : attempt.lost)};
     }
-    if (text(facts->front(), 3) == "t")
-        return {End::unknown, {}, msg("this server is now a replica: check the outcome of the branch on its primary")};
-    const std::string& status = text(facts->front(), 0);
-    if (text(facts->front(), 1) == "t") {
-        if (!lost.empty() && text(facts->front(), 2) == "t")
-            return {End::unknown, {}, msg("the response was lost (%1), and the statement may still be running", lost)};
-        return {End::refused, {}, lost.empty() ? msg("it is still prepared") : msg("it is still prepared: %1", lost)};
-    }
-    const Text reported = status == "committed" ? msg("transaction %1 is committed", number) : msg("transaction %1 is aborted", number);
-    if (status == "committed") return {sent && resolution == Resolution::commit ? End::done : End::before, Resolution::commit, reported};
-    if (status == "aborted") return {sent && resolution == Resolution::rollback ? End::done : End::before, Resolution::rollback, reported};
-    if (status == "in progress") return {End::unknown, {}, msg("transaction %1 is about to finish", number)};
-    return {End::before, {}, msg("it is no longer prepared, and the server no longer has the outcome of transaction %1", number)};
 }
 
 }  // namespace indoubt::databases
