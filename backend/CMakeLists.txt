@@ -45,14 +45,14 @@ indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
                 ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model security LIBRARIES gRPC::grpc++_reflection)
-indoubt_library(cluster LAYERS config node repair history control xa ARROWS databases service transport storage runtime)
+indoubt_library(cluster LAYERS config node repair history control xa ARROWS recovery databases service transport storage runtime)
 
 # What the console and the command line share.
 indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules summary view wire events base PRIVATE_LIBRARIES rpc security transport)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)
-indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary view events base)
+indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary databases view events base)
 
 indoubt_library(verify/checks     ARROWS events commit base)
 indoubt_library(verify/simulation ARROWS clearing types runtime wire view checks advice)

@@ -15,8 +15,8 @@
 #include "base/shown_text.h"
 #include "base/text.h"
 #include "cluster/cluster.h"
-#include "cluster/xa/for_databases.h"
 #include "daemon/ready_line.h"
+#include "daemon/xa_start.h"
 
 namespace {
 
@@ -75,7 +75,7 @@ int main(int argc, char** argv) {
     app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
     auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production")->capture_default_str();
     bool databases = false;
-    app.add_flag("--databases", databases, "Monitor the PostgreSQL and MariaDB servers in `indoubtctl database list` that belong to "
+    app.add_flag("--databases", databases, "Monitor the PostgreSQL, MySQL and MariaDB servers in `indoubtctl database list` that belong to "
                                            "--environment, instead of running participants");
     auto* called = app.add_option("--name", options.name, "The cluster name, shown in the console's title")->capture_default_str();
     app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator waits for votes")->capture_default_str();
@@ -126,8 +126,6 @@ int main(int argc, char** argv) {
         if (environment->count() == 0) options.environment = "production";
         if (called->count() == 0) options.name = "Databases";
         if (place->count() == 0) data = default_directory() + "-databases-" + options.environment;
-        if (const auto chosen_ones = cluster::choose_databases(options); !chosen_ones) return refuse(chosen_ones.error().message);
-        for (const auto& without : cluster::ask_for_passwords(options.databases->servers)) logger->warn("{}", base::shown(without));
     }
     options.data_directory = data;
     if (chosen->count() > 0) options.protocol = {protocol, cooperative};
@@ -137,6 +135,8 @@ int main(int argc, char** argv) {
     if (given->count() > 0) options.participants = participants;
     if (spare->count() > 0) options.faults = faults;
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
+    if (databases)
+        if (const auto opened = open_xa_recovery(options); !opened) return refuse(opened.error().message);
 
     auto started = cluster::Cluster::start(std::move(options));
     if (!started) return refuse(started.error().message);

@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "cluster/impl.h"
+#include "cluster/payment_host.h"
 #include "engine/commit/machine.h"
 
 namespace indoubt::cluster {
 
-std::vector<operators::NodeFacts> Cluster::Impl::nodes() const {
+std::vector<operators::NodeFacts> PaymentHost::nodes() const {
     std::vector<operators::NodeFacts> result;
     for (const auto& node : m_members) result.push_back(node->facts());
     m_hub.with_view([&](const view::View& view) {
@@ -21,9 +21,8 @@ std::vector<operators::NodeFacts> Cluster::Impl::nodes() const {
     return result;
 }
 
-base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
-                                     operators::ProgressCallback progress) {
-    if (m_databases) return base::failed_precondition(msg("payments cannot be submitted to attached databases"));
+base::Result<> PaymentHost::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                                   operators::ProgressCallback progress) {
     // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
     const auto day = events::day_of(payment->execution_date);
     if (day && *day > today() && m_members.replicated(m_members.shape().protocol.name)) protocol.reset();
@@ -31,12 +30,11 @@ base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<e
     return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
 }
 
-bool Cluster::Impl::key_is_unused(const std::string& key) {
-    if (m_databases) return false;
+bool PaymentHost::key_is_unused(const std::string& key) {
     return m_admission ? m_admission->is_unused(key) : key_is_unused_at(m_members.coordinator(), key);
 }
 
-base::Result<> Cluster::Impl::begin_or_count(Submission submission) {
+base::Result<> PaymentHost::begin_or_count(Submission submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;
     auto begun = begin(std::move(submission));
@@ -48,7 +46,7 @@ base::Result<> Cluster::Impl::begin_or_count(Submission submission) {
     return begun;
 }
 
-base::Result<> Cluster::Impl::begin(Submission submission) {
+base::Result<> PaymentHost::begin(Submission submission) {
     events::PaymentPtr& payment = submission.payment;
     std::optional<events::ProtocolChoice>& protocol = submission.protocol;
     // Any manager may lead a protocol whose decision log is replicated; every other one has its coordinator.
@@ -73,8 +71,8 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
 
 // Whoever may begin payments keeps those that wait: the coordinator, or of a group its leader. Where that one is gone, any other manager
 // that is asked looks for a new one.
-base::Result<> Cluster::Impl::withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
-                                                 operators::AnswerCallback answer) {
+base::Result<> PaymentHost::withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
+                                               operators::AnswerCallback answer) {
     Node* keeper = &m_members.coordinator();
     std::vector<Node*> others;
     if (m_members.replicated(m_members.shape().protocol.name)) {
@@ -95,18 +93,14 @@ base::Result<> Cluster::Impl::withdraw_scheduled(const std::string& idempotency_
                             std::move(answer));
 }
 
-base::Result<> Cluster::Impl::order(base::NodeId id, runtime::OperatorOrder order, operators::AnswerCallback answer) {
+base::Result<> PaymentHost::order(base::NodeId id, runtime::OperatorOrder order, operators::AnswerCallback answer) {
     auto life = m_members.reach(id);
     if (!life) return life.error();
-    if (DatabaseNode* server = m_databases ? m_databases->find(id) : nullptr) {
-        server->order(std::move(order), std::move(answer));
-        return base::Ok{};
-    }
     return (*life)->request(std::move(order), std::move(answer));
 }
 
-base::Result<> Cluster::Impl::open_accounts(base::NodeId id, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
-                                            operators::AnswerCallback answer) {
+base::Result<> PaymentHost::open_accounts(base::NodeId id, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
+                                          operators::AnswerCallback answer) {
     if (m_members.find(id) && !m_members.shape().participates(id))
         return base::invalid_argument(msg("node: %1 is a coordinator and has no accounts", id.name()));
     auto life = m_members.reach(id);
@@ -115,8 +109,8 @@ base::Result<> Cluster::Impl::open_accounts(base::NodeId id, std::vector<events:
                             std::move(answer));
 }
 
-base::Result<> Cluster::Impl::set_account(base::NodeId id, const std::string& account, const events::AccountSettings& settings,
-                                          const events::OperatorNote& note, operators::AnswerCallback answer) {
+base::Result<> PaymentHost::set_account(base::NodeId id, const std::string& account, const events::AccountSettings& settings,
+                                        const events::OperatorNote& note, operators::AnswerCallback answer) {
     auto life = m_members.reach(id);
     if (!life) return life.error();
     // A higher overdraft limit may cover a scheduled payment that lacked funds.
@@ -130,8 +124,8 @@ base::Result<> Cluster::Impl::set_account(base::NodeId id, const std::string& ac
                             std::move(notify));
 }
 
-base::Result<> Cluster::Impl::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,
-                                     operators::AnswerCallback answer) {
+base::Result<> PaymentHost::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,
+                                   operators::AnswerCallback answer) {
     auto life = m_members.reach(id);
     if (!life) return life.error();
     return (*life)->request(runtime::AuditOrder{0, std::move(note), xid}, std::move(answer));

@@ -4,12 +4,10 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "cluster/xa/database_nodes.h"
 
 namespace indoubt::cluster {
 
 base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& directory) {
-    if (options.databases) return Plan{shape_of(options), {}};
     const auto made = directory.made_as();
     const int found = made ? made->participants : directory.participants_found();
     const int participants = options.participants.value_or(found > 0 ? found : 3);

@@ -2065,7 +2065,7 @@
     </message>
     <message>
         <source>the log of %1 is still being read</source>
-        <translation>仍在读取 %1 的日志</translation>
+        <translation type="vanished">仍在读取 %1 的日志</translation>
     </message>
     <message>
         <source>the server does not answer: %1</source>
@@ -2077,15 +2077,15 @@
     </message>
     <message>
         <source>it was settled at the server</source>
-        <translation>已在服务器上处置</translation>
+        <translation type="vanished">已在服务器上处置</translation>
     </message>
     <message>
         <source>a transaction of the same name was committed before. If this branch belongs to it, it is to end so, too</source>
-        <translation>此前有一个同名事务已提交。如果此分支属于该事务，也应提交</translation>
+        <translation type="vanished">此前有一个同名事务已提交。如果此分支属于该事务，也应提交</translation>
     </message>
     <message>
         <source>a transaction of the same name was rolled back before. If this branch belongs to it, it is to end so, too</source>
-        <translation>此前有一个同名事务已回滚。如果此分支属于该事务，也应回滚</translation>
+        <translation type="vanished">此前有一个同名事务已回滚。如果此分支属于该事务，也应回滚</translation>
     </message>
     <message>
         <source>the other branches of this transaction were committed before this one was found</source>
@@ -2105,19 +2105,19 @@
     </message>
     <message>
         <source>it was settled at the server: %1</source>
-        <translation>已在服务器上处置：%1</translation>
+        <translation type="vanished">已在服务器上处置：%1</translation>
     </message>
     <message>
         <source>no decision has been made yet</source>
-        <translation>尚未作出决定</translation>
+        <translation type="vanished">尚未作出决定</translation>
     </message>
     <message>
         <source>the branch has finished</source>
-        <translation>该分支已结束</translation>
+        <translation type="vanished">该分支已结束</translation>
     </message>
     <message>
         <source>timed out writing to the log</source>
-        <translation>写入日志超时</translation>
+        <translation type="vanished">写入日志超时</translation>
     </message>
     <message>
         <source>do not resolve this branch: its subscription resolves it automatically, and stops permanently if it is resolved manually</source>
@@ -2145,7 +2145,7 @@
     </message>
     <message>
         <source>%1. It may hold a branch of this transaction</source>
-        <translation>%1。该服务器上可能有此事务的分支</translation>
+        <translation type="vanished">%1。该服务器上可能有此事务的分支</translation>
     </message>
     <message>
         <source>%1 has a branch that was only just found, so its transaction manager may still be running. Try again in a few seconds</source>
@@ -2153,7 +2153,7 @@
     </message>
     <message>
         <source>the opposite decision is already logged: %1, in record %2 at %3</source>
-        <translation>已有相反的决定：%1，见 %3 的记录 %2</translation>
+        <translation type="vanished">已有相反的决定：%1，见 %3 的记录 %2</translation>
     </message>
     <message>
         <source>%1. Check the data on that server, then commit or roll back to record what you found</source>
@@ -2165,7 +2165,7 @@
     </message>
     <message>
         <source>%1 did not respond in time</source>
-        <translation>%1 未及时响应</translation>
+        <translation type="vanished">%1 未及时响应</translation>
     </message>
     <message>
         <source>no branch was resolved: %1</source>
@@ -2177,7 +2177,7 @@
     </message>
     <message>
         <source>timed out logging the decision; no command was sent to any server</source>
-        <translation>记录决定超时；未向任何服务器发送命令</translation>
+        <translation type="vanished">记录决定超时；未向任何服务器发送命令</translation>
     </message>
     <message>
         <source>commit, Gray-Lamport, co-located</source>
@@ -11822,6 +11822,30 @@
     <message>
         <source>ssl-mode must be DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY</source>
         <translation>ssl-mode 必须是 DISABLED、PREFERRED、REQUIRED、VERIFY_CA 或 VERIFY_IDENTITY</translation>
+    </message>
+    <message>
+        <source>the database %1 contains the log of node %2; restore the original file</source>
+        <translation>数据库 %1 包含节点 %2 的日志；请恢复原文件</translation>
+    </message>
+    <message>
+        <source>the branch had moved to another server</source>
+        <translation>该分支已转移到另一台服务器</translation>
+    </message>
+    <message>
+        <source>transaction %1 is not in the decision record</source>
+        <translation>事务 %1 不在决定记录中</translation>
+    </message>
+    <message>
+        <source>this action does not apply to an XA transaction. After a mixed outcome, correct the data and use `tx forget`</source>
+        <translation>此操作不适用于 XA 事务。分支结果不一致时，请先更正数据，再使用 `tx forget`</translation>
+    </message>
+    <message>
+        <source>attached databases have no accounts</source>
+        <translation>已接入的数据库没有账户</translation>
+    </message>
+    <message>
+        <source>%1; correct this, then start the daemon again</source>
+        <translation>%1；请解决此问题，然后重新启动守护进程</translation>
     </message>
 </context>
 </TS>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120
+// ctest: timeout=300
 // What an attached server has to do for a program that looks at it: one cheap question a second, however much is prepared there.
 #include "cli/stuck_databases.h"
 #include "support/test_main.h"
@@ -41,6 +41,26 @@ class DatabaseLoadTest : public QObject {
             QByteArray::number(asked) + " and " + QByteArray::number(begun) + " in " + QByteArray::number(seconds) + " s";
         QVERIFY2(asked >= seconds / 3 && asked <= seconds + others, reported);
         QVERIFY2(begun >= seconds / 3 && begun <= seconds + others, reported);
+    }
+
+    void ten_thousand_transactions_are_listed_and_survive_a_kill() {
+        constexpr int many = 10'000, earlier = 20;
+        std::string password;
+        auto there = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
+        QVERIFY(there);
+        for (int i = 0; i < many; ++i) QVERIFY(there->command("BEGIN; PREPARE TRANSACTION 'many-" + std::to_string(i) + "'"));
+        auto& daemon = m_stuck.daemon();
+        const auto open = [&] {
+            return daemon.json({"tx", "list", "--filter", "is:open", "--limit", "1"}).json().value("matched").toInt();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(open() > earlier, 60'000);
+        daemon.kill();  // as a rule in the middle of the copy
+        daemon.start();
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        QTRY_COMPARE_WITH_TIMEOUT(open(), many + earlier, 120'000);
+        const auto forced = daemon.ctl({"tx", "force", "many-9999", "--rollback", "--reason", "one of many"});
+        QVERIFY2(forced.code == 0, forced.text());
+        QCOMPARE(open(), many + earlier - 1);
     }
 };
 

@@ -107,6 +107,49 @@ class DatabaseNodesTest : public QObject {
         QVERIFY(connection->command("ROLLBACK PREPARED 'pg_gid_24597_1114'"));
     }
 
+    void the_metrics_count_prepared_branches() {
+        const auto& daemon = m_stuck.daemon();
+        QFile token(daemon.token_file());
+        QVERIFY(token.open(QIODevice::ReadOnly));
+        const QString header = "Authorization: Bearer " + QString::fromUtf8(token.readAll().trimmed());
+        const auto page = [&] {
+            QProcess curl;
+            curl.start("curl", {"--silent", "--noproxy", "*", "--header", header, daemon.metrics()});
+            curl.waitForFinished();
+            return curl.readAllStandardOutput();
+        };
+        if (page().isEmpty()) QSKIP("there is no curl here");
+        const int first = m_stuck.stuck(1);
+        QTRY_VERIFY2_WITH_TIMEOUT(page().contains("indoubt_xa_prepared_branches{server=\"my\",environment=\"drill\"} 1\n"), page(), 20'000);
+        QCOMPARE(daemon.ctl({"tx", "force", QString("t-%1").arg(first), "--rollback", "--reason", "counted"}).code, 0);
+    }
+
+    void servers_can_be_removed_and_added_at_any_time() {
+        auto& daemon = m_stuck.daemon();
+        const QString uri = QString::fromStdString(m_stuck.servers().mariadb->uri()), name = "my-prod.eu-west-1";
+        const int before = m_stuck.stuck(1);
+        QCOMPARE(daemon.ctl({"tx", "force", QString("t-%1").arg(before), "--commit", "--reason", "before the move"}).code, 0);
+        daemon.stop();
+        QCOMPARE(daemon.ctl({"database", "remove", "my"}).code, 0);
+        daemon.start();
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        QCOMPARE(m_stuck.shown(before).value("votes").toObject().keys(), QStringList({"my", "pg"}));
+
+        QCOMPARE(daemon.ctl({"database", "add", name, uri, "--environment", "drill"}).code, 0);
+        const int after = m_stuck.stuck(1);
+        const QString xid = m_stuck.shown(after).value("xid").toString();
+        QCOMPARE(m_stuck.shown(after).value("votes").toObject().keys(), QStringList({name, "pg"}));
+        QCOMPARE(daemon.json({"tx", "list", "--filter", "node:" + name}).json().value("transactions").toArray().size(), 1);
+        const auto forced = daemon.ctl({"tx", "force", xid, "--commit", "--branch", name, "--reason", "after the move"});
+        QVERIFY2(forced.code == 0, forced.text());
+        QCOMPARE(m_stuck.servers().held(after), QString("0 1"));
+        QCOMPARE(daemon.ctl({"tx", "deliver", xid}).code, 0);
+
+        QCOMPARE(daemon.ctl({"database", "remove", name}).code, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(!daemon.ctl({"node", "list"}).out.contains(name), 20'000);
+        QCOMPARE(daemon.ctl({"database", "add", "my", uri, "--environment", "drill"}).code, 0);
+    }
+
     void a_kill_at_any_moment_leaves_no_untrue_word() { m_stuck.kill_and_settle(3); }
 };
 

@@ -81,7 +81,7 @@ class StuckDatabases {
     QString start() {
         qputenv("INDOUBT_DATABASES", m_directory.filePath("databases.json").toUtf8());
         if (QString problem = m_servers.start(); !problem.isEmpty()) return problem;
-        m_daemon = std::make_unique<Daemon>(QStringList{"--databases", "--environment", "drill"});
+        m_daemon = std::make_unique<Daemon>(QStringList{"--databases", "--environment", "drill", "--metrics", "127.0.0.1:0"});
         return m_daemon->up() ? QString() : m_daemon->problem();
     }
     Daemon& daemon() { return *m_daemon; }

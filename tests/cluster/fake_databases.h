@@ -5,7 +5,7 @@
 #include <memory>
 #include <mutex>
 
-#include "cluster/config/options.h"
+#include "xa/databases/server.h"
 
 namespace indoubt::tests {
 
@@ -20,6 +20,7 @@ struct FakeDatabase {
     int settle_calls = 0;                     // so many branches to settle
     int looks = 0, asked = 0;                 // so often: what is prepared, and what a branch holds
     databases::Held holds = {};
+    std::uint64_t next_transaction = 0;  // 0: branches have no transaction number
 
     static constexpr std::int64_t now_ms = 1'790'000'000'000;
     // For so long that nobody waits any more whether its application settles it.
@@ -30,6 +31,7 @@ struct FakeDatabase {
         branch.maker.manager = manager;
         branch.prepared_ms = now_ms - 60'000;
         std::lock_guard lock(mutex);
+        if (next_transaction != 0) branch.transaction = next_transaction++;
         prepared.emplace(branch.listed, std::move(branch));
     }
     int count(int FakeDatabase::*what) {
@@ -45,7 +47,9 @@ struct FakeDatabase {
 
 class FakeServer : public databases::Server {
   public:
-    explicit FakeServer(FakeDatabase& database) : m_database(database) { m_about.identity = m_about.running = "a test's"; }
+    FakeServer(FakeDatabase& database, const std::string& identity) : m_database(database) {
+        m_about.identity = m_about.running = identity;
+    }
     const databases::About& about() const override { return m_about; }
     base::Result<databases::Look> look() override {
         std::lock_guard lock(m_database.mutex);

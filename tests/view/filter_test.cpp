@@ -228,7 +228,7 @@ class FilterTest : public QObject {
         row("ref:INV since:yesterday", 14, "since: takes a duration");
         row("since:09:00..09:15", 6, "does not take a range; use at:09:00..09:15");
         row("since>09:15", 6, "since: takes a duration");
-        row("node:A_B", 5, "a node name");
+        row("node:A+B", 5, "a node name");
         row("B.state:x", 2, "the only field of a branch is vote");
         row("(INV-2042", 0, "unmatched '('");
         row("INV-2042)", 8, "unmatched ')'");

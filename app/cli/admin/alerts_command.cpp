@@ -9,14 +9,15 @@
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/server_names.h"
 #include "client/api/rule_calls.h"
 #include "client/batch/prospects.h"
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
 #include "view/fold/cause_text.h"
-#include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/rejections.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::cli {
 
@@ -54,9 +55,9 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     if (cause.repaired_hlc != 0) return "wait: delivery is retried automatically";
     switch (cause.kind) {
         case Kind::node_down:
-            return "indoubtctl node restart " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
+            return "indoubtctl node restart " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_suspended:
-            return "indoubtctl node resume " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
+            return "indoubtctl node resume " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::cut_link:
             if (batch::prospects_of(view, cause.payments, actor).deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);
@@ -90,7 +91,7 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
         held.push_back({{"amount_minor", total_json(minor)}, {"currency", currency.code()}});
     return {{"id", cause.id()},
             {"kind", std::string(view::word(cause.kind))},
-            {"node", cause.node.name()},
+            {"node", full_name(cause.node)},
             {"peer", cause.peer.empty() ? Json() : Json(cause.peer.name())},
             {"both_ways", cause.bidirectional},
             {"text", view::text_at_the_door(view, cause)},

@@ -10,6 +10,7 @@
 #include "cli/common/json.h"
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
+#include "cli/common/server_names.h"
 #include "client/api/order_pages.h"
 #include "view/audit/bulk_actions.h"
 #include "view/audit/order_result.h"
@@ -32,12 +33,18 @@ struct AuditOptions {
 };
 
 Json order_json(const view::GivenOrder& order) {
-    Json json{{"at", order.hlc},           {"actor", order.actor},
-              {"action", order.action},    {"xid", nullable(order.xid)},
-              {"payment", order.payment},  {"account", order.account},
-              {"reason", order.reason},    {"ticket", order.ticket},
-              {"node", order.node.name()}, {"lsn", order.lsn},
-              {"outcome", order.outcome},  {"look_again_at", order.look_again_ns > 0 ? Json(order.look_again_ns) : Json()},
+    Json json{{"at", order.hlc},
+              {"actor", order.actor},
+              {"action", order.action},
+              {"xid", nullable(order.xid)},
+              {"payment", order.payment},
+              {"account", order.account},
+              {"reason", order.reason},
+              {"ticket", order.ticket},
+              {"node", full_name(order.node)},
+              {"lsn", order.lsn},
+              {"outcome", order.outcome},
+              {"look_again_at", order.look_again_ns > 0 ? Json(order.look_again_ns) : Json()},
               {"result", order.result}};
     add_fields(json, order, false, {"hlc", "look_again_ns"});
     return json;
@@ -52,8 +59,8 @@ void export_csv(Context& context, client::OperatorClient& client, const client::
     auto found = client::each_order(client, question, [&](const view::GivenOrder& order) {
         print_header();
         say("{}\n", view::csv_row({view::utc_text(order.hlc), order.actor, order.action, order.payment,
-                                   order.xid.empty() ? "" : order.xid.text(), order.account, order.reason, order.ticket, order.node.name(),
-                                   std::to_string(order.lsn), order.outcome, order.result}));
+                                   order.xid.empty() ? "" : order.xid.text(), order.account, order.reason, order.ticket,
+                                   full_name(order.node), std::to_string(order.lsn), order.outcome, order.result}));
     });
     if (!context.take(found)) return;
     print_header();

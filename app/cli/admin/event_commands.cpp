@@ -11,6 +11,7 @@
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/server_names.h"
 #include "cli/common/time_given.h"
 #include "view/filter/event_filter.h"
 
@@ -138,7 +139,7 @@ void from_time(Context& context, client::OperatorClient& client, const EventOpti
         auto moment = client.moment(last.hlc, at_once);
         if (!context.take(moment)) return;
         std::erase_if(moment->events, [&](const auto& event) {
-            return events::position(event) <= last || (!options.node.empty() && event.node.name() != options.node);
+            return events::position(event) <= last || (!options.node.empty() && !is_named(event.node, options.node));
         });
         more = !moment->last && moment->until_hlc > last.hlc;
         if (!moment->events.empty()) last = events::position(moment->events.back());
@@ -167,7 +168,7 @@ void from_log(Context& context, client::OperatorClient& client, const EventOptio
     bool found = options.node.empty();
     Left left = Left::nothing;
     for (const auto& node : info->nodes) {
-        if (!options.node.empty() && node.node.name() != options.node) continue;
+        if (!options.node.empty() && !is_named(node.node, options.node)) continue;
         found = true;
         client::Coverages told{{node.node, false, 0}};  // unless it answers
         for (const auto& entry : info->coverage)

@@ -4,14 +4,16 @@
 
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/server_names.h"
 #include "engine/runtime/impossible_faults.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::cli {
 
 namespace {
 
-std::string role_of(const client::NodeStatus& node) {
+std::string role_of(const client::NodeStatus& node, const events::ClusterShape& shape) {
+    if (view::has_databases(shape) && !node.coordinator) return "server";
     const std::string role = node.coordinator ? "coordinator" : "participant";
     return node.leads_term > 0 ? fmt::format("{}, leader in term {}", role, node.leads_term) : role;
 }
@@ -42,7 +44,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
                  {"IN DOUBT", Align::right},
                  {"PROBLEM"}});
     for (const auto& node : info->nodes)
-        table.row({node.node.name(), events::stored_name(node.title), role_of(node), state_colour(node.state),
+        table.row({node.node.name(), events::stored_name(node.title), role_of(node, info->shape), state_colour(node.state),
                    std::to_string(node.incarnation), count_text(node.last_lsn), count_text(node.forced_writes), count_text(node.syncs),
                    count_text(node.messages), count_text(node.in_doubt), node.problem});
     table.print();
@@ -52,7 +54,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
 }
 
 void act_on_node(Context& context, client::OperatorClient& client, const std::string& name, client::NodeAction action, const std::string* accepted) {
-    auto id = base::NodeId::parse(name);
+    auto id = node_by_name(name);
     if (!context.take(id)) return;
     bool ran = false;
     if (const auto info = action == client::NodeAction::restart ? client.info() : base::Result<client::ClusterInfo>(client::ClusterInfo{}))

@@ -10,6 +10,7 @@
 #include <random>
 
 #include "base/reason_code.h"
+#include "cli/common/server_names.h"
 #include "client/api/running.h"
 
 namespace indoubt::cli {
@@ -53,6 +54,7 @@ base::Result<client::OperatorClient*> Context::client_if_any() {
     if (!connected) return connected.error();
     if (local) tell_of_others();
     m_client = std::move(*connected);
+    look_up_server_names_at(m_client.get());
     // With a token of one's own one is that person, whatever --as says: "claimed:me" and the like mean them.
     const bool named_token = std::any_of(named.begin(), named.end(), [](const client::Connection& one) { return !one.token_file.empty(); });
     if (named_token)
@@ -87,7 +89,7 @@ void Context::fail(const base::Error& error) {
 
 bool Context::take_node(const std::string& name, std::optional<base::NodeId>& node) {
     if (name.empty()) return true;
-    const auto parsed = base::NodeId::parse(name);
+    const auto parsed = node_by_name(name);
     if (take(parsed)) node = *parsed;
     return parsed.ok();
 }

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/account_number.h"
+#include "cli/common/server_names.h"
 #include "engine/commit/declared.h"
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
@@ -44,7 +45,7 @@ Json with_coverage(Json document, const client::Coverages& coverage) {
 
 Json to_json(const client::Coverages& coverage) {
     return list_of(coverage, [](const client::Coverage& one) {
-        return Json{{"node", one.node.name()}, {"reached", one.reached}, {"as_of", nullable(one.as_of_ns)}};
+        return Json{{"node", full_name(one.node)}, {"reached", one.reached}, {"as_of", nullable(one.as_of_ns)}};
     });
 }
 
@@ -97,7 +98,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["waiting"] = tx.waiting();
     json["held_minor"] = tx.held_minor();
     Json votes = Json::object();
-    for (const auto& branch : tx.branches) votes[branch.node.name()] = events::word(branch.vote);
+    for (const auto& branch : tx.branches) votes[full_name(branch.node)] = events::word(branch.vote);
     json["votes"] = votes;
     json["amount_minor"] = payment.amount.minor;
     json["currency"] = payment.amount.currency.code();
@@ -138,7 +139,7 @@ Json detail_json(const view::Transaction& tx, std::int64_t now_hlc, const view::
     if (payment.by.empty()) json.erase("by");  // as in a list
     json["branches"] = Json::array();
     for (const auto& branch : tx.branches) {
-        Json shown{{"node", branch.node.name()},
+        Json shown{{"node", full_name(branch.node)},
                                     {"updater", branch.updater},
                                     {"state", branch.state()},
                                     {"vote", events::word(branch.vote)},
@@ -171,7 +172,7 @@ Json detail_json(const view::Transaction& tx, std::int64_t now_hlc, const view::
 }
 
 Json to_json(const events::Event& event) {
-    Json json{{"node", event.node.name()}, {"incarnation", event.incarnation}, {"seq", event.seq}};
+    Json json{{"node", full_name(event.node)}, {"incarnation", event.incarnation}, {"seq", event.seq}};
     if (event.lsn > 0) json["lsn"] = event.lsn;
     json["at_ns"] = event.at_ns;
     json["hlc"] = event.hlc;
@@ -187,6 +188,7 @@ Json to_json(const events::Event& event) {
 
 Json to_json(const client::NodeStatus& node) {
     Json json = fields_of(node, true);
+    json["node"] = full_name(node.node);
     json["role"] = node.coordinator ? "coordinator" : "participant";
     json["leads_term"] = nullable(static_cast<std::int64_t>(node.leads_term));
     return json;

@@ -15,6 +15,7 @@
 #include "base/plain_text.h"
 #include "base/utf8.h"
 #include "base/wide_sum.h"
+#include "cli/common/server_names.h"
 #include "payments/files/text.h"
 
 namespace indoubt::cli {
@@ -157,14 +158,14 @@ std::string shell_quoted(const std::string& text) {
 
 std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes) {
     std::vector<std::string> names;
-    for (const auto node : nodes) names.push_back(node.name());
+    for (const auto node : nodes) names.push_back(full_name(node));
     return names;
 }
 
 std::string missing_coverage(const std::vector<client::Coverage>& coverage) {
     std::vector<std::string> missing;
     for (const auto& one : coverage)
-        if (!one.reached) missing.push_back(one.node.name() + (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
+        if (!one.reached) missing.push_back(full_name(one.node) + (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
     return missing.empty() ? "" : "Unreachable: " + join(missing, ", ");
 }
 

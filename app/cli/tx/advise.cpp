@@ -3,9 +3,10 @@
 
 #include <algorithm>
 
+#include "cli/common/server_names.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
-#include "cli/tx/advise_foreign.h"
+#include "cli/tx/advise_xa.h"
 #include "cli/common/compensation.h"
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
@@ -13,7 +14,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::cli {
 
@@ -44,7 +45,7 @@ void print_evidence(const std::vector<commit::Reading>& readings, const commit::
     Table table({{"NODE"}, {"ROLE"}, {"STATE"}, {"RECORD", Align::right}, {"AS OF"}});
     const auto as_of = [](bool reached, std::int64_t when) { return reached ? std::string("now") : when > 0 ? "last seen " + local_time(when) : std::string("never"); };
     for (const auto& reading : readings)
-        table.row({reading.node.name(), reading.coordinator ? "coordinator" : "branch", std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-", as_of(reading.reached, reading.as_of_ns)});
+        table.row({full_name(reading.node), reading.coordinator ? "coordinator" : "branch", std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-", as_of(reading.reached, reading.as_of_ns)});
     say("\n");
     table.print();
     if (quorum.size > 1) say("Quorum is {} of {}: {}\n", quorum.size, quorum.keepers.size(), [&] {
@@ -106,23 +107,23 @@ void advise(Context& context, const base::Xid& xid) {
     const auto asked = ask(context, xid);
     if (!asked) return;
     const auto& [known, payment, coverage, attempts] = *asked;
-    const bool foreign = view::is_other_program(known, payment->xid.coordinator);
-    const std::string customer = foreign ? std::string() : join(advice::customer_words(known, *payment, attempts), " ");
+    const bool xa = view::is_xa(payment->xid);
+    const std::string customer = xa ? std::string() : join(advice::customer_words(known, *payment, attempts), " ");
     const auto readings = advice::readings_of(known, *payment);
     const auto quorum = advice::quorum_of(known, *payment);
     const auto advice = commit::advise(readings, quorum);
     const auto against = payment->damage && !payment->damage_open() ? advice::ForcedAgainst{} : advice::forced_against(known, *payment);
-    const ForeignWords there = foreign ? foreign_words(known, *payment, advice) : ForeignWords{};
-    const std::string safe = foreign ? there.next : advice::next_command(known, *payment, advice), next = safe.empty() && !foreign ? forced_next(advice, *payment) : safe;
+    const XaWords there = xa ? xa_words(known, *payment, advice) : XaWords{};
+    const std::string safe = xa ? there.next : advice::next_command(known, *payment, advice), next = safe.empty() && !xa ? forced_next(advice, *payment) : safe;
     if (context.json) {
         Json evidence = Json::array();
         for (const auto& one : readings)
-            evidence.push_back({{"node", one.node.name()}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
-        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", foreign ? there.reason : advice::reason_of(advice).english()}, {"what_to_do", foreign ? Json(there.title) : Json()}, {"next", nullable(next)},
+            evidence.push_back({{"node", full_name(one.node)}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
+        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", xa ? there.reason : advice::reason_of(advice).english()}, {"what_to_do", xa ? Json(there.title) : Json()}, {"next", nullable(next)},
                                             {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer}, {"evidence", evidence}}, coverage));
     }
-    if (foreign) {
-        say_foreign(there);
+    if (xa) {
+        say_xa(there);
         auto asked_here = readings;  // its manager is no node of this cluster
         std::erase_if(asked_here, [&](const commit::Reading& one) { return one.node == payment->xid.coordinator; });
         print_evidence(asked_here, quorum);

@@ -5,6 +5,7 @@
 
 #include "base/duration_text.h"
 #include "cli/common/completeness.h"
+#include "cli/common/server_names.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/if_forced.h"
 #include "cli/tx/advise.h"
@@ -138,7 +139,7 @@ void print_orders(client::OperatorClient& client, const base::Xid& xid) {
     for (const auto& event : *events)
         if (const auto* record = event.record(); event.kind == events::EventKind::append && record && record->kind == events::RecordKind::order && record->order) {
             const events::OperatorNote order = events::as_given(*record->order);
-            table.row({local_time(event.at_ns), order.actor, order.action, event.node.name(), order.reason, order.ticket});
+            table.row({local_time(event.at_ns), order.actor, order.action, full_name(event.node), order.reason, order.ticket});
         }
     table.print_section();
 }
@@ -169,7 +170,7 @@ void show_payment(Context& context, client::OperatorClient& client, const Paymen
     }
     Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"REASON", Align::left, 90}});
     for (const auto& branch : tx.branches) {
-        branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
+        branches.row({full_name(branch.node), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
                       std::string(events::word(branch.vote)),
                       branch.held_minor && tx.payment ? money(branch.held_minor, tx.payment->amount.currency) : "-",
                       branch.heuristic == events::Heuristic::none ? "-" : std::string(events::word(branch.heuristic)),

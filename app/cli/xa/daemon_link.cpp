@@ -7,7 +7,7 @@
 
 #include "cli/common/find_payment.h"
 #include "client/api/running.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::cli {
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/duration_text.h"
+#include "client/report/xa_advice.h"
 #include "events/listed_branch.h"
-#include "view/advice/foreign.h"
 
 namespace indoubt::report {
 
@@ -18,8 +18,8 @@ std::string servers_of(const view::Transaction& t) {
 }
 
 std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
-    const auto advice = advice::foreign_advice(known.view, t);
-    std::vector<Fact> facts{{msg("created by"), advice::made_by(t)},
+    const auto advice = xa_advice(known.view, t);
+    std::vector<Fact> facts{{msg("created by"), made_by(t)},
                             {msg("state"), state_text(t)},
                             {msg("prepared at"), servers_of(t)},
                             {msg("since"), time_text(t.begun_hlc, reader.zone)},
@@ -88,7 +88,7 @@ Table transactions_table(const std::vector<view::Transaction>& first, std::uint6
                  {msg("Duration")}},
                 {}};
     for (const view::Transaction& t : first) {
-        table.rows.push_back({verbatim(t.payment ? events::best_reference(*t.payment) : t.xid.short_text()), advice::made_by(t),
+        table.rows.push_back({verbatim(t.payment ? events::best_reference(*t.payment) : t.xid.short_text()), made_by(t),
                               verbatim(servers_of(t)), verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }

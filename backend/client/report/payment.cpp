@@ -17,7 +17,7 @@
 #include "view/advice/remedy.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/damage.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/same_payer.h"
 #include "view/queries/waited.h"
@@ -221,7 +221,7 @@ view::Broken broken_in(const View& view) {
 }
 
 Report of_payment(const KnownPayment& known, const Transaction& t, const Reader& reader) {
-    if (view::is_other_program(known.view, t.xid.coordinator)) return of_transaction(known, t, reader);
+    if (view::is_xa(t.xid)) return of_transaction(known, t, reader);
     const std::int64_t begun = t.begun_hlc;
     Report report;
     report.title = msg("Payment");

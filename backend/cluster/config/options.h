@@ -30,8 +30,6 @@ enum class Remark : std::uint8_t { progress, trouble };
 
 using ProgramLog = std::function<void(Remark, const std::string& line)>;  // the program's own log; called on any thread
 
-struct ChosenServers;
-
 struct ClusterOptions {
     std::filesystem::path data_directory;
     std::optional<int> participants;            // 1..16; none: as in the data directory, else 3
@@ -58,7 +56,6 @@ struct ClusterOptions {
     std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...
     events::OperatorNote accept_note;           // ...and who says so, and why
     std::shared_ptr<recovery::Recovery> xa;     // not null: the cluster presents its XA transactions, and has no participants
-    std::shared_ptr<const ChosenServers> databases;  // not null: the participants stand for these servers
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
     base::Clock* service_clock = &base::real_clock();  // of the operator service's schedulers and deadlines; tests replace it

@@ -59,9 +59,8 @@ base::Result<> NodeControl::open() {
             "%1. To continue without the lost records: indoubtd --accept-loss NODE --reason TEXT, for each affected node", all_of_them));
     }
     if (auto named = identify(); !named) return named;
-    if (!m_options.databases)  // else servers are attached and removed at will
-        for (Node* node : opened())
-            if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
+    for (Node* node : opened())
+        if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
     for (Node* node : opened()) m_lost_records.hear(*node);
     m_lost_records.tell_copies(opened());
     for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr);

@@ -9,23 +9,24 @@ namespace indoubt::cluster {
 
 namespace {
 
-events::AtServer known_of(const databases::Server& server, const databases::Branch& branch, std::int64_t now_ms) {
+events::AtServer known_of(const recovery::Recovery& record, const databases::Judgement& advice, const recovery::Branch& branch,
+                          std::int64_t now_ms) {
+    using databases::Resolution;
     events::AtServer evidence;
-    evidence.database = branch.database;
-    evidence.owner = branch.owner;
-    if (branch.prepared_ms != 0 && now_ms != 0) evidence.age_ms = std::max<std::int64_t>(now_ms - branch.prepared_ms, 0);
-    evidence.dead_rows_of = branch.horizon_age;
-    evidence.keeps_undo = server.about().engine == databases::Engine::mariadb;
-    if (!branch.maker.leave_alone) {
-        evidence.commit = server.command(branch, databases::Resolution::commit);
-        evidence.rollback = server.command(branch, databases::Resolution::rollback);
-    }
+    evidence.database = branch.listed.database;
+    evidence.owner = branch.listed.owner;
+    if (branch.listed.prepared_ms != 0) evidence.age_ms = std::max<std::int64_t>(now_ms - branch.listed.prepared_ms, 0);
+    evidence.dead_rows_of = branch.listed.horizon_age;
+    evidence.keeps_undo = branch.engine != databases::Engine::postgresql;
+    if (advice.offers(Resolution::commit)) evidence.commit = record.command(branch, Resolution::commit);
+    if (advice.offers(Resolution::rollback)) evidence.rollback = record.command(branch, Resolution::rollback);
     return evidence;
 }
 
 void add_held(events::AtServer& evidence, const databases::Held& held) {
     evidence.looked = held.known;
     for (const auto& table : held.tables) evidence.tables.push_back({table.name, table.rows});
+    for (const std::string& key : held.advisory_locks) evidence.tables.push_back({"advisory lock (" + key + ")", {}});
     for (const auto& waiter : held.waiters) evidence.waiters.push_back({waiter.session, waiter.user, waiter.query, waiter.waits_ms});
     for (const auto& session : held.connected) evidence.connected.push_back(databases::session_text(session));
     evidence.missing = held.missing;
@@ -33,15 +34,15 @@ void add_held(events::AtServer& evidence, const databases::Held& held) {
 
 }  // namespace
 
-std::vector<events::AtServer> ask_about(databases::Server& server, const std::vector<databases::Branch>& branches, std::int64_t now_ms,
-                                        const std::function<bool()>& stops) {
+std::vector<events::AtServer> ask_about(recovery::Recovery& record, const recovery::Transaction& transaction, const std::string& server,
+                                        std::int64_t now_ms) {
     std::vector<events::AtServer> all;
     base::Result<databases::Held> held{databases::Held{}};
-    for (const auto& branch : branches) {
-        if (stops()) return {};
-        // Each question to a server that is away takes as long as its time-out.
-        if (held || held.error().code != base::ErrorCode::unavailable) held = server.held(branch);
-        events::AtServer& evidence = all.emplace_back(known_of(server, branch, now_ms));
+    for (const recovery::Branch& branch : transaction.branches) {
+        if (branch.server != server || branch.state != recovery::BranchState::prepared) continue;
+        // Each question to a server that is away takes as long as its timeout.
+        if (held || held.error().code != base::ErrorCode::unavailable) held = record.held(branch);
+        events::AtServer& evidence = all.emplace_back(known_of(record, transaction.advice, branch, now_ms));
         if (held) {
             add_held(evidence, *held);
         } else {

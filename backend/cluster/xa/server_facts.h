@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks a database server what a branch costs there, for whoever reads of it.
+// Asks a database server what a transaction's branches have locked and who waits for them, in the form that events carry.
 #pragma once
-#include <functional>
+#include <cstdint>
+#include <string>
 #include <vector>
 
 #include "events/at_server.h"
-#include "xa/databases/server.h"
+#include "xa/recovery/recovery.h"
 
 namespace indoubt::cluster {
 
-// One for each branch; of a server that does not answer, only what was known before. `now_ms`: its clock; 0: it did not tell. Empty:
-// `stops` said so meanwhile.
-std::vector<events::AtServer> ask_about(databases::Server& server, const std::vector<databases::Branch>& branches, std::int64_t now_ms,
-                                        const std::function<bool()>& stops);
+// One result for each branch that is prepared at `server`. Blocks up to the server's timeout.
+std::vector<events::AtServer> ask_about(recovery::Recovery& record, const recovery::Transaction& transaction, const std::string& server,
+                                        std::int64_t now_ms);
 
 }  // namespace indoubt::cluster

@@ -82,8 +82,7 @@ struct SetAccount { std::uint64_t request = 0; std::string account; events::Acco
 // With an XID it is a remark on that payment: its machines never hear of it.
 struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::OperatorNote> note; Xid xid = {}; };
 // What the other nodes' logs prove of records that are lost here (engine/runtime/repair_records.h), ready to be written down; what is known is passed over.
-// Or, `found`: branches that a database server of the user's own holds prepared, and decisions that their managers have written down.
-struct RepairRecords { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
+struct RepairRecords { std::uint64_t request = 0; std::vector<events::RecordPtr> records; };
 struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
 struct PeerDown { NodeId node; Xid xid = {}; };             // a failure detector's report; with an XID, only that payment hears it
 struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // with `branch`, the ledger checks it and may overrule a YES; vote none: as the ledger says

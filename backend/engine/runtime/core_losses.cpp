@@ -252,18 +252,13 @@ void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, O
     std::uint64_t done = 0;
     std::vector<ledger::Granted> list;
     for (const auto& record : repair.records) {
-        if (repair.found && record->coordinator) {  // evidence for people: no machine here speaks for that manager
-            append(record, {}, token, 0, outputs);
-            ++done;
-            continue;
-        }
         if (record->kind == RecordKind::decision) {
             done += settle_again(record, list, token, outputs) ? 1 : 0;
             continue;
         }
         if (record->kind == RecordKind::prepared) {
             if (m_instances.contains({record->xid, false}) || m_finished.contains(record->xid)) continue;
-            if (!repair.found && !m_losses.cover(record->xid, m_config.self)) continue;
+            if (!m_losses.cover(record->xid, m_config.self)) continue;
             if (m_books.in_other_currency(*record->payment)) continue;  // this node had said NO
             stand_again(record, token, outputs);
             ++done;

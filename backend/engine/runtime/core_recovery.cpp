@@ -115,7 +115,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::decision: {
             std::vector<ledger::Granted> nobody;
             if (record->coordinator) {
-                if (!m_config.shape->manages(record->xid.coordinator)) break;  // read in another manager's log: RepairRecords::found
+                if (!m_config.shape->manages(record->xid.coordinator)) break;  // an XA transaction, in a log that is being verified
                 if (record->outcome != Outcome::commit && record->enrolled.empty()) {  // nobody has to acknowledge it: nothing is kept
                     m_instances.erase(key);
                     if (m_several_managers) over(record->xid, record->outcome);  // what it had accepted is gone: it must not accept anew

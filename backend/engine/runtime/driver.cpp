@@ -6,7 +6,6 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "events/at_server.h"
 
 namespace indoubt::runtime {
 
@@ -100,7 +99,6 @@ bool Driver::handle(DriverInput&& input) {
                           },
                           [&](Lost& lost) { return tell_of(EventKind::drop, lost.envelope, lost.envelope.message->to, lost.fault), true; },
                           [&](Suspension& suspension) { return tell_of(suspension), true; },
-                          [&](Seen& seen) { return tell_of(seen), true; },
                           [&](FaultNotice& fault) { return tell_of(fault), true; },
                       },
                       input);
@@ -119,13 +117,6 @@ void Driver::tell_of(const Suspension& suspension) {
     events::Note note;
     note.text = suspension.text;
     record_note(suspension.on ? EventKind::suspend : EventKind::resume, {}, std::move(note));
-}
-
-void Driver::tell_of(const Seen& seen) {
-    events::Note note;
-    note.text = events::text(seen.report->branches);
-    note.at_server = seen.report;
-    record_note(EventKind::note, seen.xid, std::move(note));
 }
 
 void Driver::tell_of(const FaultNotice& fault) {

@@ -28,10 +28,9 @@ struct Released { events::Envelope envelope; };  // a held message goes on
 struct FaultNotice { bool on = true; std::uint64_t id = 0; std::string text; std::shared_ptr<const events::OperatorNote> order = nullptr; };
 struct Lost { events::Envelope envelope; std::uint64_t fault = 0; };  // a held message whose recipient is gone: the event, nothing else
 struct Suspension { bool on = true; Text text; };  // the shell suspends this node, or it goes on: the event, nothing else
-struct Seen { Xid xid; std::shared_ptr<const events::ServerReport> report; };  // the shell has looked at something outside, for whoever reads of this payment: the event, nothing else
 struct Kept { ports::PaidList list; };  // the index has it on disk
 struct AskNow { NodeId coordinator; };  // it can be reached again: branches in doubt need not wait for their back-off
-using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, Seen, AskNow,
+using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, AskNow,
                                  ports::PaidAnswer, Kept, AccountChanged, KeyQuery, KeyScan>;
 
 struct Ports {
@@ -154,7 +153,6 @@ class Driver {
     void ask_now(NodeId coordinator);
     void tell_of(events::EventKind kind, const events::Envelope& envelope, NodeId peer, std::uint64_t fault);
     void tell_of(const Suspension& suspension);
-    void tell_of(const Seen& seen);
     void tell_of(const FaultNotice& fault);
     bool tell_day();
     bool begin_due();

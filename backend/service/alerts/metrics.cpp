@@ -97,7 +97,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals) {
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
     page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());
-    return page.take();
+    return page.take() + host.own_metrics();
 }
 
 }  // namespace indoubt::operators

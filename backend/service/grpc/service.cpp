@@ -278,6 +278,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
         auto* call = new WorkerCall;
         const bool queued = worker.run([this, call, context, caller = std::move(admitted.caller), work = std::move(work)]() mutable {
+            m_host.import_changes();
             // Nobody waits any more: a question is not worth answering, and an act not yet begun is not begun.
             if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the call was cancelled before it began"));
             else if (const Text gone = m_users.why_gone(caller); !gone.empty()) call->Finish(to_status({base::ErrorCode::unauthenticated, gone}));

@@ -15,7 +15,7 @@ constexpr std::uint64_t look_up_every = 4096;  // records: is anybody still wait
 
 LastFold::NodeIncarnations LastFold::incarnations_of(const Host& host) {
     NodeIncarnations lives;
-    for (const auto& node : host.nodes()) lives.emplace_back(node.node, node.incarnation);
+    for (const auto& node : host.logs()) lives.emplace_back(node.node, node.incarnation);
     return lives;
 }
 

@@ -29,7 +29,7 @@ std::optional<std::uint64_t> LogCursor::last_of(NodeId node) {
 }
 
 LogCursor::LogCursor(Host& host, Nodes nodes) : m_host(host), m_nodes(nodes) {
-    for (const auto& node : host.nodes()) {
+    for (const auto& node : host.logs()) {
         const auto last = last_of(node.node);
         if (last)
             m_logs.push_back({node.node, 1, *last, {}, {}});
@@ -80,7 +80,7 @@ std::uint64_t LogCursor::first_behind(Log& log, std::int64_t hlc) {
 }
 
 bool LogCursor::look_again() {
-    for (const auto& node : m_host.nodes()) {
+    for (const auto& node : m_host.logs()) {
         const auto log = std::ranges::find(m_logs, node.node, &Log::node);
         const auto last = last_of(node.node);
         if (!last && log == m_logs.end()) continue;

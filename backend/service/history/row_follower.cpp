@@ -103,7 +103,7 @@ Result<> RowFollower::check_logs() {
 // Finds the end of each log, and returns the time up to which no further record can appear. The times in a log rise, so a running node with
 // unsynced records limits that time to its last durable record.
 std::int64_t RowFollower::look(std::int64_t appended_hlc) {
-    const std::vector<NodeFacts> nodes = m_host.nodes();
+    const std::vector<NodeFacts> nodes = m_host.logs();
     if (!m_cursor || !m_cursor->look_again()) {
         LogPlaces places;
         for (const auto& [node, position] : m_state->positions) places.push_back({node, position.lsn + 1});
@@ -248,7 +248,7 @@ Result<> RowFollower::commit(std::int64_t watermark_hlc) {
     std::ranges::sort(changed);
 
     std::vector<NodeId> nodes;
-    for (const NodeFacts& node : m_host.nodes()) nodes.push_back(node.node);
+    for (const NodeFacts& node : m_host.logs()) nodes.push_back(node.node);
     const events::ClusterShape* shape = m_state->context.shape();
     RowFold fold(m_state->context, nodes, shape && std::ranges::count(m_state->gaps, shape->coordinator, &Gap::node) == 0);
     const Journal& journal = m_host.journal();

@@ -60,12 +60,17 @@ class Host {
 
     virtual const ClusterFacts& facts() const = 0;                        // quick
     virtual std::vector<NodeFacts> nodes() const = 0;                     // quick
+    virtual std::vector<NodeFacts> logs() const { return nodes(); }       // quick; also former nodes, whose logs are still history
     virtual Hub& hub() = 0;
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
     virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; of the computer's clock and zone, as people set them
     virtual base::Clock& clock() const { return base::real_clock(); }     // quick; for deadlines, pauses and periodic tasks
+
+    // Called before a request is answered. A host whose state other processes can change logs those changes here.
+    virtual void import_changes() {}
+    virtual std::string own_metrics() const { return {}; }                // in Prometheus' text format, added to the service's
 
     // The path of a file in the data directory; empty if the host has none.
     std::string data_file(std::string_view name) const { return facts().data_directory.empty() ? "" : facts().data_directory + "/" + std::string(name); }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "view/filter/filter_node.h"
 #include "view/fold/causes.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::view {
 
@@ -135,7 +136,7 @@ struct ValueReader {
 
     bool read_node() {
         if (compare != Compare::has) return wrong(msg("%1 supports only ':'", name));
-        const auto node = NodeId::parse(text);
+        const auto node = parse_node_or_server(text);
         if (!node) return wrong(node.error().message);
         value.node = *node;
         return true;

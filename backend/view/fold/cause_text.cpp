@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "view/fold/causes.h"
-#include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/text_match.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::view {
 
@@ -19,6 +19,10 @@ Text name_in(const View& view, NodeId node) {
     if (view.shape() && view.shape()->coordinator == node) return msg("Coordinator %1", node.name());
     const NodeRow* row = view.node(node);
     return base::verbatim(row && !row->title.empty() ? row->title : node.name());
+}
+
+bool is_member(const View& view, NodeId node) {
+    return view.shape() && std::ranges::count(view.shape()->members, node, &events::ClusterShape::Member::node) > 0;
 }
 
 Incarnation coordinator_life(const View& view, const Xid& xid) {
@@ -54,16 +58,16 @@ Text over_text(const Text& name, const Cause& cause) {
 
 Text text(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
-    const bool foreign = is_other_program(view, cause.node);
-    const Text name = foreign ? program_name(view, cause) : name_in(view, cause.node);
+    const bool xa = !cause.payments.empty() && is_xa(cause.payments.front());
+    const Text manager = (xa || cause.over()) && !is_member(view, cause.node) ? manager_name(cause.node) : Text();
+    const Text name = manager.empty() ? name_in(view, cause.node) : manager;
     if (cause.over()) return over_text(name, cause);
     const bool repaired = cause.repaired_hlc != 0;
-    if (cause.node == own_node) return msg("a server has not yet applied a decision");
-    if (foreign && settles_itself(cause.node))
+    if (cause.node == xa_node) return msg("a server has not yet applied a decision");
+    if (!manager.empty() && settles_itself(cause.node))
         return msg("a PostgreSQL subscription has prepared transactions; do not resolve them, it will resolve them automatically");
-    if (foreign) return msg("%1 has unresolved prepared transactions", name);
-    if (cause.kind == Kind::damage && view.shape() && has_databases(*view.shape()))
-        return msg("the outcome of a transaction at %1 contradicts the decision", name);
+    if (!manager.empty()) return msg("%1 has unresolved prepared transactions", name);
+    if (cause.kind == Kind::damage && xa) return msg("the outcome of a transaction at %1 contradicts the decision", name);
     switch (cause.kind) {
         case Kind::node_down:
             return repaired ? msg("%1 is up again; waiting payments have not been retried yet", name) : msg("%1 is down", name);

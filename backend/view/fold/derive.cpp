@@ -8,6 +8,7 @@
 #include "view/fold/folds.h"
 #include "view/fold/force_request.h"
 #include "view/fold/obstacles.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::view {
 
@@ -115,7 +116,7 @@ void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
 void PaymentLifecycle::close(Transaction& tx, Slot slot, std::int64_t hlc) {
     tx.ended_hlc = std::max(hlc, tx.decided_hlc);
     for (const Branch& branch : tx.branches) tx.ended_hlc = std::max(tx.ended_hlc, branch.decided_hlc);
-    if (tx.decision != Outcome::none) m_flow.count_end(tx, m_nodes.is_foreign(tx.xid));
+    if (tx.decision != Outcome::none) m_flow.count_end(tx);
     if (tx.state == PaymentState::committed) m_causes.answered(tx);
     if (!m_locks.finish(slot)) m_pace.observe(tx, m_nodes, m_causes);  // A lock wait says nothing about the speed of a node.
 }
@@ -128,7 +129,7 @@ void PaymentLifecycle::decided(Transaction& tx, Outcome outcome, std::int64_t hl
         for (const Branch& branch : tx.branches)
             if (branch.vote != Vote::none) m_nodes.heard_from(branch.node, tx);
     }
-    m_flow.count_decision(outcome, m_nodes.is_foreign(tx.xid), hlc);
+    m_flow.count_decision(outcome, kind_of(tx.xid), hlc);
 }
 
 // No information at the coordinator means abort: the presumption that gives the protocol its name.

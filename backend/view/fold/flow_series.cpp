@@ -61,10 +61,10 @@ void FlowSeries::roll_over(std::int64_t second, std::int64_t since) {
         if (FlowBucket* empty = bucket(quiet * 1'000'000'000)) empty->oldest_in_doubt_ns = at_end_of(quiet);
 }
 
-void FlowSeries::count_end(const Transaction& tx, bool foreign) {
+void FlowSeries::count_end(const Transaction& tx) {
     FlowBucket* now = bucket(tx.ended_hlc);
     if (!now) return;
-    if (foreign) ++(tx.decision == Outcome::commit ? now->committed : now->aborted);
+    if (is_xa(tx.xid)) ++(tx.decision == Outcome::commit ? now->committed : now->aborted);
     const std::int64_t us = std::clamp<std::int64_t>(tx.age_ns(tx.ended_hlc) / 1000, 0, 0xffffffff);
     // Reservoir sampling (Vitter 1985, algorithm R) with a hash as the random number, so that every fold of the same events agrees.
     auto& latency = tx.decision == Outcome::commit ? now->latency : now->abort_latency;
@@ -95,9 +95,9 @@ void FlowSeries::count_begin(std::int64_t hlc) {
     if (FlowBucket* now = bucket(hlc)) ++now->begun;
 }
 
-void FlowSeries::count_decision(Outcome outcome, bool foreign, std::int64_t hlc) {
+void FlowSeries::count_decision(Outcome outcome, TransactionKind kind, std::int64_t hlc) {
     if (outcome == Outcome::commit) m_last_commit_hlc = std::max(m_last_commit_hlc, hlc);
-    if (foreign) return;
+    if (kind == TransactionKind::xa) return;
     if (FlowBucket* now = bucket(hlc)) ++(outcome == Outcome::commit ? now->committed : now->aborted);
 }
 

@@ -5,6 +5,7 @@
 
 #include "view/fold/cow.h"
 #include "view/fold/view.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::view {
 
@@ -13,9 +14,9 @@ class FlowSeries {
     void count_event(std::int64_t hlc);
     void count_begin(std::int64_t hlc);
     void uncount_begin() { --m_begun; }  // The BEGIN record was lost in a crash.
-    // A foreign transaction is counted when it ends, because its decision has no effect until the database servers apply it.
-    void count_decision(Outcome outcome, bool foreign, std::int64_t hlc);
-    void count_end(const Transaction& tx, bool foreign);
+    // An XA transaction is counted when it ends, because its decision has no effect until the database servers apply it.
+    void count_decision(Outcome outcome, TransactionKind kind, std::int64_t hlc);
+    void count_end(const Transaction& tx);
     void count_doubt(std::int64_t since_hlc, std::int64_t until_hlc);
     // Closes the seconds before `second`. The oldest payment in doubt has been so from `since` on; 0 if there is none.
     void roll_over(std::int64_t second, std::int64_t since);

@@ -7,7 +7,7 @@
 #include "view/fold/causes.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/folds.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 #include "view/fold/history_gaps.h"
 
 namespace indoubt::view {

@@ -10,6 +10,7 @@
 #include "events/notes.h"
 #include "events/order.h"
 #include "view/fold/folds.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::view {
 
@@ -60,8 +61,7 @@ void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> or
     tx.order_hlc = hlc;
 }
 
-void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const std::shared_ptr<const events::OperatorNote>& written,
-                std::int64_t hlc) {
+void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
     if (events::is_refused(*written)) return;  // nothing came of it
     FoldedTransaction& tx = payments.edit(slot);
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
@@ -82,8 +82,8 @@ void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const
         order_given(tx, events::as_given(written), hlc);
         if (tx.order_hlc == hlc) tx.last_event = msg("%1: %2", tx.order->actor, tx.order->action);
     }
-    // What another program's log says of its own transaction.
-    if (tx.decision == Outcome::none && nodes.is_foreign(tx.xid) && written->actor == tx.xid.coordinator.name()) {
+    // What the log of an XA transaction's manager says about it.
+    if (tx.decision == Outcome::none && is_xa(tx.xid) && written->actor == tx.xid.coordinator.name()) {
         tx.reason = written->reason;
         tx.set_manager_log(written->facts.manager_log);
     }

@@ -7,6 +7,7 @@
 #include "events/compensation.h"
 #include "events/notes.h"
 #include "view/fold/folds.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::view {
 
@@ -116,14 +117,14 @@ void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::
         tx.last_event = recurring(translatable("PRE-COMMITTED on disk"));
         return;
     }
-    // Of another program's transaction people may say something else until a server has carried it out: the last record counts.
-    const bool others = m_nodes.is_foreign(tx.xid), anew = others && node == tx.decided_at && lsn != tx.decision_lsn;
+    // The decision of an XA transaction can change until a server has carried it out, so the last record counts.
+    const bool xa = is_xa(tx.xid), anew = xa && node == tx.decided_at && lsn != tx.decision_lsn;
     if (anew && lsn < tx.decision_lsn) return;
     if (anew) tx.decided_hlc = 0;
     tx.decision = record.outcome;
     tx.decision_durable = true;
     // Who has said how another program's transaction ends, and why. What people write down later does not take its place.
-    if (record.order && others) {
+    if (record.order && xa) {
         tx.order = record.order;
         tx.reason = record.order->actor == tx.xid.coordinator.name() ? record.order->reason : msg("%1: %2", record.order->actor, record.order->reason);
         tx.unconfirmed_at = record.order->facts.unconfirmed_at;
@@ -189,7 +190,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
     learn_payment(tx, record.payment, false);
     if (!record.enrolled.empty() && (record.kind == RecordKind::prepared || record.kind == RecordKind::heuristic)) enrol(tx, record.enrolled);
     if (record.kind == RecordKind::order) {  // makes no branch of the node: it may be the coordinator's
-        if (record.order) take_order(m_payments, m_nodes, slot, record.order, hlc);
+        if (record.order) take_order(m_payments, slot, record.order, hlc);
         return;
     }
     Branch& branch = branch_of(tx, node);
@@ -207,9 +208,8 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             branch.vote = Vote::yes;
             branch.prepared_lsn = lsn;
             branch.prepared_hlc = hlc;
-            // A branch of another manager's transaction, at a database of the user's own: it was prepared before anybody here looked. At a
-            // start that is told before the nodes are known; but every payment moves something.
-            if (record.at_ns != 0 && record.at_ns < hlc && (m_nodes.shape() ? !m_nodes.shape()->manages(tx.xid.coordinator) : record.payment && record.payment->legs.empty())) {
+            // An XA branch was prepared some time before it was found and logged.
+            if (record.at_ns != 0 && record.at_ns < hlc && is_xa(tx.xid)) {
                 branch.prepared_hlc = record.at_ns;
                 tx.begun_hlc = std::min(tx.begun_hlc, record.at_ns);
                 std::int64_t& first_hlc = m_payments.edit(slot).seen.first_hlc;

@@ -194,8 +194,7 @@ void say_no(Transaction& tx, const Branch& branch);  // Sets the refusal of the 
 void say_abort(Transaction& tx);                     // Sets the reason for the abort as the last event.
 
 // Operator actions (fold_orders.cpp).
-void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const std::shared_ptr<const events::OperatorNote>& written,
-                std::int64_t hlc);
+void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc);
 void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> order, std::int64_t hlc);  // Keeps the newest action.
 
 }  // namespace indoubt::view

@@ -23,7 +23,6 @@ class NodeTable {
     Observation observation(NodeId id) const;
     bool is_up(NodeId id) const;  // True unless the node is known to be down or suspended.
     const events::ClusterShape* shape() const { return m_shape.get(); }
-    bool is_foreign(const Xid& xid) const { return m_shape && !m_shape->manages(xid.coordinator); }  // Another program manages it.
 
     // These add an unknown node, which invalidates references to the others.
     NodeRow& edit(NodeId id) { return m_rows[index_of(id)]; }

@@ -10,7 +10,7 @@
 #include "base/limits.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 #include "view/queries/waited.h"
 #include "view/summary/action_lines.h"
 #include "view/summary/alerts.h"

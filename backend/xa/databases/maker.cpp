@@ -262,8 +262,9 @@ bool mentions_uid(std::string_view text, const Maker& maker) {
 std::string_view name(Manager manager) { return row(manager).name; }
 std::string_view word(Manager manager) { return row(manager).word; }
 std::string_view node_name(Manager manager) { return row(manager).node; }
-bool is_node_name(std::string_view name) {
-    return std::any_of(managers.begin(), managers.end(), [&](const ManagerRow& row) { return row.node == name; });
+Manager manager_of_node(std::string_view name) {
+    const auto found = std::ranges::find(managers, name, &ManagerRow::node);
+    return found == managers.end() ? Manager::unknown : found->manager;
 }
 
 Maker maker_of(const XaId& id) {

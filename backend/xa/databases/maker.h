@@ -32,7 +32,7 @@ std::string_view name(Manager manager);  // "Narayana (WildFly, Quarkus)"; unkno
 std::string_view word(Manager manager);  // "narayana", for filters and JSON
 // Where a manager stands in a list of nodes.
 std::string_view node_name(Manager manager);
-bool is_node_name(std::string_view name);
+Manager manager_of_node(std::string_view name);  // the inverse; unknown for any other name
 
 struct Maker {
     Manager manager = Manager::unknown;

@@ -13,7 +13,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/startup/start_page.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::console::shell {
 

@@ -129,7 +129,7 @@ void Participant::conclude(Outcome outcome, std::uint64_t proof_lsn, NodeId proo
         m_phase = Phase::aborted;
         effects.push_back(Undo{});
     }
-    if (m_policy->acknowledges(outcome) && !is_foreign()) effects.push_back(Send{m_id.to(tell, MessageKind::ack)});
+    if (m_policy->acknowledges(outcome)) effects.push_back(Send{m_id.to(tell, MessageKind::ack)});
     effects.push_back(Finish{});
 }
 
@@ -250,7 +250,6 @@ void Participant::on_timeout(TimerKind kind, Effects& effects) {
 }
 
 void Participant::ask(Effects& effects) {
-    if (is_foreign()) return;
     events::Note note;
     note.text = msg("no response from %1", m_id.context.coordinator.name());
     effects.push_back(Observe{events::EventKind::ask, std::move(note)});

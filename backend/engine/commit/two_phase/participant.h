@@ -30,8 +30,6 @@ class Participant : public Machine {
     virtual void on_timeout(TimerKind kind, Effects& effects);
     virtual void on_restart(const Restart& restart, Effects& effects);
     virtual void ask(Effects& effects);
-    // Its coordinator is another program's, at a database of the user's own: nobody here can talk to it.
-    bool is_foreign() const { return m_id.context.shape && !m_id.context.shape->manages(m_id.context.coordinator); }
     void ask_peer(NodeId peer, Effects& effects) const;
     void ask_peers(Effects& effects) const;
     virtual bool in_doubt() const { return m_phase == Phase::prepared; }  // and nobody has forced it

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/tx/advise_foreign.h"
+#include "cli/tx/advise_xa.h"
 
 #include "cli/common/render.h"
 #include "cli/common/say.h"
-#include "view/advice/foreign.h"
+#include "cli/common/server_names.h"
+#include "client/report/xa_advice.h"
 #include "view/fold/damage.h"
-#include "view/fold/foreign.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::cli {
 
 namespace {
 
-using Ending = advice::ForeignAdvice::Ending;
+using Ending = report::XaAdvice::Ending;
 
 std::string together(const std::vector<Text>& sentences) {
     std::string all;
@@ -34,7 +35,8 @@ std::string next(Ending ending, const view::Transaction& t, const commit::Advice
             if (!advice.to_tell.empty()) return "indoubtctl tx deliver " + xid;
             for (const auto& branch : t.branches)
                 if (view::damage_open(t, branch))
-                    return "indoubtctl tx forget " + xid + " --branch " + branch.node.name() + " --reason TEXT, after correcting its data";
+                    return "indoubtctl tx forget " + xid + " --branch " + full_name(branch.node) +
+                           " --reason TEXT, after correcting its data";
             return {};
         case Ending::leave_alone:
         case Ending::over:
@@ -45,13 +47,13 @@ std::string next(Ending ending, const view::Transaction& t, const commit::Advice
 
 }  // namespace
 
-ForeignWords foreign_words(const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
-    if (view::put_right(t)) return {"Mixed outcome, corrected", "An operator has confirmed that its data was corrected.", {}, {}};
-    const auto known = advice::foreign_advice(view, t);
+XaWords xa_words(const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+    if (t.damage && !t.damage_open()) return {"Mixed outcome, corrected", "An operator has confirmed that its data was corrected.", {}, {}};
+    const auto known = report::xa_advice(view, t);
     return {known.title, together(known.reason), together(known.settles), next(known.ending, t, advice)};
 }
 
-void say_foreign(const ForeignWords& words) {
+void say_xa(const XaWords& words) {
     say("{}{}\n{}\n", words.title, words.title.ends_with('?') ? "" : ".", words.reason);
     if (!words.settles.empty()) say("{}\n", words.settles);
     if (!words.next.empty()) say("Next step: {}\n", words.next);

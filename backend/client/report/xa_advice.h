@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How a transaction is to end that another program has left prepared at databases of the user's own, in words: the Desk and a report say
-// the same. Nobody here can ask that program; where it keeps its decision stands in the transaction's remark (xa/databases/judge.h). Any
-// thread.
+// How an XA transaction should end, in words, for `tx advise` and for reports. Any thread.
 #pragma once
 #include <string>
 #include <vector>
@@ -9,9 +7,9 @@
 #include "base/text.h"
 #include "view/fold/view.h"
 
-namespace indoubt::advice {
+namespace indoubt::report {
 
-struct ForeignAdvice {
+struct XaAdvice {
     enum class Ending {
         not_known,         // whoever made it has to be asked, or its log read
         likely_roll_back,  // its manager's log holds no decision
@@ -27,11 +25,9 @@ struct ForeignAdvice {
     std::vector<Text> reason;
     std::vector<Text> settles;  // where the decision stands, and who may carry it out; empty: that is known
 };
-ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& transaction);
+XaAdvice xa_advice(const view::View& view, const view::Transaction& transaction);
 
 // "Atomikos, shop-1"
 Text made_by(const view::Transaction& transaction);
-// Where its manager writes a decision down: "in its files tmlog*.log, ..."; empty: not known.
-Text kept_where(const view::Transaction& transaction);
 
-}  // namespace indoubt::advice
+}  // namespace indoubt::report

@@ -1,37 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/advice/foreign.h"
+#include "client/report/xa_advice.h"
 
 #include <functional>
 
 #include "base/text.h"
 #include "events/notes.h"
 #include "view/advice/evidence.h"
-#include "view/fold/foreign.h"
 #include "view/fold/node_names.h"
+#include "view/fold/xa.h"
+#include "xa/databases/judge.h"
 
-namespace indoubt::advice {
+namespace indoubt::report {
 
 namespace {
 
-using Ending = ForeignAdvice::Ending;
+using Ending = XaAdvice::Ending;
 
-// The three lines of databases::Keeping.
-struct Kept {
-    Text where, absent, by_itself;
-};
-
-Kept kept_of(const view::Transaction& t) {
-    Kept kept;
-    Text rest = t.payment ? t.payment->remark : Text();
-    for (Text* line : {&kept.where, &kept.absent, &kept.by_itself}) {
-        *line = rest.substr(0, rest.english().find('\n'));
-        rest = rest.substr(std::min(rest.size(), line->size() + 1));
-    }
-    return kept;
+databases::Keeping keeping_of(const view::Transaction& t) {
+    const std::string global = t.payment ? t.payment->refs.reference : std::string();
+    return databases::keeping(databases::maker_of_name(databases::manager_of_node(t.xid.coordinator.name()), global));
 }
 
 Ending ending_of(const view::View& view, const view::Transaction& t) {
-    if (t.damage_open() || !forced_against(view, t).branches.empty()) return Ending::apart;
+    if (t.damage_open() || !advice::forced_against(view, t).branches.empty()) return Ending::apart;
     if (!t.open()) return Ending::over;
     if (t.decision == events::Outcome::commit) return Ending::commit;
     if (t.decision == events::Outcome::abort) return Ending::roll_back;
@@ -39,7 +30,7 @@ Ending ending_of(const view::View& view, const view::Transaction& t) {
     return t.manager_log ? Ending::likely_roll_back : Ending::not_known;
 }
 
-std::vector<Text> where_it_stands(const Kept& kept) {
+std::vector<Text> where_it_stands(const databases::Keeping& kept) {
     std::vector<Text> settles;
     if (!kept.where.empty()) settles.push_back(msg("the decision is stored %1", kept.where));
     if (!kept.absent.empty()) settles.push_back(kept.absent);
@@ -51,16 +42,14 @@ std::vector<Text> where_it_stands(const Kept& kept) {
 
 Text made_by(const view::Transaction& t) {
     if (!t.payment) return base::verbatim(t.xid.coordinator.name());
-    return t.xid.coordinator == view::unknown_program ? msg("an application") : base::verbatim(t.payment->debtor.name);
+    return t.xid.coordinator == view::unknown_manager ? msg("an application") : base::verbatim(t.payment->debtor.name);
 }
 
-Text kept_where(const view::Transaction& t) { return kept_of(t).where; }
-
-ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t) {
-    const Kept kept = kept_of(t);
+XaAdvice xa_advice(const view::View& view, const view::Transaction& t) {
+    const databases::Keeping kept = keeping_of(t);
     const Text& why = t.reason;
     const Text waiting = base::join(view::names_of(view::branches_where(t, std::mem_fn(&view::Branch::in_doubt))));
-    ForeignAdvice advice;
+    XaAdvice advice;
     advice.ending = ending_of(view, t);
     const auto say = [&advice](Text text) {
         if (!text.empty()) advice.reason.push_back(std::move(text));
@@ -117,4 +106,4 @@ ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t)
     return advice;
 }
 
-}  // namespace indoubt::advice
+}  // namespace indoubt::report

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/control/service_host.h"
+
+#include "base/text.h"
+#include "net/security/address.h"
+#include "net/security/files.h"
+#include "net/security/token.h"
+#include "net/transport/channel.h"
+#include "service/grpc/service.h"
+
+namespace indoubt::cluster {
+
+ServiceHost::ServiceHost(ClusterOptions options, DataDirectory directory)
+    : m_options(std::move(options)),
+      m_log(m_options.log_line),
+      m_directory(std::move(directory)),
+      m_clock(m_options.wall_ns),
+      m_hub([this] { return m_clock.host_ns(); }) {}
+
+ServiceHost::~ServiceHost() = default;
+
+base::Result<std::filesystem::path> ServiceHost::prepare_service(const MemoryShares& shares) {
+    auto token = security::make_token();
+    if (!token) return token.error();
+    m_token = std::move(token).value();
+    m_token_file = m_directory.token_file();
+    if (auto written = security::write_token_file(m_token_file, m_token); !written) return written.error();
+
+    auto sockets = m_directory.socket_directory();
+    if (!sockets) return sockets.error();
+    m_facts.address = m_options.listen == "unix" ? security::socket_address(*sockets / "operator.sock") : m_options.listen;
+    m_facts.data_directory = m_directory.path().string();
+    m_facts.trace = word(m_options.trace);
+    m_facts.prepare_timeout_ms = m_options.prepare_timeout_ms;
+    m_hub.limit(hub_limits(m_options, shares));
+    m_memory.emplace(m_hub, hub_limits(m_options, shares), m_options.memory_mb);
+    return sockets;
+}
+
+base::Result<> ServiceHost::serve() {
+    int port = 0;
+    grpc::ServerBuilder builder;
+    m_hub.catch_up();  // whoever pays is told of accounts by the view
+    if (auto listening = transport::listen_on(builder, m_facts.address, &port); !listening) return listening.error();
+    auto server = operators::OperatorServer::start(*this, builder, m_facts.address, m_token);
+    if (!server) return server.error();
+    m_server = std::move(server).value();
+    m_facts.address = transport::bound_address(m_facts.address, port);
+    if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(Remark::trouble, why.english());
+    if (!m_options.metrics.empty()) {
+        auto metrics = m_server->serve_metrics(m_options.metrics);
+        if (!metrics) return metrics.error();
+        m_metrics_address = std::move(metrics).value();
+    }
+    if (!m_options.announce) return base::Ok{};
+    security::RunningCluster entry;
+    entry.name = m_facts.shape.name;
+    entry.environment = m_facts.shape.environment;
+    entry.address = m_facts.address;
+    entry.token_file = m_token_file.string();
+    entry.data_directory = m_facts.data_directory;
+    entry.started_ns = m_clock.now_ns();
+    auto registered = security::Registration::enter(std::move(entry));
+    if (registered)
+        m_registration.emplace(std::move(registered).value());
+    else
+        m_log(Remark::trouble, "cannot register the cluster, so clients must use --connect: " +
+                                   registered.error().message.english());  // it runs all the same
+    return base::Ok{};
+}
+
+void ServiceHost::stop_serving() {
+    m_registration.reset();
+    if (m_server) m_server->stop();
+}
+
+void ServiceHost::close_history() {
+    m_memory.reset();
+    m_hub.stop();
+    m_journal.close();
+    m_server.reset();
+    std::error_code ignored;
+    if (const auto socket = security::socket_of(m_facts.address)) std::filesystem::remove(*socket, ignored);
+}
+
+}  // namespace indoubt::cluster

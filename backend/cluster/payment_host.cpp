@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/payment_host.h"
+
+#include <algorithm>
+#include <future>
+
+#include "base/text.h"
+#include "cluster/config/copies.h"
+#include "cluster/config/memory.h"
+#include "net/security/address.h"
+
+extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();  // of the programs' allocator; sanitizers have none
+
+namespace indoubt::cluster {
+namespace {
+using namespace std::chrono_literals;
+constexpr auto accounts_most = 120s;
+}  // namespace
+
+// A start reads hundreds of thousands of records, and the allocator keeps what they took.
+static void give_memory_back() {
+    if (MallocExtension_ReleaseFreeMemory) MallocExtension_ReleaseFreeMemory();
+}
+
+PaymentHost::~PaymentHost() { PaymentHost::stop(); }
+
+base::Result<> PaymentHost::start() {
+    if (auto done = prepare(); !done) return done;
+    if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
+    operators::Journal::Start start{.hlc = m_clock.host_ns()};
+    if (auto done = m_node_control.open(); !done) return done;
+    m_facts.shape = m_members.shape();  // now with its identity
+    m_history_replay.tell_history();
+    m_hub.start();
+    for (const auto& node : m_members)
+        if (const auto life = node->life()) start.last_record_hlc = std::max(start.last_record_hlc, life->recovered().last_hlc);
+    m_journal.open(start);
+    m_journal.start();
+    m_node_control.run();
+    for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
+    if (auto done = open_first_accounts(); !done) return done;
+    if (m_members.shape().managers().size() > 1)
+        m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
+    if (auto done = serve(); !done) return done;
+    m_repairer = std::make_unique<LogRepairer>(m_members, m_lost_records, m_log);
+    m_journal.flush();
+    m_directory.remove_obsolete_files(m_facts.shape);
+    m_directory.remember(m_started);  // what was refused is no preference
+    m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
+    return base::Ok{};
+}
+
+base::Result<> PaymentHost::prepare() {
+    auto plan = plan_of(m_options, m_directory);
+    if (!plan) return plan.error();
+    m_members.take_shape(std::make_shared<const events::ClusterShape>(std::move(plan->shape)));
+    m_started = std::move(plan->started);
+    m_facts.shape = m_members.shape();
+    m_facts.faults_allowed = m_options.environment == "sandbox" || m_options.environment == "drill";
+    const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
+    const auto sockets = prepare_service(shares);
+    if (!sockets) return sockets.error();
+    for (const auto& member : m_members.shape().members) add_node(member, *sockets, shares.trace_events);
+    m_desk = std::make_unique<LeaderDesk>(m_members.managers(), m_options.prepare_timeout_ms);
+    return base::Ok{};
+}
+
+void PaymentHost::add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t trace_events) {
+    const base::NodeId id = member.node;
+    LifeSettings settings{{}, m_directory.database(id), security::socket_address(sockets / (id.name() + ".sock")), m_token, nullptr, m_clock, m_faults, {}, {}, {}};
+    settings.core.self = id;
+    settings.core.shape = m_members.shared_shape();
+    settings.core.prepare_timeout_ms = m_options.prepare_timeout_ms;
+    settings.core.lock_timeout_ms = m_options.lock_timeout_ms;
+    settings.core.inquiry_first_ms = m_options.inquiry_first_ms;
+    settings.core.retry_first_ms = m_options.retry_first_ms;
+    settings.snapshot_records = share_out(m_options.memory_mb, m_members.shape().members.size()).snapshot_records;
+    if (m_options.disk) settings.disk = m_options.disk(id);
+    settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
+    settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
+    settings.log_line = [this](const std::string& line) { m_log(Remark::trouble, line); };
+    Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, trace_events);
+    m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));
+}
+
+base::Result<> PaymentHost::open_first_accounts() {
+    std::vector<std::future<runtime::OutAnswer>> waiting;
+    // Of a node that could not write them, what its disk said, not that it is down.
+    const auto failed = [&](base::Error error) {
+        for (const auto& node : m_members)
+            if (auto why = node->broken()) return *why;
+        return error;
+    };
+    for (auto& node : m_members) {
+        if (!m_members.shape().participates(node->id()) || !node->is_new()) continue;
+        const auto reached = node->reach();  // it may have failed already, with its very first record
+        if (!reached && !m_node_control.is_young()) continue;
+        if (!reached) return failed(reached.error());
+        auto lines = first_accounts(m_options, node->id());
+        if (lines.empty()) continue;
+        auto sent = (*reached)->ask(runtime::OpenAccounts{0, std::move(lines)});
+        if (!sent) return failed(sent.error());
+        waiting.push_back(std::move(*sent));
+    }
+    for (auto& future : waiting) {
+        if (future.wait_for(accounts_most) != std::future_status::ready) return base::unavailable(msg("timed out opening the initial accounts"));
+        if (const auto answer = future.get(); answer.code != base::ErrorCode::ok) return failed({answer.code, msg("cannot open the initial accounts: %1", answer.text)});
+    }
+    return base::Ok{};
+}
+
+void PaymentHost::stop() {
+    if (m_stopped) return;
+    m_stopped = true;
+    stop_serving();
+    if (m_admission) m_admission->stop();
+    if (m_desk) m_desk->stop();
+    if (m_repairer) m_repairer->stop();
+    m_node_control.stop();
+    m_rejections.stop();
+    close_history();
+}
+
+}  // namespace indoubt::cluster
