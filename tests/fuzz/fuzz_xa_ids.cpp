@@ -27,6 +27,7 @@ void check_id(const XaId& id, std::string_view typed) {
     check_maker(maker, typed);
     must(xa_of_gid(gid_of(id)) == id);
     if (id.format >= INT32_MIN) must(maker_of(xa_of_sql(sql_of(id)).value()).group == maker.group);
+    if (maker.alone) return;
     // Only an id of an unknown manager can be taken for a plain name, and only if it needs no padding.
     if (maker.manager != Manager::unknown || id.global.size() % 3 != 0 || id.branch.size() % 3 != 0)
         must(maker_of_gid(gid_of(id)).group == maker.group);

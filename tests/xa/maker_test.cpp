@@ -126,6 +126,8 @@ class MakerTest : public QObject {
         QCOMPARE(maker_of_gid("42_b3JkZXItNzc=_cGctYQ==").group, std::string("42:order-77"));
         QCOMPARE(maker_of_gid("-5_eA==_YQ==").group, std::string("-5:x"));
         QCOMPARE(maker_of(*xa_of_sql("'x'")).group, std::string("1:x"));
+        const std::string flink = "202_XxyeCns9TGKo4fCdM7fCFAAAAAIAAAAAAAAAAAAAAAAAAA==_AAAABAAAAAAAAAAHAA==";
+        QCOMPARE(maker_of_gid(flink).group, flink);
     }
 
     void the_same_plain_name_makes_namesakes() {

@@ -320,7 +320,11 @@ bool has_unique_ids(Manager manager) {
 }
 
 Maker maker_of_gid(std::string_view gid) {
-    if (const auto id = xa_of_gid(gid); id && is_encoded(*id, gid)) return maker_of(*id);
+    if (const auto id = xa_of_gid(gid); id && is_encoded(*id, gid)) {
+        Maker decoded = maker_of(*id);
+        if (decoded.manager == Manager::flink && decoded.alone) decoded.group = gid;  // keeps the id that earlier versions printed
+        return decoded;
+    }
     Maker maker;
     const std::string text(gid);
     if (from_sqlalchemy(gid))
