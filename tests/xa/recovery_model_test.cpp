@@ -6,6 +6,7 @@
 #include <random>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "support/test_main.h"
 #include "xa/fake_servers.h"
@@ -29,10 +30,14 @@ class RecoveryModel {
 
     // Returns the first violation.
     std::string run(int steps) {
+        std::vector<std::size_t> back_at;  // a server that is down from the start has branches that are found late
+        for (std::size_t at = 0; at < m_servers.size(); ++at) back_at.push_back(pick(3) == 0 ? pick(40) : 0);
         for (int step = 0; step < steps && m_violation.empty(); ++step) {
             m_site.now_ms += 1'000;
             if (step % 8 == 0) prepare();
             disturb();
+            for (std::size_t at = 0; at < m_servers.size(); ++at)
+                if (std::cmp_less(step, back_at[at])) m_servers[at]->answers = false;
             act();
             check_servers();
         }

@@ -209,6 +209,20 @@ class RecoveryRulesTest : public QObject {
         QVERIFY(!s.xa->preview(request)->at(0).error && !s.resolve(request).error);
     }
 
+    void a_previewed_bulk_request_states_outcomes_that_bind_no_prepared_branch() {
+        Site s;
+        const auto shared = s.stuck();
+        s.prepare(s.my, {Site::reusable, "t2", "m"}, 30'000);
+        const auto single = s.list().at(1);
+        Site::end_all(s.my, rollback);
+        auto request = Site::request(shared, rollback);
+        request.transactions.push_back({single.id});
+        request.previewed = true;
+        QVERIFY(s.xa->resolve(request));
+        QCOMPARE(s.state(shared), "undecided: my vanished, pg prepared");
+        QCOMPARE(s.state(single), "ROLLBACK: my rolled back");
+    }
+
     void what_a_person_finds_in_the_data_replaces_what_was_requested() {
         Site s;
         const auto t = s.stuck();

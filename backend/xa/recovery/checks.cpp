@@ -104,10 +104,13 @@ class Checks {
         }
     }
 
-    // Advice is no statement about the data. A request for many transactions may only confirm what was sent.
+    // Advice is no statement about the data. A request for many transactions may confirm a recorded decision, or state an
+    // outcome that binds no prepared branch.
     void check_vanished(std::size_t at, const std::string& server) {
         const TrackedBranch& branch = m_tracked.branches[at];
-        const bool states = m_request.resolution && (m_request.transactions.size() == 1 || (branch.sent && !m_plan.decides));
+        const bool harmless =
+            !m_plan.decides || (m_request.previewed && std::ranges::none_of(m_tracked.branches, &TrackedBranch::listed_last));
+        const bool states = m_request.resolution && (m_request.transactions.size() == 1 || harmless);
         if (states && (branch.asked || m_request.previewed)) {
             m_plan.state.push_back(at);
             return m_plan.warnings.push_back(
