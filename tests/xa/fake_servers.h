@@ -18,7 +18,7 @@ namespace indoubt::tests {
 // The state of one server. Like the real ones, PostgreSQL remembers how a branch ended and MariaDB does not.
 struct FakeDatabase {
     using Resolution = databases::Resolution;
-    enum class Fault : std::uint8_t { none, refused, reply_lost, delayed, hidden };
+    enum class Fault : std::uint8_t { none, refused, in_use, reply_lost, delayed, hidden };
     enum class Step : std::uint8_t { listed, asked, sending, sent };
 
     std::mutex mutex;
@@ -109,7 +109,7 @@ class FakeServer : public databases::Server {
         const auto current = database.prepared.find(branch.listed);
         if (current == database.prepared.end() || current->second.transaction != branch.transaction) return end_of(branch);
         ++database.statements;
-        if (database.fault == refused) return {End::refused, {}, "not now"};
+        if (database.fault == refused || database.fault == in_use) return {End::refused, {}, "not now", database.fault == in_use};
         if (database.fault == hidden) {
             database.prepared.erase(current);
             return {End::hidden, {}, "it returned OK and did nothing"};

@@ -165,13 +165,24 @@ class RecoveryRulesTest : public QObject {
     void a_branch_that_ends_during_the_request_stops_the_others() {
         Site s;
         auto& first = s.add("a", Engine::postgresql);
-        s.prepare(first, {Site::reusable, "t1", "a"});
-        const auto t = s.stuck();
+        for (auto* server : {&first, &s.pg}) s.prepare(*server, {Site::reusable, "t1", "p"});
+        const auto t = s.newest();
         first.on_step = [&](Step step) {
             if (step == Step::sending) Site::end_all(first, commit);
         };
         VERIFY_CONTAINS(s.resolve(t, rollback), "already resolved it with the opposite outcome");
-        QCOMPARE(s.state(t), "COMMIT: a committed, my prepared, pg prepared");
+        QCOMPARE(s.state(t), "COMMIT: a committed, pg prepared");
+    }
+
+    void a_branch_that_its_application_still_holds_stops_the_others() {
+        Site s;
+        s.prepare(s.add("a", Engine::postgresql), {Site::reusable, "t1", "a"});
+        const auto t = s.stuck();
+        s.my.fault = Fault::in_use;
+        VERIFY_CONTAINS(s.resolve(t, rollback), "my: not now");
+        QCOMPARE(s.state(t), "ROLLBACK: a prepared, my prepared, pg prepared");
+        s.my.fault = Fault::none;
+        QCOMPARE(s.resolve(t, commit), "done");
     }
 
     void a_mixed_outcome_is_listed_until_it_is_repaired() {

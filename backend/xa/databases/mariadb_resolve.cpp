@@ -185,7 +185,7 @@ std::vector<Settled> MariadbServer::settle_each(const std::vector<Order>& orders
             continue;
         }
         if (const auto why = obstacle(branch, *before)) {
-            results[at].text = *why;
+            results[at] = {End::refused, {}, *why, true};
             continue;
         }
         const auto id = xa_of_sql(branch.listed);  // MySQL also allows an empty global id; its list is spelled by recover()
@@ -213,7 +213,8 @@ std::vector<Settled> MariadbServer::settle_each(const std::vector<Order>& orders
         if (listed && !lists(*listed, orders[at].branch))
             results[at] = ended(orders[at].branch);
         else
-            results[at].text = msg("the connection that prepared it is still open, so its application may still resolve it");
+            results[at] = {
+                End::refused, {}, msg("the connection that prepared it is still open, so its application may still resolve it"), true};
     }
     return results;
 }

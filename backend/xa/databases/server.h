@@ -90,7 +90,8 @@ struct Settled {
         unknown,  // the answer was lost and could not be read back
     } end = End::unknown;
     std::optional<Resolution> resolution = {};
-    Text text = {};  // what the server says for it, or why not
+    Text text = {};       // what the server says for it, or why not
+    bool in_use = false;  // for refused: its application still has it, and may resolve it
 };
 
 struct Order {

@@ -112,10 +112,12 @@ void Resolver::process(Batch& batch) {
         for (Job& job : batch) job.resolved.clear();
         return;
     }
-    std::set<std::string> servers;
+    // PostgreSQL comes last, because MariaDB may reveal only in its answer that the application still holds a branch.
+    std::set<std::pair<bool, std::string>> servers;
     for (const Job& job : batch)
-        for (const Delivery& delivery : job.deliveries) servers.insert(delivery.server);
-    for (const std::string& server : servers) send(batch, server);
+        for (const Delivery& delivery : job.deliveries)
+            servers.emplace(delivery.branch.engine == databases::Engine::postgresql, delivery.server);
+    for (const auto& [last, server] : servers) send(batch, server);
 }
 
 void Resolver::locate(Job& job, Record& record) {
@@ -244,6 +246,7 @@ void Resolver::note_answer(Job& job, const Delivery& delivery, const databases::
         return fail(base::ErrorCode::unavailable, said);
     }
     if (answer.end == End::refused || answer.end == End::hidden) {
+        job.halted = job.halted || (answer.in_use && !tracked.carried_out(wanted));
         if (answer.end == End::hidden)
             branch->state = BranchState::hidden;
         else
