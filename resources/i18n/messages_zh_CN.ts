@@ -11004,10 +11004,6 @@
         <translation>无法解码从偏移量 %1 开始的字节</translation>
     </message>
     <message>
-        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MariaDB), or you are prompted for it</source>
-        <translation type="vanished">其中含有密码，而地址会被保存到文件中；请去掉密码。密码将从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MariaDB）读取，或提示您输入</translation>
-    </message>
-    <message>
         <source>it has an @ after the host name, which can happen if a password contains / or #. Remove the password, and percent-encode any @ in a name</source>
         <translation>主机名之后出现了 @，密码含有 / 或 # 时可能如此。请去掉密码，并对名称中的 @ 进行百分号编码</translation>
     </message>
@@ -11030,14 +11026,6 @@
     <message>
         <source>no option file is specified</source>
         <translation>未指定选项文件</translation>
-    </message>
-    <message>
-        <source>unknown parameter %1; the supported parameters are socket, defaults-file and group</source>
-        <translation type="vanished">未知参数 %1；支持的参数为 socket、defaults-file 和 group</translation>
-    </message>
-    <message>
-        <source>it must begin with postgresql:// or mariadb://</source>
-        <translation type="vanished">必须以 postgresql:// 或 mariadb:// 开头</translation>
     </message>
     <message>
         <source>sandbox</source>

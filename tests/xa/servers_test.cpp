@@ -414,7 +414,6 @@ class ServersTest : public QObject {
         forget_earlier_xids(db);
         QElapsedTimer since_old, since_young;
         SqlSession slow = db.session();
-        if (db.mysql()) slow.run({"SET xa_detach_on_prepare = OFF"});
         slow.run({"XA START 'slow'", db.debit(3)});
         since_old.start();
         db.orphan("'old'");

@@ -185,7 +185,7 @@ Result<std::int64_t> MariadbServer::clock_ms() {
 }
 
 // Nothing links a branch to its InnoDB transaction, so every branch is only known to be as old as the youngest one. A branch that changed
-// nothing has no transaction at all and can be of any age.
+// nothing has no transaction at all and can be of any age. Once its connection is closed, a branch counts from its first statement.
 Result<std::int64_t> MariadbServer::least_age_ms(std::size_t branches) {
     const auto status = transactions(branches);
     if (!status) return status.error();
@@ -205,6 +205,15 @@ Result<std::int64_t> MariadbServer::least_age_ms(std::size_t branches) {
         if (!idle) return idle.error();
         if (idle->empty() || number<std::size_t>(idle->front(), 0) != attached) return 0;
         seconds = std::min(seconds, number<std::int64_t>(idle->front(), 1));
+    }
+    if (is_mysql() && seconds > 1) {  // the same for the open connections of detached branches
+        const auto idle =
+            ask("SELECT @@performance_schema, min(if(t.processlist_command = 'Sleep', t.processlist_time, 0))"
+                " FROM performance_schema.events_transactions_current e JOIN performance_schema.threads t ON t.thread_id = e.thread_id"
+                " WHERE e.xa_state = 'PREPARED' AND e.state = 'ACTIVE'");
+        if (!idle) return idle.error();
+        if (idle->empty() || text(idle->front(), 0) != "1") return 0;
+        if (idle->front()[1]) seconds = std::min(seconds, number<std::int64_t>(idle->front(), 1));
     }
     return std::max<std::int64_t>(seconds - 1, 0) * 1000;
 }
