@@ -109,6 +109,8 @@ struct ServerFixture {
 
 class ServerFixtures {
   public:
+    // Otherwise OpenSSL reads all certificate authorities of the system for each TLS connection, which is slow.
+    ServerFixtures() { qputenv("SSL_CERT_FILE", "/dev/null"); }
     // Null if the server of the current data row is not installed.
     ServerFixture* current() {
         const ServerKind& kind = server_kind(QTest::currentDataTag());

@@ -389,6 +389,25 @@ class ServersTest : public QObject {
         QCOMPARE(db.cents(2), before - 5);
     }
 
+    void performance_schema_tells_a_reset_branch_from_an_orphan_data() { innodb_rows(); }
+    void performance_schema_tells_a_reset_branch_from_an_orphan() {
+        FETCH_SERVER(db, m_servers);
+        if (!db.mysql())
+            db.crash({"--performance-schema", "--performance-schema-instrument=transaction=ON",
+                      "--performance-schema-consumer-events-transactions-current"});
+        const auto at = db.open();
+        db.orphan("'orphan'");
+        SqlSession application = db.attached("X'00fe',X'ff'", 2);
+        const std::string connection = application.value("SELECT connection_id()");
+        application.reset();
+        VERIFY_END(at->settle(named(*at, "orphan"), Resolution::rollback), End::done);
+        const Settled settled = at->settle(only(*at), Resolution::rollback);
+        QVERIFY2(settled.end == End::refused && says(settled.text, "holds this branch"), settled.text.c_str());
+        db.session().run({"KILL " + connection});
+        db.wait_until_closed(connection);
+        if (!db.mysql()) db.crash();
+    }
+
     // An earlier branch with the same XID makes the connection look unrelated, so the statement is sent.
     void an_ok_without_effect_is_not_called_settled_data() { server_rows({Engine::mariadb}); }
     void an_ok_without_effect_is_not_called_settled() {

@@ -43,6 +43,7 @@ constexpr const char* innodb_wait_columns =
 // performance_schema prints an id as it is, or in hexadecimal digits if it has bytes that cannot be printed.
 bool MariadbServer::Preparer::prepared(const Branch& listed) const {
     const auto same = [](std::string printed, const std::string& bytes) {
+        if (printed.ends_with('\0')) printed.pop_back();  // MariaDB adds it to the digits
         if (printed == bytes) return true;
         for (char& letter : printed) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
         return printed == "0x" + hex_of(bytes);

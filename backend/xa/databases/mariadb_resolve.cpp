@@ -238,7 +238,7 @@ void MariadbServer::verify(const std::vector<Order>& orders, const std::vector<s
     const auto now = before.holders.empty() ? Result<InnodbStatus>(InnodbStatus{}) : transactions();
     if (!now) return unverified(now.error().message);
     const bool suspect = std::any_of(before.holders.begin(), before.holders.end(),
-                                     [&](const Holder& holder) { return !holder.preparer && now->prepared.contains(holder.transaction); });
+                                     [&](const Holder& holder) { return now->prepared.contains(holder.transaction); });
     std::size_t finished = 0, finished_detached = 0, left = 0;
     for (const auto& [id, transaction] : before.status.prepared)
         if (!now->prepared.contains(id)) ++finished, finished_detached += transaction.connection == 0 ? 1 : 0;
