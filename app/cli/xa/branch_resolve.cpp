@@ -24,7 +24,8 @@ void reject_resolution(Context& context, const base::Error& error) {
     context.fail_expectation();
 }
 
-// Warns if a namesake has the opposite outcome. Only a person at a terminal is asked, so that existing scripts keep working.
+// Warns if a namesake, or an earlier use of the id, has the opposite outcome. Only a person at a terminal is asked, so that existing
+// scripts keep working.
 bool accept_namesakes(Context& context, const BranchOptions& options, recovery::Recovery& recovery, recovery::Request& request) {
     const auto preview = recovery.preview(request);
     if (!preview || !preview->front().namesake_conflict) return true;
@@ -86,7 +87,7 @@ void resolve_branches(Context& context, const BranchOptions& options) {
     request->by.actor = context.actor;
     request->previewed = options.yes;
     wait_for_managers(context, {&transaction});
-    if (!transaction.namesakes.empty() && !accept_namesakes(context, options, *inspection->recovery, *request)) return;
+    if (!accept_namesakes(context, options, *inspection->recovery, *request)) return;
     const auto outcomes = inspection->recovery->resolve(*request);
     if (!outcomes) return reject_resolution(context, outcomes.error());
     const recovery::Outcome& outcome = outcomes->front();

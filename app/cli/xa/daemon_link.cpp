@@ -28,6 +28,13 @@ bool is_short_xid(const std::string& typed) {
            typed.find_first_not_of("0123456789abcdefABCDEF.") == std::string::npos;
 }
 
+bool is_payment_cluster(const client::Connection& connection) {
+    const auto connected = client::connect({connection});
+    if (!connected) return false;
+    const auto info = (*connected)->info();
+    return info && !view::has_databases(info->shape);
+}
+
 }  // namespace
 
 DaemonLink::DaemonLink(Context& context, const std::string& environment) : m_context(context) {
@@ -37,6 +44,7 @@ DaemonLink::DaemonLink(Context& context, const std::string& environment) : m_con
         const char* const variable = std::getenv(client::token_variable);
         const std::string token = context.token_file.empty() && variable ? variable : context.token_file;
         for (auto& cluster : client::running()) {
+            if (!token.empty() && is_payment_cluster(cluster.connection)) continue;  // it might reject the token
             if (!token.empty()) cluster.connection.token_file = token;
             auto connected = client::connect({cluster.connection});
             if (!connected) continue;
