@@ -58,7 +58,6 @@ class DatabaseServers {
     }
     std::unique_ptr<drill::PrivateServer> postgres, mariadb;
 
-  private:
     void at_postgres(const std::string& commands) {
         std::string password;
         auto connection = databases::PostgresConnection::open({.uri = postgres->uri()}, {}, password);
