@@ -66,7 +66,7 @@ class ServersTest : public QObject {
         const std::string said = advice.english(), grant = said.substr(said.find("GRANT "));
         db.session().run({grant.substr(0, grant.find(" would "))});
     }
-    // MySQL 8.4 loses prepared branches in a crash if its current binary log holds XIDs of several formats.
+    // MySQL loses prepared branches in a crash if its current binary log holds XIDs of several formats.
     static void forget_earlier_xids(const ServerFixture& db) {
         if (db.mysql()) db.session().run({"FLUSH BINARY LOGS"});
     }

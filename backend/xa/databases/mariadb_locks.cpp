@@ -34,8 +34,10 @@ Wait innodb_wait(const Row& row, const std::set<std::uint64_t>& own) {
     return {innodb_waiter(row), own.contains(number<std::uint64_t>(row, 4)), {text(row, 5)}};
 }
 
+// Left to itself, MySQL looks for a wait between every pair of transactions.
 constexpr const char* innodb_wait_columns =
-    "SELECT r.trx_mysql_thread_id, p.user, left(r.trx_query, 500), unix_timestamp() - unix_timestamp(r.trx_wait_started), b.trx_id,"
+    "SELECT STRAIGHT_JOIN r.trx_mysql_thread_id, p.user, left(r.trx_query, 500), unix_timestamp() - unix_timestamp(r.trx_wait_started), "
+    "b.trx_id,"
     " b.trx_mysql_thread_id";
 
 }  // namespace
@@ -119,7 +121,8 @@ Result<> MariadbServer::add_mariadb_locks(const Candidates& own, Held& held, std
 }
 
 Result<> MariadbServer::add_mysql_locks(const Candidates& own, Held& held, std::vector<Wait>& waits) {
-    const std::string locks = "performance_schema.data_locks WHERE engine_transaction_id IN " + sql_list(own.transactions);
+    // Adding 0 avoids the table's index, which visits all locks again for each id.
+    const std::string locks = "performance_schema.data_locks WHERE engine_transaction_id + 0 IN " + sql_list(own.transactions);
     // A new row has no lock entry until somebody waits for it, so a count of zero says nothing.
     const auto tables =
         ask("SELECT concat('`', object_schema, '`.`', object_name, '`'), group_concat(DISTINCT if(lock_type = 'TABLE', lock_mode, NULL)"
