@@ -66,6 +66,14 @@ struct XaUser {
         qWarning() << text("resolve.summary") << column(3, "resolve.table").mid(0, 8);
         return false;
     }
+    // A branch that was only just found is skipped for a few seconds.
+    bool previewIs(const QString& expected) const {
+        for (int attempt = 0; attempt < 20; ++attempt) {
+            if (QTest::qWaitFor([&] { return text("resolve.summary").section('\n', 0, 0) == expected; }, 1000)) break;
+            press("resolve.again");
+        }
+        return summaryIs(expected);
+    }
     bool resolve(const QString& reason, const QString& result) const {
         type("resolve.reason", reason);
         return press("dialog.act") && summaryIs(result) && press("dialog.safe");

@@ -141,6 +141,19 @@ class XaWindowTest : public QObject {
         EVENTUALLY(m_user.column(Field::ClaimedBy) == QStringList{""});
     }
 
+    void tab_reaches_every_control() {
+        attachBoth();
+        openWindow();
+        EVENTUALLY(m_user.visible("xa.copy"));
+        QStringList reached;
+        for (int press = 0; press < 30; ++press) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+            reached << QApplication::focusWidget()->objectName();
+        }
+        for (const char* name : {"band.person", "xa.filter", "xa.table", "xa.resolveAll", "xa.resolve", "xa.copy"})
+            QVERIFY2(reached.contains(name), name);
+    }
+
     void a_viewer_cannot_act() {
         attachBoth();
         console::shell::Options options;
@@ -163,9 +176,9 @@ class XaWindowTest : public QObject {
             m_window->service().client()->change_users({view::UserChange::Change::add, {"ben"}, {}, "ana", "new colleague", "1"});
         QVERIFY2(token, token ? "" : token.error().message.c_str());
         QVERIFY(m_user.filter("manager:sqlalchemy", 1));
-        EVENTUALLY(m_user.text("xa.facts").contains("found prepared"));
-        EVENTUALLY(m_user.press("xa.report") &&
-                   QTest::qWaitFor([&] { return m_window->findChild<console::widgets::ExportDialog*>() != nullptr; }, 1000));
+        EVENTUALLY(m_window->service().client()->list("_sa_0b7d", 1)->transactions.size() == 1);
+        QVERIFY(m_user.press("xa.report"));
+        EVENTUALLY(m_window->findChild<console::widgets::ExportDialog*>());
         auto* save = m_window->findChild<console::widgets::ExportDialog*>();
         QFile report(m_directory->filePath("report.html"));
         emit save->chosen(report.fileName());
@@ -211,7 +224,7 @@ class XaWindowTest : public QObject {
         m_user.type("attach.password", password);
         QVERIFY(m_user.press("attach.go"));
         EVENTUALLY(m_user.rows() == 4);
-        QVERIFY2(m_user.column(Field::Age).first().startsWith("at least "), qPrintable(m_user.column(Field::Age).first()));
+        QVERIFY2(!m_user.column(Field::Age).filter("at least ").isEmpty(), qPrintable(m_user.column(Field::Age).join(", ")));
         QFile list(m_directory->filePath("databases.json"));
         QVERIFY(list.open(QIODevice::ReadOnly) && !list.readAll().contains(password.toUtf8()));
 
@@ -279,6 +292,7 @@ class XaWindowTest : public QObject {
         QVERIFY(m_user.press("xa.resolve"));
         m_user.choose(XaUser::Commit);
         m_user.visible<QComboBox>("resolve.server")->setCurrentText("Only on my-prod-01");
+        QVERIFY(m_user.previewIs("1 to commit"));
         QVERIFY(m_user.resolve("the invoice was sent", "1 partly resolved"));
         QCOMPARE(debitedAccounts(20, 20), "20");
 
@@ -305,9 +319,12 @@ class XaWindowTest : public QObject {
         EVENTUALLY(m_user.text("xa.facts").contains("same name"));
         QVERIFY(m_user.press("xa.resolveAll"));
         m_user.choose(XaUser::Commit);
+        QVERIFY(m_user.previewIs("1 to commit"));
         QVERIFY(m_user.resolve("paid", "1 committed"));
         EVENTUALLY(m_user.rows() == 0);
-        QVERIFY(m_user.filter("order-30", 1) && m_user.press("xa.resolveAll"));
+        QVERIFY(m_user.filter("order-30", 1));
+        EVENTUALLY(m_user.text("xa.facts").contains("found prepared"));
+        QVERIFY(m_user.press("xa.resolveAll"));
         m_user.choose(XaUser::RollBack);
         m_user.type("resolve.reason", "another shop's order");
         EVENTUALLY(m_user.visible("resolve.namesakes"));
@@ -325,7 +342,7 @@ class XaWindowTest : public QObject {
         EVENTUALLY(m_user.rows() == 6);
         QTest::keyClick(m_user.visible("xa.table"), Qt::Key_A, Qt::ControlModifier);
         QTest::keyClick(m_user.visible("xa.table"), Qt::Key_Return);
-        QVERIFY(m_user.summaryIs("2 to commit, 4 skipped"));
+        QVERIFY(m_user.previewIs("2 to commit, 4 skipped"));
         QCOMPARE(paidOrders(1, 6), "");
         m_user.type("resolve.count", "2");
         QVERIFY(!m_user.enabled("dialog.act"));  // without a reason

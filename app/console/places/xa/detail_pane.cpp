@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/xa/detail_pane.h"
 
+#include <QApplication>
 #include <QDateTime>
 #include <QLineEdit>
 #include <QScrollArea>
@@ -112,6 +113,7 @@ void DetailPane::readRecord() {
 
 // Counting locked rows is work for the server, so it is repeated less often than the list.
 void DetailPane::readLocks() {
+    if (QApplication::activeModalWidget()) return;  // a resolution needs the same connections
     constexpr std::int64_t interval_ms = 5000;
     if (!m_transaction || QDateTime::currentMSecsSinceEpoch() - m_locksReadMs < interval_ms || std::exchange(m_readingLocks, true)) return;
     const auto read = [branches = m_transaction->branches](recovery::Recovery& recovery) {

@@ -158,7 +158,7 @@ QList<Line> historyLines(const base::Result<std::vector<recovery::Entry>>& histo
     qsizetype count = 0;
     for (const recovery::Entry& entry : *history | std::views::reverse) {
         if (entry.use != use || ++count > max_entries) continue;
-        QStringList parts{statusOf(entry).text, qs(entry.server), qs(entry.by.actor)};
+        QStringList parts{statusOf(entry).text, qs(entry.server), actorText(entry)};
         parts.removeAll(QString());
         const QString what = feed::listed(parts), why = reasonText(entry.by);
         lines << Line::fact(clockText(entry.at_ms, zone), why.isEmpty() ? what : XaDetails::tr("%1: %2").arg(what, why));

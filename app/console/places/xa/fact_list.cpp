@@ -62,6 +62,7 @@ class FactList::Row : public QWidget {
   private:
     void addCopyButton(QHBoxLayout* layout) {
         constexpr int confirmation_ms = 1500;
+        m_text->setFont(theme::copyable(m_text->font()));
         m_copy = widgets::iconButton(theme::Glyph::Copy, FactList::tr("Copy"), this);
         m_copy->setObjectName(QStringLiteral("xa.copy"));
         layout->addWidget(m_copy, 0, Qt::AlignTop);

@@ -20,7 +20,7 @@ struct Line {
     QString copied = {};  // of Code: the exact text that its button copies
     bool operator==(const Line&) const = default;
 
-    static Line heading(const QString& text) { return {Kind::Heading, text}; }
+    static Line heading(const QString& text) { return {Kind::Heading, text.toUpper()}; }
     static Line title(theme::Glyph glyph, const QString& text, const QString& tail = {}) { return {Kind::Title, text, tail, glyph}; }
     static Line sentence(const QString& text, theme::Glyph glyph = theme::Glyph::None) { return {Kind::Sentence, text, {}, glyph}; }
     static Line remark(const QString& text) { return {Kind::Remark, text}; }

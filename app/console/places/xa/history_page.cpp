@@ -74,10 +74,9 @@ HistoryPage::HistoryPage(Monitor& monitor, QWidget* parent)
     layout->addWidget(new widgets::Rule(Qt::Horizontal));
     layout->addWidget(m_head);
     layout->addWidget(m_table, 1);
-    auto* splitter = widgets::splitter(Qt::Horizontal, "xa.history.split", {list, m_details}, {800, 560}, this);
+    auto* splitter = widgets::splitter(Qt::Horizontal, "xa.history.split", {list, m_details}, {860, 508}, this);
     splitter->setChildrenCollapsible(false);
     theme::tight<QVBoxLayout>(this)->addWidget(splitter);
-    setFocusProxy(m_table);
 
     connect(&monitor, &Monitor::changed, this, &HistoryPage::reload);
     connect(m_search, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
@@ -118,7 +117,7 @@ HistoryPage::Answer HistoryPage::answer(recovery::Recovery& recovery, Query quer
                                          {feed::qs(entry.id), widgets::Tone::Mono},
                                          {status.text, widgets::Tone::Text, status.glyph},
                                          {feed::qs(entry.server)},
-                                         {feed::qs(entry.by.actor)},
+                                         {actorText(entry)},
                                          {reasonText(entry.by)}};
         if (std::ranges::none_of(cells, [&](const auto& cell) { return cell.text.contains(query.search, Qt::CaseInsensitive); })) continue;
         found.rows << widgets::CellRow{.cells = cells, .key = QString::number(entry.sequence)};

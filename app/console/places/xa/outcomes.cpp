@@ -2,6 +2,7 @@
 #include "places/xa/outcomes.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -46,10 +47,11 @@ Outcomes previewOf(const std::vector<recovery::Outcome>& outcomes, const recover
         preview.namesakeConflict |= outcome.namesake_conflict;
         if (outcome.error || !outcome.resolution) {
             preview.skipped << outcomeRow(outcome, {Glyph::Undetermined, XaOutcomes::tr("skipped")},
-                                          outcome.error ? feed::errorText(*outcome.error) : QString());
+                                          outcome.error ? sentence(outcome.error->message) : QString());
             continue;
         }
         preview.accepted.push_back({transaction.id, transaction.use});
+        preview.vanished |= std::ranges::count(transaction.branches, recovery::BranchState::vanished, &recovery::Branch::state) > 0;
         if (outcome.resolution == Resolution::commit) ++preview.commits;
         QStringList remarks;
         for (const Text& warning : outcome.warnings) remarks << sentence(warning);
@@ -80,7 +82,7 @@ Outcomes resultOf(const std::vector<recovery::Outcome>& outcomes, const QList<wi
         QStringList remarks;
         if (!outcome.resolved.empty() && outcome.resolution)
             remarks << XaOutcomes::tr("%1 at %2.").arg(resolutionText(*outcome.resolution), namesText(outcome.resolved));
-        if (outcome.error) remarks << feed::errorText(*outcome.error);
+        if (outcome.error) remarks << sentence(outcome.error->message);
         if (!outcome.left.empty()) remarks << XaOutcomes::tr("Not resolved at %1.").arg(namesText(outcome.left));
         const QString remark = remarks.join(u' ');
         if (!outcome.error && outcome.left.empty() && outcome.resolution) {

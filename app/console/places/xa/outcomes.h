@@ -17,6 +17,7 @@ struct Outcomes {
     QList<widgets::CellRow> skipped;
     std::size_t commits = 0;  // of the accepted transactions
     bool namesakeConflict = false;
+    bool vanished = false;  // an accepted transaction has a branch whose outcome the request would state
 };
 
 Outcomes previewOf(const std::vector<recovery::Outcome>& outcomes, const recovery::Request& request);

@@ -33,14 +33,15 @@ Pages::Pages(Monitor& monitor, QWidget* parent)
     auto* transactions = new TransactionsPage(monitor, this);
     auto* servers = new ServersPage(monitor, this);
     auto* history = new HistoryPage(monitor, this);
-    const auto add = [this](const QString& id, Glyph glyph, const QString& title, QWidget* page) {
+    const auto add = [this](const QString& id, Glyph glyph, const QString& title, QWidget* page, const char* table) {
+        m_tables << page->findChild<QWidget*>(QLatin1String(table));
         m_rail->addItem(id, glyph, title);
         const QKeySequence key(QStringLiteral("Ctrl+%1").arg(m_stack->addWidget(page) + 1));
         connect(new QShortcut(key, this), &QShortcut::activated, this, [this, id] { open(id); });
     };
-    add(QStringLiteral("transactions"), Glyph::Desk, tr("Prepared"), transactions);
-    add(QStringLiteral("servers"), Glyph::Watch, tr("Servers"), servers);
-    add(QStringLiteral("history"), Glyph::Log, tr("History"), history);
+    add(QStringLiteral("transactions"), Glyph::Desk, tr("Prepared"), transactions, "xa.table");
+    add(QStringLiteral("servers"), Glyph::Watch, tr("Servers"), servers, "xa.servers");
+    add(QStringLiteral("history"), Glyph::Log, tr("History"), history, "xa.history");
     m_band->setSearchVisible(false);
     m_notice->setObjectName(QStringLiteral("notice"));
     m_serviceProblem->setWarning(true);
@@ -53,7 +54,6 @@ Pages::Pages(Monitor& monitor, QWidget* parent)
     layout->addWidget(m_band);
     layout->addLayout(middle, 1);
     layout->addWidget(m_serviceProblem);
-    widgets::tabAsRead(this);
 
     const auto sayFailure = [this](const QString& why) { m_notice->keep(why, Glyph::Blocked); };
     for (DetailPane* details : {transactions->details(), history->details()}) {
@@ -80,7 +80,13 @@ QString Pages::current() const { return m_rail->current(); }
 void Pages::open(const QString& page) {
     m_rail->setCurrent(page);
     m_stack->setCurrentIndex(static_cast<int>(m_rail->items().indexOf(page)));
-    m_stack->currentWidget()->setFocus(Qt::OtherFocusReason);
+    m_tables.at(m_stack->currentIndex())->setFocus(Qt::OtherFocusReason);
+}
+
+// The details add and remove buttons, so the order is worked out for each press of Tab.
+bool Pages::focusNextPrevChild(bool next) {
+    widgets::tabAsRead(this);
+    return QWidget::focusNextPrevChild(next);
 }
 
 void Pages::setServiceProblem(const QString& problem) {

@@ -32,6 +32,9 @@ class Pages : public QWidget {
     void transactionReportRequested(const indoubt::recovery::Transaction& transaction);
     void periodReportRequested(int hours);
 
+  protected:
+    bool focusNextPrevChild(bool next) override;
+
   private:
     void showStatus();
 
@@ -39,6 +42,7 @@ class Pages : public QWidget {
     widgets::EnvironmentBand* m_band;
     widgets::Rail* m_rail;
     QStackedWidget* m_stack;
+    QList<QWidget*> m_tables;  // the first of each page, which takes the focus
     FactList* m_serviceProblem;
     widgets::Notice* m_notice;
 };

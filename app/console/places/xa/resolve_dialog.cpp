@@ -16,6 +16,7 @@
 #include "places/xa/fact_list.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
 
@@ -43,6 +44,9 @@ ResolveDialog::ResolveDialog(Monitor& monitor, const std::vector<const recovery:
     constexpr std::size_t max_rows = 7;
     auto* table = new widgets::DataTable("resolve.table", tr("Outcome of each transaction"), m_rows, this);
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    auto* globalIds = new widgets::RowDelegate(table);
+    globalIds->setElideMode(Qt::ElideMiddle);
+    table->setItemDelegateForColumn(table->columnOf("global"), globalIds);
     table->setFixedHeight(theme::grid::tableHead + theme::grid::row * static_cast<int>(std::min(transactions.size(), max_rows)));
     // A remark can be longer than its cell, so that of the current row is shown in full below the table.
     auto* remark = new FactList("resolve.remark", this);
@@ -136,7 +140,7 @@ recovery::Request ResolveDialog::request() const {
             .by = {m_monitor.session().actor(), base::verbatim(m_reason->text().trimmed().toStdString()),
                    m_ticket->text().trimmed().toStdString()},
             .despite_namesakes = m_namesakes->isChecked(),
-            .previewed = true};
+            .previewed = choice != 0};
 }
 
 void ResolveDialog::preview() {
@@ -191,6 +195,7 @@ void ResolveDialog::resolve() {
     m_stage = Stage::Resolving;
     recovery::Request wanted = request();
     wanted.transactions = m_preview.accepted;
+    wanted.previewed &= m_preview.vanished;  // the user has not been told about a branch that has vanished since the preview
     safeButton()->setFocus();
     for (QWidget* input : std::initializer_list<QWidget*>{m_choice, m_namesakes, m_reason, m_ticket, m_count})
         if (input) input->setEnabled(false);

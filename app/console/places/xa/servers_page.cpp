@@ -67,7 +67,6 @@ ServersPage::ServersPage(Monitor& monitor, QWidget* parent)
     auto* splitter = widgets::splitter(Qt::Vertical, "xa.servers.split", {servers, warnings, logs}, {300, 260, 220}, this);
     splitter->setChildrenCollapsible(false);
     theme::tight<QVBoxLayout>(this)->addWidget(splitter);
-    setFocusProxy(m_serverTable);
     connect(&monitor, &Monitor::changed, this, &ServersPage::reload);
 }
 
@@ -110,7 +109,7 @@ void ServersPage::showServers(const recovery::Snapshot& snapshot) {
                                  .key = feed::exact(server.attached.name)};
         const auto addLine = [&](const QString& text, Glyph glyph) { lines << Line::sentence(tr("%1: %2").arg(name, text), glyph); };
         if (server.error)
-            addLine(feed::errorText(*server.error), Glyph::Blocked);
+            addLine(sentence(server.error->message), Glyph::Blocked);
         else if (server.replica && !server.checked)
             addLine(tr("This is a replica. Attach its primary, where prepared transactions are listed and resolved."), Glyph::Blocked);
         if (about)

@@ -54,11 +54,11 @@ base::Result<Listing> listingOf(const std::shared_ptr<const recovery::Snapshot>&
 
 TransactionsModel::TransactionsModel(QObject* parent) : ColumnsModel(parent) {
     m_columns = {{"id", tr("id"), 96, Qt::AlignLeft, widgets::Tone::Mono},
-                 {"global", tr("global id"), 200, Qt::AlignLeft, widgets::Tone::Text, true},
-                 {"manager", tr("manager"), -1},
-                 {"age", tr("age"), 104, Qt::AlignRight},
-                 {"servers", tr("servers"), 150},
-                 {"advice", tr("advice"), 164},
+                 {"global", tr("global id"), -1},
+                 {"manager", tr("manager"), 168},
+                 {"age", tr("age"), 88, Qt::AlignRight},
+                 {"servers", tr("servers"), 132},
+                 {"advice", tr("advice"), 156},
                  {"claimed", tr("claimed by"), 84}};
 }
 

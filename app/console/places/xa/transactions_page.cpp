@@ -19,6 +19,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
 #include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
@@ -32,10 +33,9 @@ using theme::Glyph;
 TransactionsPage::TransactionsPage(Monitor& monitor, QWidget* parent)
     : QWidget(parent), m_monitor(monitor), m_model(new TransactionsModel(this)), m_details(new DetailPane(monitor, this)) {
     setObjectName(QStringLiteral("xa.transactions"));
-    auto* splitter = widgets::splitter(Qt::Horizontal, "xa.transactions.split", {makeList(), m_details}, {800, 560}, this);
+    auto* splitter = widgets::splitter(Qt::Horizontal, "xa.transactions.split", {makeList(), m_details}, {860, 508}, this);
     splitter->setChildrenCollapsible(false);
     theme::tight<QVBoxLayout>(this)->addWidget(splitter);
-    setFocusProxy(m_table);
 
     connect(&monitor, &Monitor::changed, this, &TransactionsPage::showSnapshot);
     connect(m_filter, &widgets::FilterField::filterChanged, this, [this](const QString& filter) {
@@ -67,7 +67,7 @@ QWidget* TransactionsPage::makeList() {
     m_filter = new widgets::FilterField(filterRow);
     m_filter->setObjectName(QStringLiteral("xa.filter"));
     m_filter->setLanguage(this);
-    m_filter->setFieldHint(QStringLiteral("manager:narayana age>1h server:orders"));
+    m_filter->setFieldHint(QStringLiteral("manager: server: advice: age>"));
     m_filter->setKeyHintText(QStringLiteral("Ctrl F"));
     m_filter->setResults([this] { return m_table; });
     widgets::layOutFilterRow(filterRow)->addWidget(m_filter);
@@ -76,7 +76,11 @@ QWidget* TransactionsPage::makeList() {
     m_problems->setWarning(true);
     m_table = new widgets::DataTable("xa.table", tr("Prepared transactions"), m_model, list);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_table->setGivingWay({TransactionsModel::ClaimedBy});
+    auto* globalIds = new widgets::RowDelegate(m_table);
+    globalIds->setElideMode(Qt::ElideMiddle);  // the ids of one manager differ at their ends
+    m_table->setItemDelegateForColumn(TransactionsModel::GlobalId, globalIds);
+    m_table->setStretchMinimum(80);
+    m_table->setGivingWay({TransactionsModel::GlobalId, TransactionsModel::ClaimedBy});
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("xa.empty"));
     m_empty->followParent(0, 180);
@@ -190,6 +194,8 @@ void TransactionsPage::showListing(const Listing& listing, bool refiltered) {
         m_table->doItemsLayout();
         m_table->verticalScrollBar()->setValue(scrolled);
     }
+    const bool unclaimed = std::ranges::all_of(listing.rows, [](const auto* row) { return row->claimed_by.empty(); });
+    m_table->setColumnHidden(TransactionsModel::ClaimedBy, unclaimed);
     showSelection();
     showEmptyState();
 }
@@ -218,7 +224,7 @@ void TransactionsPage::showProblems() {
             if (server.checked) continue;
             const QString unknown =
                 tr("The prepared transactions at %1 are unknown: %2.").arg(feed::qs(server.attached.name), statusOf(server).text);
-            lines << Line::sentence(server.error ? unknown + u' ' + feed::errorText(*server.error) : unknown, Glyph::Blocked);
+            lines << Line::sentence(server.error ? unknown + u' ' + sentence(server.error->message) : unknown, Glyph::Blocked);
         }
         for (const Text& warning : snapshot->warnings) lines << Line::sentence(sentence(warning), Glyph::Undetermined);
     }

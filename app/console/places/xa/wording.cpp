@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "feed/text/localized.h"
@@ -109,7 +110,7 @@ Status statusOf(const recovery::Entry& entry) {
 QString resolutionText(Resolution resolution) { return qs(databases::word(resolution)); }
 
 QString managerText(const databases::Maker& maker) {
-    const QString name = qs(databases::name(maker.manager));
+    const QString name = qs(databases::name(maker.manager)).section(QLatin1String(" ("), 0, 0);  // without the products that embed it
     if (name.isEmpty()) return XaWording::tr("unknown");
     return maker.instance.empty() ? name : feed::listed({name, qs(maker.instance)});
 }
@@ -149,7 +150,15 @@ QString clockText(std::int64_t ms, feed::Zone zone) {
     return feed::momentText(ms * ns_per_ms, QDateTime::currentMSecsSinceEpoch() * ns_per_ms, zone);
 }
 
-QString sentence(const Text& text) { return text.empty() ? QString() : feed::errorText(base::invalid_argument(text)); }
+// A message can begin with the name of a server, which keeps its spelling, and can end with a server's question.
+QString sentence(const Text& text) {
+    static const QRegularExpression word(QStringLiteral("^[a-z]+[ ,]"));
+    QString shown = feed::localized(text);
+    if (shown.contains(word)) shown[0] = shown[0].toUpper();
+    return shown.isEmpty() || shown.endsWith(u'?') ? shown : feed::ended(shown);
+}
+
+QString actorText(const recovery::Entry& entry) { return entry.by.actor == entry.server ? QString() : qs(entry.by.actor); }
 
 QString reasonText(const recovery::Author& author) {
     const QString reason = feed::localized(author.reason);

@@ -30,6 +30,7 @@ QString ageText(const recovery::Transaction& transaction, std::int64_t nowMs);
 QString durationText(std::int64_t ms);
 QString clockText(std::int64_t ms, feed::Zone zone);  // with its date, unless that is today
 QString sentence(const Text& text);                   // with a capital letter and a full stop
+QString actorText(const recovery::Entry& entry);      // empty for what a server reports about itself
 QString reasonText(const recovery::Author& author);   // with the ticket
 
 }  // namespace indoubt::console::xa
