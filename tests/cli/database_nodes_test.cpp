@@ -144,6 +144,10 @@ class DatabaseNodesTest : public QObject {
         QVERIFY2(forced.code == 0, forced.text());
         QCOMPARE(m_stuck.servers().held(after), QString("0 1"));
         QCOMPARE(daemon.ctl({"tx", "deliver", xid}).code, 0);
+        const QString shown = daemon.ctl({"tx", "show", xid}).out, report = daemon.ctl({"report", "payment", xid}).out;
+        QVERIFY2(shown.contains("decision: COMMIT (ana: after the move)") && shown.contains(name) && !shown.contains("VOTE"),
+                 qPrintable(shown));
+        QVERIFY2(report.contains(name), qPrintable(report));
 
         QCOMPARE(daemon.ctl({"database", "remove", name}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(!daemon.ctl({"node", "list"}).out.contains(name), 20'000);

@@ -6,6 +6,7 @@
 #include "base/duration_text.h"
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
+#include "cli/tx/show_xa.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/if_forced.h"
 #include "cli/tx/advise.h"
@@ -33,6 +34,7 @@
 #include "view/queries/iso_status.h"
 #include "view/timeline/timeline_model.h"
 #include "view/filter/written_due.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::cli {
 
@@ -144,6 +146,30 @@ void print_orders(client::OperatorClient& client, const base::Xid& xid) {
     table.print_section();
 }
 
+void print_payment(client::OperatorClient& client, const view::Transaction& tx, std::int64_t now, const view::Broken& broken) {
+    print_head(tx, now, broken);
+    if (const std::string chain = chain_text(client, tx.xid); !chain.empty()) say("{}\n", chain);
+    if (tx.payment) {
+        Table legs({{"LEG"}, {"NODE"}, {"ACCOUNT"}, {"AMOUNT", Align::right}});
+        for (const auto& leg : tx.payment->legs)
+            legs.row({std::string(events::word(leg.kind)), leg.node.name(), leg.name(),
+                      money(leg.kind == events::LegKind::check ? leg.amount.minor : leg.signed_minor(), leg.amount.currency)});
+        say("\n");
+        legs.print();
+    }
+    Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"REASON", Align::left, 90}});
+    for (const auto& branch : tx.branches) {
+        branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
+                      std::string(events::word(branch.vote)),
+                      branch.held_minor && tx.payment ? money(branch.held_minor, tx.payment->amount.currency) : "-",
+                      branch.heuristic == events::Heuristic::none ? "-" : std::string(events::word(branch.heuristic)),
+                      acknowledged(tx, branch) ? "yes" : "-", view::why(tx, branch, broken)});
+    }
+    say("\n");
+    branches.print();
+    print_owed(client, tx);
+}
+
 void show_payment(Context& context, client::OperatorClient& client, const PaymentOptions& options) {
     const auto xid = find_payment(context, client, options.reference, For::looking);
     if (!context.take(xid)) return;
@@ -158,27 +184,8 @@ void show_payment(Context& context, client::OperatorClient& client, const Paymen
         add_chain(client, tx.xid, document);
         return context.print(with_coverage(std::move(document), coverage));
     }
-    print_head(tx, now, broken);
-    if (const std::string chain = chain_text(client, tx.xid); !chain.empty()) say("{}\n", chain);
-    if (tx.payment) {
-        Table legs({{"LEG"}, {"NODE"}, {"ACCOUNT"}, {"AMOUNT", Align::right}});
-        for (const auto& leg : tx.payment->legs)
-            legs.row({std::string(events::word(leg.kind)), leg.node.name(), leg.name(),
-                      money(leg.kind == events::LegKind::check ? leg.amount.minor : leg.signed_minor(), leg.amount.currency)});
-        say("\n");
-        legs.print();
-    }
-    Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"REASON", Align::left, 90}});
-    for (const auto& branch : tx.branches) {
-        branches.row({full_name(branch.node), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
-                      std::string(events::word(branch.vote)),
-                      branch.held_minor && tx.payment ? money(branch.held_minor, tx.payment->amount.currency) : "-",
-                      branch.heuristic == events::Heuristic::none ? "-" : std::string(events::word(branch.heuristic)),
-                      acknowledged(tx, branch) ? "yes" : "-", view::why(tx, branch, broken)});
-    }
-    say("\n");
-    branches.print();
-    print_owed(client, tx);
+    if (view::is_xa(tx.xid)) print_xa_transaction(tx, now);
+    else print_payment(client, tx, now, broken);
     if (tx.request) print_request(*tx.request);
     if (tx.order) print_orders(client, tx.xid);
     context.message(missing_coverage(coverage));

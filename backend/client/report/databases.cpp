@@ -11,9 +11,9 @@ namespace indoubt::report {
 
 namespace {
 
-std::string servers_of(const view::Transaction& t) {
+std::string servers_of(const view::View& view, const view::Transaction& t) {
     std::vector<std::string> names;
-    for (const auto& branch : t.branches) names.push_back(branch.node.name());
+    for (const auto& branch : t.branches) names.push_back(server_name(view, branch.node));
     return joined(names, ", ");
 }
 
@@ -21,7 +21,7 @@ std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transa
     const auto advice = xa_advice(known.view, t);
     std::vector<Fact> facts{{msg("created by"), made_by(t)},
                             {msg("state"), state_text(t)},
-                            {msg("prepared at"), servers_of(t)},
+                            {msg("prepared at"), servers_of(known.view, t)},
                             {msg("since"), time_text(t.begun_hlc, reader.zone)},
                             {t.open() ? msg("age") : msg("duration"), base::duration_text(t.age_ns(reader.now_hlc))},
                             {msg("advice"), advice.title}};
@@ -41,7 +41,7 @@ Table branches_table(const KnownPayment& known) {
         const auto* record = event.kind == events::EventKind::append ? event.record() : nullptr;
         if (!record || record->kind != events::RecordKind::prepared) continue;
         for (const auto& branch : events::listed_branches(record->bytes))
-            table.rows.push_back({verbatim(event.node.name()), verbatim(branch.database), verbatim(branch.id)});
+            table.rows.push_back({verbatim(server_name(known.view, event.node)), verbatim(branch.database), verbatim(branch.id)});
     }
     return table;
 }
@@ -57,7 +57,7 @@ Table servers_table(const KnownPayment& known, const view::Transaction& t, const
     for (const auto& there : known.server_evidence) {
         const auto* branch = t.branch(there.node);
         if (!branch || !branch->in_doubt()) continue;  // what it had said is over
-        Text server = verbatim(there.node.name());
+        Text server = verbatim(server_name(known.view, there.node));
         for (const auto& one : there.branches)
             for (const auto& fact : advice::facts_of(one, t.decision, reader.now_hlc - there.hlc))
                 table.rows.push_back({std::exchange(server, {}), fact.name, fact.text});
@@ -78,7 +78,8 @@ std::vector<Step> steps_at_servers(const KnownPayment& known, const view::Transa
     return steps;
 }
 
-Table transactions_table(const std::vector<view::Transaction>& first, std::uint64_t all, Span span, const Reader& reader) {
+Table transactions_table(const std::vector<view::Transaction>& first, std::uint64_t all, const view::View& nodes, Span span,
+                         const Reader& reader) {
     Table table{msg("Transactions"),
                 {{msg("Global transaction id"), Of::as_is},
                  {msg("Created by")},
@@ -89,8 +90,8 @@ Table transactions_table(const std::vector<view::Transaction>& first, std::uint6
                 {}};
     for (const view::Transaction& t : first) {
         table.rows.push_back({verbatim(t.payment ? events::best_reference(*t.payment) : t.xid.short_text()), made_by(t),
-                              verbatim(servers_of(t)), verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
-                              base::duration_text(t.age_ns(reader.now_hlc))});
+                              verbatim(servers_of(nodes, t)), verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)),
+                              state_text(t), base::duration_text(t.age_ns(reader.now_hlc))});
     }
     if (all > table.rows.size()) table.remarks.push_back(msg("And %1 more.", count_text(all - table.rows.size())));
     return table;
@@ -127,11 +128,12 @@ void add_databases(Report& report, const summary::RangeSummary& range, const cli
     for (const summary::Total& total : range.totals) (total.outcome == events::Outcome::none ? open : settled) += total.figure.count;
     for (const auto& node : info.nodes)
         if (node.state != "up")
-            report.summary.push_back(msg("The server %1 cannot be checked, so more transactions may be stuck there.", node.node.name()));
+            report.summary.push_back(
+                msg("The server %1 cannot be checked, so more transactions may be stuck there.", server_name(nodes, node.node)));
     if (open > 0 || report.summary.empty()) report.summary.insert(report.summary.begin(), stuck_text(open));
     if (settled > 0) report.summary.push_back(settled_text(settled));
-    report.tables = {transactions_table(range.first, open + settled, span, reader), steps_table(range, nodes, span.until_hlc, reader),
-                     orders_table(range.actions, span.until_hlc, reader, true, true)};
+    report.tables = {transactions_table(range.first, open + settled, nodes, span, reader),
+                     steps_table(range, nodes, span.until_hlc, reader), orders_table(range.actions, span.until_hlc, reader, true, true)};
 }
 
 }  // namespace indoubt::report

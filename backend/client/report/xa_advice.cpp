@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/report/xa_advice.h"
 
-#include <functional>
-
 #include "base/text.h"
 #include "events/notes.h"
 #include "view/advice/evidence.h"
-#include "view/fold/node_names.h"
 #include "view/fold/xa.h"
 #include "xa/databases/judge.h"
 
@@ -40,6 +37,11 @@ std::vector<Text> where_it_stands(const databases::Keeping& kept) {
 
 }  // namespace
 
+std::string server_name(const view::View& view, base::NodeId node) {
+    const view::NodeRow* row = view.node(node);
+    return row && !row->title.empty() ? row->title : node.name();
+}
+
 Text made_by(const view::Transaction& t) {
     if (!t.payment) return base::verbatim(t.xid.coordinator.name());
     return t.xid.coordinator == view::unknown_manager ? msg("an application") : base::verbatim(t.payment->debtor.name);
@@ -48,7 +50,10 @@ Text made_by(const view::Transaction& t) {
 XaAdvice xa_advice(const view::View& view, const view::Transaction& t) {
     const databases::Keeping kept = keeping_of(t);
     const Text& why = t.reason;
-    const Text waiting = base::join(view::names_of(view::branches_where(t, std::mem_fn(&view::Branch::in_doubt))));
+    std::vector<Text> servers;
+    for (const auto& branch : t.branches)
+        if (branch.in_doubt()) servers.push_back(base::verbatim(server_name(view, branch.node)));
+    const Text waiting = base::join(servers);
     XaAdvice advice;
     advice.ending = ending_of(view, t);
     const auto say = [&advice](Text text) {
@@ -86,15 +91,15 @@ XaAdvice xa_advice(const view::View& view, const view::Transaction& t) {
             say(why);
             for (const auto& branch : t.branches)
                 if (branch.heuristic == events::Heuristic::commit)
-                    say(msg("%1 has committed.", branch.node.name()));
+                    say(msg("%1 has committed.", server_name(view, branch.node)));
                 else if (branch.heuristic == events::Heuristic::rollback)
-                    say(msg("%1 has rolled back.", branch.node.name()));
+                    say(msg("%1 has rolled back.", server_name(view, branch.node)));
             say(msg("This cannot be undone at the server: correct the data manually."));
             break;
         case Ending::over: {
             const bool commits = t.state == view::PaymentState::committed;
             advice.title = commits ? msg("Committed") : msg("Rolled back");
-            advice.by_word_at = t.unconfirmed_at.name();
+            advice.by_word_at = server_name(view, t.unconfirmed_at);
             if (advice.by_word_at.empty())
                 say(commits ? msg("Every server has committed it.") : msg("Every server has rolled it back."));
             else

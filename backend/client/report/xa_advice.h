@@ -27,6 +27,8 @@ struct XaAdvice {
 };
 XaAdvice xa_advice(const view::View& view, const view::Transaction& transaction);
 
+std::string server_name(const view::View& view, base::NodeId node);  // in full, also if the node name is a handle
+
 // "Atomikos, shop-1"
 Text made_by(const view::Transaction& transaction);
 
