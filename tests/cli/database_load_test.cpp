@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// What an attached server has to do for a program that looks at it: one cheap question a second, however much is prepared there.
+// What an attached server has to do for a program that looks at it: one cheap look a second, however much is prepared there.
 #include "cli/stuck_databases.h"
 #include "support/test_main.h"
 
@@ -29,9 +29,10 @@ class DatabaseLoadTest : public QObject {
         const QString problem = m_stuck.start();
         QVERIFY2(problem.isEmpty(), qPrintable(problem));
         m_stuck.stuck(20);
-        QTest::qWait(3000);        // whoever was asked for the list may have been looked at
-        constexpr int others = 4;  // this test asks, and PostgreSQL counts late
-        QElapsedTimer time;        // a busy computer wakes this test late, and asks no less for that
+        QTest::qWait(3000);                    // whoever was asked for the list may have been looked at
+        constexpr int others = 4;              // this test asks, and PostgreSQL counts late
+        constexpr int questions_per_look = 4;  // MariaDB: the list, its role, the age and its clock
+        QElapsedTimer time;                    // a busy computer wakes this test late, and asks no less for that
         time.start();
         const int here = questions(), there = transactions();
         QTest::qWait(15'000);
@@ -39,7 +40,7 @@ class DatabaseLoadTest : public QObject {
         const int seconds = static_cast<int>(time.elapsed() / 1000) + 1;
         const QByteArray reported =
             QByteArray::number(asked) + " and " + QByteArray::number(begun) + " in " + QByteArray::number(seconds) + " s";
-        QVERIFY2(asked >= seconds / 3 && asked <= seconds + others, reported);
+        QVERIFY2(asked >= seconds / 3 && asked <= questions_per_look * seconds + others, reported);
         QVERIFY2(begun >= seconds / 3 && begun <= seconds + others, reported);
     }
 
@@ -48,7 +49,11 @@ class DatabaseLoadTest : public QObject {
         std::string password;
         auto there = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
         QVERIFY(there);
-        for (int i = 0; i < many; ++i) QVERIFY(there->command("BEGIN; PREPARE TRANSACTION 'many-" + std::to_string(i) + "'"));
+        std::string statements;
+        for (int i = 0; i < many; ++i) {
+            statements += "BEGIN; PREPARE TRANSACTION 'many-" + std::to_string(i) + "';";
+            if (i % 50 == 49) QVERIFY(there->command(std::exchange(statements, {})));
+        }
         auto& daemon = m_stuck.daemon();
         const auto open = [&] {
             return daemon.json({"tx", "list", "--filter", "is:open", "--limit", "1"}).json().value("matched").toInt();
@@ -58,7 +63,7 @@ class DatabaseLoadTest : public QObject {
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(open(), many + earlier, 120'000);
-        const auto forced = daemon.ctl({"tx", "force", "many-9999", "--rollback", "--reason", "one of many"});
+        const auto forced = daemon.ctl({"tx", "resolve", "many-9999", "--rollback", "--branch", "pg", "--reason", "one of many"});
         QVERIFY2(forced.code == 0, forced.text());
         QCOMPARE(open(), many + earlier - 1);
     }

@@ -121,14 +121,14 @@ class DatabaseNodesTest : public QObject {
         if (page().isEmpty()) QSKIP("there is no curl here");
         const int first = m_stuck.stuck(1);
         QTRY_VERIFY2_WITH_TIMEOUT(page().contains("indoubt_xa_prepared_branches{server=\"my\",environment=\"drill\"} 1\n"), page(), 20'000);
-        QCOMPARE(daemon.ctl({"tx", "force", QString("t-%1").arg(first), "--rollback", "--reason", "counted"}).code, 0);
+        QCOMPARE(daemon.ctl({"branches", "resolve", QString("t-%1").arg(first), "--rollback", "--reason", "counted"}).code, 0);
     }
 
     void servers_can_be_removed_and_added_at_any_time() {
         auto& daemon = m_stuck.daemon();
         const QString uri = QString::fromStdString(m_stuck.servers().mariadb->uri()), name = "my-prod.eu-west-1";
         const int before = m_stuck.stuck(1);
-        QCOMPARE(daemon.ctl({"tx", "force", QString("t-%1").arg(before), "--commit", "--reason", "before the move"}).code, 0);
+        QCOMPARE(daemon.ctl({"branches", "resolve", QString("t-%1").arg(before), "--commit", "--reason", "before the move"}).code, 0);
         daemon.stop();
         QCOMPARE(daemon.ctl({"database", "remove", "my"}).code, 0);
         daemon.start();
@@ -140,7 +140,7 @@ class DatabaseNodesTest : public QObject {
         const QString xid = m_stuck.shown(after).value("xid").toString();
         QCOMPARE(m_stuck.shown(after).value("votes").toObject().keys(), QStringList({name, "pg"}));
         QCOMPARE(daemon.json({"tx", "list", "--filter", "node:" + name}).json().value("transactions").toArray().size(), 1);
-        const auto forced = daemon.ctl({"tx", "force", xid, "--commit", "--branch", name, "--reason", "after the move"});
+        const auto forced = daemon.ctl({"tx", "resolve", xid, "--commit", "--branch", name, "--reason", "after the move"});
         QVERIFY2(forced.code == 0, forced.text());
         QCOMPARE(m_stuck.servers().held(after), QString("0 1"));
         QCOMPARE(daemon.ctl({"tx", "deliver", xid}).code, 0);

@@ -191,7 +191,7 @@ class XaHostTest : public QObject {
         QCOMPARE(m_live->show(xid)->decision, events::Outcome::none);
     }
 
-    void notes_and_claims_go_both_ways_once() {
+    void notes_and_claims_are_copied_once_in_each_direction() {
         const base::Xid xid = prepared_at_both("t1");
         const std::string id = only_recorded().id;
         QVERIFY(order(xid, Action::note) && order(xid, Action::claim));
@@ -289,10 +289,7 @@ class XaHostTest : public QObject {
     }
 
     void the_followed_and_the_rebuilt_history_list_every_transaction() {
-        m_orders->prepare("t1", "o");
-        m_stock->prepare("t1", "s");
-        const base::Xid both = found("t1");
-        QTRY_COMPARE_WITH_TIMEOUT(m_live->show(both)->branches.size(), std::size_t{2}, 60'000);
+        const base::Xid both = prepared_at_both("t1");
         QVERIFY(order(both, Action::force_commit) && ends(both, PaymentState::committed));
         m_stock->prepare("t2", "s");
         const base::Xid rolled_back = found("t2");

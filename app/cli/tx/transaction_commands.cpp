@@ -302,7 +302,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     }
     say("{}  {}{}\n", xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
     if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": repeat the command when it is reachable" + (options.key.empty() ? "." : ", with a new --key; the same key returns the same result."));
-    if (consequence) say("{}\n", Lines{consequence->text()});
+    if (consequence && !view::is_xa(*xid)) say("{}\n", Lines{consequence->text()});
     context.message(missing_coverage(reply->coverage));
 }
 

@@ -60,7 +60,7 @@ base::Result<> XaHost::check_order(const base::Xid& xid, OrderKind kind, const s
         const std::lock_guard lock(m_mutex);
         m_warned.insert(*recorded);
     }
-    return base::Error{outcome.error->code, msg("no branch was resolved: %1", outcome.error->message)};
+    return *outcome.error;
 }
 
 bool XaHost::was_warned(const RecordedId& recorded) {
