@@ -54,6 +54,8 @@ class DatabaseLoadTest : public QObject {
             statements += "BEGIN; PREPARE TRANSACTION 'many-" + std::to_string(i) + "';";
             if (i % 50 == 49) QVERIFY(there->command(std::exchange(statements, {})));
         }
+        // Once a later transaction has committed, all of them are in every snapshot that the server takes.
+        QVERIFY(there->command("UPDATE done SET n = n WHERE id = 199"));
         auto& daemon = m_stuck.daemon();
         const auto open = [&] {
             return daemon.json({"tx", "list", "--filter", "is:open", "--limit", "1"}).json().value("matched").toInt();

@@ -59,8 +59,10 @@ std::string as_literal(const std::string& text) {
     return (escaped ? "E'" : "'") + literal + "'";
 }
 
+// The snapshot lists every prepared transaction, so it is read in a subquery: once, and not for each row.
 constexpr const char* list_query =
-    "SELECT pg_is_in_recovery(), (extract(epoch FROM clock_timestamp()) * 1000)::bigint, txid_snapshot_xmax(txid_current_snapshot()),"
+    "SELECT pg_is_in_recovery(), (extract(epoch FROM clock_timestamp()) * 1000)::bigint,"
+    " (SELECT txid_snapshot_xmax(txid_current_snapshot())),"
     " p.gid, p.database, p.owner, (extract(epoch FROM p.prepared) * 1000)::bigint, p.transaction, age(p.transaction),"
     " extract(epoch FROM pg_postmaster_start_time())"
     " FROM (SELECT 1) one LEFT JOIN pg_prepared_xacts p ON true ORDER BY p.prepared, p.gid";
