@@ -84,6 +84,10 @@
         <translation>%1；请换一个数据目录，以新账户开始导览</translation>
     </message>
     <message>
+        <source>no database is attached in the environment %1. Attach one with `indoubtctl database add NAME URI`, or start two practice databases with `indoubtctl database drill`</source>
+        <translation>环境 %1 中没有已接入的数据库。可用 `indoubtctl database add NAME URI` 接入，或用 `indoubtctl database drill` 启动两个演练数据库</translation>
+    </message>
+    <message>
         <source>desktop: no session bus (%1); run the cluster in the recipient's desktop session</source>
         <translation>desktop：没有会话总线（%1）；请在接收者的桌面会话中运行集群</translation>
     </message>
@@ -1648,16 +1652,104 @@
         <translation>没有操作员操作或备注。</translation>
     </message>
     <message>
-        <source>start node %1 although records are lost</source>
-        <translation>接受记录丢失并启动节点 %1</translation>
+        <source>the decision is stored %1</source>
+        <translation>决定保存位置：%1</translation>
     </message>
     <message>
-        <source>timed out opening the initial accounts</source>
-        <translation>开立初始账户超时</translation>
+        <source>the transaction manager may resolve it automatically: %1</source>
+        <translation>事务管理器可能自动处置该事务：%1</translation>
     </message>
     <message>
-        <source>cannot open the initial accounts: %1</source>
-        <translation>无法开立初始账户：%1</translation>
+        <source>an application</source>
+        <translation>某个应用程序</translation>
+    </message>
+    <message>
+        <source>%1 prepared this transaction at %2 but has not committed or rolled it back.</source>
+        <translation>%1 已在 %2 准备该事务，但尚未提交或回滚。</translation>
+    </message>
+    <message>
+        <source>Decision unknown</source>
+        <translation>决定未知</translation>
+    </message>
+    <message>
+        <source>Its rows stay locked until it is resolved.</source>
+        <translation>处置之前，相关行将一直被锁定。</translation>
+    </message>
+    <message>
+        <source>It must have the same outcome at every server.</source>
+        <translation>该事务在所有服务器上的结果必须一致。</translation>
+    </message>
+    <message>
+        <source>Probably roll back</source>
+        <translation>很可能应回滚</translation>
+    </message>
+    <message>
+        <source>Do not resolve</source>
+        <translation>请勿处置</translation>
+    </message>
+    <message>
+        <source>If it stays prepared for long, check that the publisher is reachable.</source>
+        <translation>如果长时间处于已准备状态，请检查发布端是否可达。</translation>
+    </message>
+    <message>
+        <source>Safe to commit</source>
+        <translation>可安全提交</translation>
+    </message>
+    <message>
+        <source>Safe to roll back</source>
+        <translation>可安全回滚</translation>
+    </message>
+    <message>
+        <source>No other outcome is possible. It is still prepared at %1.</source>
+        <translation>不可能有其他结果。该事务在 %1 上仍处于已准备状态。</translation>
+    </message>
+    <message>
+        <source>Mixed outcome</source>
+        <translation>分支结果不一致</translation>
+    </message>
+    <message>
+        <source>The decision is COMMIT.</source>
+        <translation>决定是 COMMIT。</translation>
+    </message>
+    <message>
+        <source>The decision is ROLLBACK.</source>
+        <translation>决定是 ROLLBACK。</translation>
+    </message>
+    <message>
+        <source>%1 has committed.</source>
+        <translation>%1 已提交。</translation>
+    </message>
+    <message>
+        <source>%1 has rolled back.</source>
+        <translation>%1 已回滚。</translation>
+    </message>
+    <message>
+        <source>This cannot be undone at the server: correct the data manually.</source>
+        <translation>服务器无法撤销此结果：请手动更正数据。</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <source>Every server has committed it.</source>
+        <translation>所有服务器均已提交该事务。</translation>
+    </message>
+    <message>
+        <source>Every server has rolled it back.</source>
+        <translation>所有服务器均已回滚该事务。</translation>
+    </message>
+    <message>
+        <source>%1 has no record of the outcome: an operator confirmed it from the data.</source>
+        <translation>%1 没有该事务结果的记录：操作员已根据数据确认。</translation>
+    </message>
+    <message>
+        <source>Its locks are released.</source>
+        <translation>锁已释放。</translation>
     </message>
     <message>
         <source>%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW</source>
@@ -1932,10 +2024,6 @@
         <translation>%1（节点运行时才能读取其日志）</translation>
     </message>
     <message>
-        <source>payments cannot be submitted to attached databases</source>
-        <translation>不能向已接入的数据库提交支付</translation>
-    </message>
-    <message>
         <source>%1 was suspended</source>
         <translation>%1 曾被挂起</translation>
     </message>
@@ -2004,6 +2092,18 @@
         <translation>这笔支付较早的跟踪事件已被覆盖</translation>
     </message>
     <message>
+        <source>start node %1 although records are lost</source>
+        <translation>接受记录丢失并启动节点 %1</translation>
+    </message>
+    <message>
+        <source>timed out opening the initial accounts</source>
+        <translation>开立初始账户超时</translation>
+    </message>
+    <message>
+        <source>cannot open the initial accounts: %1</source>
+        <translation>无法开立初始账户：%1</translation>
+    </message>
+    <message>
         <source>the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory</source>
         <translation>目录 %1 中的集群有 %2 个参与者；请以 --participants %3 启动，或选择其他目录</translation>
     </message>
@@ -2052,132 +2152,60 @@
         <translation>放弃丢失的记录并继续运行</translation>
     </message>
     <message>
-        <source>the server is a replica: its primary has the branches</source>
-        <translation>该服务器是副本：分支在其主库上</translation>
+        <source>record %1 is empty; the database is corrupt</source>
+        <translation>记录 %1 为空；数据库已损坏</translation>
     </message>
     <message>
-        <source>%1 is now a replica: the branches are on its primary</source>
-        <translation>%1 现在是副本：分支在其主库上</translation>
+        <source>the database %1 contains the log of node %2; restore the original file</source>
+        <translation>数据库 %1 包含节点 %2 的日志；请恢复原文件</translation>
     </message>
     <message>
-        <source>the server answers again</source>
-        <translation>服务器已恢复响应</translation>
+        <source>first start</source>
+        <translation>首次启动</translation>
     </message>
     <message>
-        <source>the log of %1 is still being read</source>
-        <translation type="vanished">仍在读取 %1 的日志</translation>
+        <source>replayed %1 records</source>
+        <translation>重放了 %1 条记录</translation>
     </message>
     <message>
-        <source>the server does not answer: %1</source>
-        <translation>服务器无响应：%1</translation>
-    </message>
-    <message>
-        <source>%1 is not responding: %2</source>
-        <translation>%1 无响应：%2</translation>
-    </message>
-    <message>
-        <source>it was settled at the server</source>
-        <translation type="vanished">已在服务器上处置</translation>
-    </message>
-    <message>
-        <source>a transaction of the same name was committed before. If this branch belongs to it, it is to end so, too</source>
-        <translation type="vanished">此前有一个同名事务已提交。如果此分支属于该事务，也应提交</translation>
-    </message>
-    <message>
-        <source>a transaction of the same name was rolled back before. If this branch belongs to it, it is to end so, too</source>
-        <translation type="vanished">此前有一个同名事务已回滚。如果此分支属于该事务，也应回滚</translation>
-    </message>
-    <message>
-        <source>the other branches of this transaction were committed before this one was found</source>
-        <translation>发现此分支之前，该事务的其他分支已提交</translation>
-    </message>
-    <message>
-        <source>the other branches of this transaction were rolled back before this one was found</source>
-        <translation>发现此分支之前，该事务的其他分支已回滚</translation>
-    </message>
-    <message>
-        <source>another server answers at this address now</source>
-        <translation>该地址上现在是另一台服务器</translation>
+        <source>the branch had moved to another server</source>
+        <translation>该分支已转移到另一台服务器</translation>
     </message>
     <message>
         <source>%1. Look at its data there, and say how it ended</source>
         <translation>%1。请在该服务器上核对数据，然后记录实际结果</translation>
     </message>
     <message>
-        <source>it was settled at the server: %1</source>
-        <translation type="vanished">已在服务器上处置：%1</translation>
+        <source>transaction %1 is not in the decision record</source>
+        <translation>事务 %1 不在决定记录中</translation>
     </message>
     <message>
-        <source>no decision has been made yet</source>
-        <translation type="vanished">尚未作出决定</translation>
+        <source>this action does not apply to an XA transaction. After a mixed outcome, correct the data and use `tx forget`</source>
+        <translation>此操作不适用于 XA 事务。分支结果不一致时，请先更正数据，再使用 `tx forget`</translation>
     </message>
     <message>
-        <source>the branch has finished</source>
-        <translation type="vanished">该分支已结束</translation>
+        <source>payments cannot be submitted to attached databases</source>
+        <translation>不能向已接入的数据库提交支付</translation>
     </message>
     <message>
-        <source>timed out writing to the log</source>
-        <translation type="vanished">写入日志超时</translation>
+        <source>attached databases have no accounts</source>
+        <translation>已接入的数据库没有账户</translation>
     </message>
     <message>
-        <source>do not resolve this branch: its subscription resolves it automatically, and stops permanently if it is resolved manually</source>
-        <translation>请勿处置此分支：其所属订阅会自动处置它，手动处置会导致订阅永久停止</translation>
+        <source>the server answers again</source>
+        <translation>服务器已恢复响应</translation>
     </message>
     <message>
-        <source>%1. No command was sent to it</source>
-        <translation>%1。未向其发送任何命令</translation>
+        <source>the server does not answer: %1</source>
+        <translation>服务器无响应：%1</translation>
     </message>
     <message>
-        <source>%1 no longer has this branch, and its outcome is unknown. Check the data on that server, then commit or roll back to record what you found</source>
-        <translation>%1 上已没有此分支，其结果未知。请在该服务器上核对数据，然后按实际结果执行提交或回滚以作记录</translation>
+        <source>the server is a replica: its primary has the branches</source>
+        <translation>该服务器是副本：分支在其主库上</translation>
     </message>
     <message>
-        <source>%1 reported success but did nothing: the branch keeps its locks and will be listed again after the server restarts. Resolve it then</source>
-        <translation>%1 返回成功但并未执行：该分支仍持有锁，服务器重启后会重新列出。请届时再处置</translation>
-    </message>
-    <message>
-        <source>its transaction manager decided to commit it, but an operator chose to roll it back, and no server is known to have done so. Check its data on every server that is not responding</source>
-        <translation>其事务管理器已决定提交，但操作员选择了回滚，且未发现有服务器执行了回滚。请在每台无响应的服务器上核对其数据</translation>
-    </message>
-    <message>
-        <source>its transaction manager decided to roll it back, and no server is known to have committed it. Check its data on every server that is not responding</source>
-        <translation>其事务管理器已决定回滚，且未发现有服务器提交了它。请在每台无响应的服务器上核对其数据</translation>
-    </message>
-    <message>
-        <source>%1. It may hold a branch of this transaction</source>
-        <translation type="vanished">%1。该服务器上可能有此事务的分支</translation>
-    </message>
-    <message>
-        <source>%1 has a branch that was only just found, so its transaction manager may still be running. Try again in a few seconds</source>
-        <translation>%1 上有一个刚发现的分支，其事务管理器可能仍在运行。请几秒后重试</translation>
-    </message>
-    <message>
-        <source>the opposite decision is already logged: %1, in record %2 at %3</source>
-        <translation type="vanished">已有相反的决定：%1，见 %3 的记录 %2</translation>
-    </message>
-    <message>
-        <source>%1. Check the data on that server, then commit or roll back to record what you found</source>
-        <translation>%1。请在该服务器上核对数据，然后按实际结果执行提交或回滚以作记录</translation>
-    </message>
-    <message>
-        <source>%1 had already resolved it with the opposite outcome: %2</source>
-        <translation>%1 此前已按相反结果处置：%2</translation>
-    </message>
-    <message>
-        <source>%1 did not respond in time</source>
-        <translation type="vanished">%1 未及时响应</translation>
-    </message>
-    <message>
-        <source>no branch was resolved: %1</source>
-        <translation>未处置任何分支：%1</translation>
-    </message>
-    <message>
-        <source>no database is attached in the environment %1. Attach one with `indoubtctl database add NAME URI`, or start two practice databases with `indoubtctl database drill`</source>
-        <translation>环境 %1 中没有已接入的数据库。可用 `indoubtctl database add NAME URI` 接入，或用 `indoubtctl database drill` 启动两个演练数据库</translation>
-    </message>
-    <message>
-        <source>timed out logging the decision; no command was sent to any server</source>
-        <translation type="vanished">记录决定超时；未向任何服务器发送命令</translation>
+        <source>%1; correct this, then start the daemon again</source>
+        <translation>%1；请解决此问题，然后重新启动守护进程</translation>
     </message>
     <message>
         <source>commit, Gray-Lamport, co-located</source>
@@ -3076,10 +3104,6 @@
         <translation>该节点的记录已丢失，且%1</translation>
     </message>
     <message>
-        <source>record %1 is empty; the database is corrupt</source>
-        <translation>记录 %1 为空；数据库已损坏</translation>
-    </message>
-    <message>
         <source>record %1: %2</source>
         <translation>记录 %1：%2</translation>
     </message>
@@ -3162,14 +3186,6 @@
     <message>
         <source>idempotency_key: "%1" belongs to a different payment, scheduled for %2; this payment was not accepted. Use a new key, or resend the original payment unchanged</source>
         <translation>idempotency_key：“%1”属于另一笔预约在 %2 执行的支付，本次支付未被受理。请使用新的幂等键，或原样重发原支付</translation>
-    </message>
-    <message>
-        <source>first start</source>
-        <translation>首次启动</translation>
-    </message>
-    <message>
-        <source>replayed %1 records</source>
-        <translation>重放了 %1 条记录</translation>
     </message>
     <message>
         <source>fault: %1</source>
@@ -9512,106 +9528,6 @@
         <translation>这笔支付本身有效：请勿重复支付。</translation>
     </message>
     <message>
-        <source>the decision is stored %1</source>
-        <translation>决定保存位置：%1</translation>
-    </message>
-    <message>
-        <source>the transaction manager may resolve it automatically: %1</source>
-        <translation>事务管理器可能自动处置该事务：%1</translation>
-    </message>
-    <message>
-        <source>an application</source>
-        <translation>某个应用程序</translation>
-    </message>
-    <message>
-        <source>%1 prepared this transaction at %2 but has not committed or rolled it back.</source>
-        <translation>%1 已在 %2 准备该事务，但尚未提交或回滚。</translation>
-    </message>
-    <message>
-        <source>Decision unknown</source>
-        <translation>决定未知</translation>
-    </message>
-    <message>
-        <source>Its rows stay locked until it is resolved.</source>
-        <translation>处置之前，相关行将一直被锁定。</translation>
-    </message>
-    <message>
-        <source>It must have the same outcome at every server.</source>
-        <translation>该事务在所有服务器上的结果必须一致。</translation>
-    </message>
-    <message>
-        <source>Probably roll back</source>
-        <translation>很可能应回滚</translation>
-    </message>
-    <message>
-        <source>Do not resolve</source>
-        <translation>请勿处置</translation>
-    </message>
-    <message>
-        <source>If it stays prepared for long, check that the publisher is reachable.</source>
-        <translation>如果长时间处于已准备状态，请检查发布端是否可达。</translation>
-    </message>
-    <message>
-        <source>Safe to commit</source>
-        <translation>可安全提交</translation>
-    </message>
-    <message>
-        <source>Safe to roll back</source>
-        <translation>可安全回滚</translation>
-    </message>
-    <message>
-        <source>No other outcome is possible. It is still prepared at %1.</source>
-        <translation>不可能有其他结果。该事务在 %1 上仍处于已准备状态。</translation>
-    </message>
-    <message>
-        <source>Mixed outcome</source>
-        <translation>分支结果不一致</translation>
-    </message>
-    <message>
-        <source>The decision is COMMIT.</source>
-        <translation>决定是 COMMIT。</translation>
-    </message>
-    <message>
-        <source>The decision is ROLLBACK.</source>
-        <translation>决定是 ROLLBACK。</translation>
-    </message>
-    <message>
-        <source>%1 has committed.</source>
-        <translation>%1 已提交。</translation>
-    </message>
-    <message>
-        <source>%1 has rolled back.</source>
-        <translation>%1 已回滚。</translation>
-    </message>
-    <message>
-        <source>This cannot be undone at the server: correct the data manually.</source>
-        <translation>服务器无法撤销此结果：请手动更正数据。</translation>
-    </message>
-    <message>
-        <source>Committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>Rolled back</source>
-        <translation>已回滚</translation>
-    </message>
-    <message>
-        <source>Every server has committed it.</source>
-        <translation>所有服务器均已提交该事务。</translation>
-    </message>
-    <message>
-        <source>Every server has rolled it back.</source>
-        <translation>所有服务器均已回滚该事务。</translation>
-    </message>
-    <message>
-        <source>%1 has no record of the outcome: an operator confirmed it from the data.</source>
-        <translation>%1 没有该事务结果的记录：操作员已根据数据确认。</translation>
-    </message>
-    <message>
-        <source>Its locks are released.</source>
-        <translation>锁已释放。</translation>
-    </message>
-    <message>
         <source> (record %1)</source>
         <translation>（记录 %1）</translation>
     </message>
@@ -10560,10 +10476,6 @@
         <translation>%1；%2 已回滚</translation>
     </message>
     <message>
-        <source>PostgreSQL subscription</source>
-        <translation>PostgreSQL 订阅</translation>
-    </message>
-    <message>
         <source>not known from here on: whether this node was up, and which faults there were</source>
         <translation>从此刻起未知：该节点是否在运行，以及有哪些故障</translation>
     </message>
@@ -10754,6 +10666,10 @@
     <message>
         <source>no evidence of the decision</source>
         <translation>没有关于决定的证据</translation>
+    </message>
+    <message>
+        <source>PostgreSQL subscription</source>
+        <translation>PostgreSQL 订阅</translation>
     </message>
     <message>
         <source>the history is being rebuilt from the logs (%1% done)</source>
@@ -11004,6 +10920,10 @@
         <translation>无法解码从偏移量 %1 开始的字节</translation>
     </message>
     <message>
+        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MySQL, MariaDB), or you are prompted for it</source>
+        <translation>其中包含密码，该密码会被存入文件；请将其删除。密码从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MySQL、MariaDB）读取，或提示您输入</translation>
+    </message>
+    <message>
         <source>it has an @ after the host name, which can happen if a password contains / or #. Remove the password, and percent-encode any @ in a name</source>
         <translation>主机名之后出现了 @，密码含有 / 或 # 时可能如此。请去掉密码，并对名称中的 @ 进行百分号编码</translation>
     </message>
@@ -11026,6 +10946,14 @@
     <message>
         <source>no option file is specified</source>
         <translation>未指定选项文件</translation>
+    </message>
+    <message>
+        <source>unknown parameter %1; the supported parameters are socket, defaults-file, group, ssl-mode, ssl-ca, ssl-capath, ssl-cert, ssl-key, ssl-cipher and ssl-crl</source>
+        <translation>未知参数 %1；支持的参数为 socket、defaults-file、group、ssl-mode、ssl-ca、ssl-capath、ssl-cert、ssl-key、ssl-cipher 和 ssl-crl</translation>
+    </message>
+    <message>
+        <source>it must begin with postgresql://, mysql:// or mariadb://</source>
+        <translation>必须以 postgresql://、mysql:// 或 mariadb:// 开头</translation>
     </message>
     <message>
         <source>sandbox</source>
@@ -11308,52 +11236,72 @@
         <translation>尚未读取事务管理器的日志</translation>
     </message>
     <message>
+        <source>cannot pass the option files to the client library through /proc/self/fd</source>
+        <translation>无法通过 /proc/self/fd 将选项文件传给客户端库</translation>
+    </message>
+    <message>
         <source>cannot allocate a connection: out of memory</source>
         <translation>无法创建连接：内存不足</translation>
     </message>
     <message>
-        <source>MySQL %1 is not supported; Indoubt supports PostgreSQL and MariaDB</source>
-        <translation type="vanished">不支持 MySQL %1；Indoubt 支持 PostgreSQL 和 MariaDB</translation>
+        <source>TLS is required, but the server does not offer it</source>
+        <translation>要求使用 TLS，但服务器未提供</translation>
     </message>
     <message>
-        <source>the PROCESS privilege is required to verify that the server executes the statement: GRANT PROCESS ON *.* TO %1</source>
-        <translation>需要 PROCESS 权限才能核实服务器确已执行该语句：GRANT PROCESS ON *.* TO %1</translation>
-    </message>
-    <message>
-        <source>unexpected response from the server</source>
-        <translation>服务器返回了意外的响应</translation>
-    </message>
-    <message>
-        <source>this server has been a replica, and a privilege is required to check whether it still is: GRANT REPLICA MONITOR ON *.* TO %1</source>
-        <translation>此服务器曾是副本，需要权限才能检查它是否仍是副本：GRANT REPLICA MONITOR ON *.* TO %1</translation>
+        <source>sessions waiting for a table metadata lock: %1. MariaDB does not report who holds these locks</source>
+        <translation>正在等待表元数据锁的会话数：%1。MariaDB 不报告这些锁的持有者</translation>
     </message>
     <message>
         <source>GRANT PROCESS ON *.* TO %1 would show which sessions are waiting for prepared branches</source>
         <translation>执行 GRANT PROCESS ON *.* TO %1 后可查看哪些会话在等待已准备的分支</translation>
     </message>
     <message>
-        <source>MariaDB does not report locks per branch, so this covers all prepared branches on the server</source>
-        <translation type="vanished">MariaDB 不按分支报告锁，因此以上信息涵盖该服务器上所有已准备的分支</translation>
+        <source>performance_schema is disabled, so the server does not report locks</source>
+        <translation>performance_schema 已禁用，因此服务器不报告锁</translation>
     </message>
     <message>
-        <source>it is no longer prepared, and MariaDB does not remember how it ended</source>
-        <translation>该分支已不处于准备状态，且 MariaDB 不保留其结果</translation>
+        <source>the server holds %1 row locks; listing them could stall it</source>
+        <translation>服务器持有 %1 个行锁；列出这些锁可能使其停顿</translation>
     </message>
     <message>
-        <source>connection %1 (%2 at %3) is still open and holds a prepared branch, possibly this one, so its application may still resolve it. If the application has given up, end the connection with KILL %1. The branch stays prepared</source>
-        <translation>连接 %1（%2，来自 %3）仍处于打开状态并持有一个已准备的分支（可能就是此分支），其应用程序仍可能自行处置。若应用程序已放弃，请用 KILL %1 结束该连接。分支将保持已准备状态</translation>
+        <source>GRANT SELECT ON performance_schema.* TO %1 would show the locks and the waiting sessions</source>
+        <translation>执行 GRANT SELECT ON performance_schema.* TO %1 后可显示锁和正在等待的会话</translation>
     </message>
     <message>
-        <source>cannot parse its XID: %1</source>
-        <translation>无法解析其 XID：%1</translation>
+        <source>%1 does not report which locks belong to this branch, so this also covers other prepared branches</source>
+        <translation>%1 不报告哪些锁属于此分支，因此这里也包含其他已准备的分支</translation>
+    </message>
+    <message>
+        <source>this server is a replica: resolve the branch on its primary, otherwise replication stops</source>
+        <translation>此服务器是副本：请在主库上处置该分支，否则复制会中断</translation>
+    </message>
+    <message>
+        <source>this server is read-only: resolve the branch on the primary, or turn off read_only if this is the primary</source>
+        <translation>此服务器为只读：请在主库上处置该分支；如果它就是主库，请关闭 read_only</translation>
+    </message>
+    <message>
+        <source>this server has been a replica, and a privilege is required to check whether it still is: GRANT REPLICA MONITOR ON *.* TO %1</source>
+        <translation>此服务器曾是副本，需要权限才能检查它是否仍是副本：GRANT REPLICA MONITOR ON *.* TO %1</translation>
     </message>
     <message>
         <source>a different server now responds at this address</source>
         <translation>该地址现在指向另一台服务器</translation>
     </message>
     <message>
-        <source>this server is a replica: resolve the branch on its primary, otherwise replication stops</source>
-        <translation>此服务器是副本：请在主库上处置该分支，否则复制会中断</translation>
+        <source>it was prepared again just now, so its application may still resolve it</source>
+        <translation>它刚刚被再次准备，因此其应用程序仍可能处置它</translation>
+    </message>
+    <message>
+        <source>cannot parse its XID: %1</source>
+        <translation>无法解析其 XID：%1</translation>
+    </message>
+    <message>
+        <source>connection %1 (%2 at %3) is still open and holds this branch, so its application may still resolve it. If the application has given up, end the connection with KILL %1. The branch stays prepared</source>
+        <translation>连接 %1（%2，来自 %3）仍未关闭并持有此分支，因此其应用程序仍可能处置它。如果应用程序已放弃，请用 KILL %1 结束该连接。分支仍保持已准备状态</translation>
+    </message>
+    <message>
+        <source>connection %1 (%2 at %3) is still open and holds a prepared branch, possibly this one, so its application may still resolve it. If the application has given up, end the connection with KILL %1. The branch stays prepared</source>
+        <translation>连接 %1（%2，来自 %3）仍处于打开状态并持有一个已准备的分支（可能就是此分支），其应用程序仍可能自行处置。若应用程序已放弃，请用 KILL %1 结束该连接。分支将保持已准备状态</translation>
     </message>
     <message>
         <source>the connection was lost before anything was sent</source>
@@ -11364,10 +11312,6 @@
         <translation>该分支没有任何更改，服务器已将其丢弃</translation>
     </message>
     <message>
-        <source>another session has resolved it, and MariaDB does not record the outcome</source>
-        <translation type="vanished">其他会话已处置该分支，且 MariaDB 不保留其结果</translation>
-    </message>
-    <message>
         <source>the connection that prepared it is still open, so its application may still resolve it</source>
         <translation>准备该分支的连接仍处于打开状态，其应用程序仍可能自行处置</translation>
     </message>
@@ -11376,20 +11320,20 @@
         <translation>服务器返回 OK，但无法核实事务是否已结束：%1</translation>
     </message>
     <message>
-        <source>the server returned OK, but the branch is still prepared</source>
-        <translation>服务器返回 OK，但该分支仍处于已准备状态</translation>
-    </message>
-    <message>
-        <source>the server returned OK, and the transaction has finished</source>
-        <translation>服务器返回 OK，事务已结束</translation>
+        <source>the server returned OK but did nothing, because the connection that prepared the branch was reset. The branch keeps its locks and will reappear as prepared after the next server restart. End that connection or restart the server, then resolve the branch</source>
+        <translation>服务器返回 OK 但未执行任何操作，因为准备该分支的连接曾被重置。该分支仍持有锁，并将在服务器下次重启后重新处于已准备状态。请结束该连接或重启服务器，然后再处置</translation>
     </message>
     <message>
         <source>the server returned OK, but fewer transactions finished than branches disappeared; this branch may reappear as prepared after the next server restart</source>
         <translation>服务器返回 OK，但结束的事务数少于消失的分支数；服务器下次重启后，该分支可能重新处于已准备状态</translation>
     </message>
     <message>
-        <source>the server returned OK but did nothing, because the connection that prepared the branch was reset. The branch keeps its locks and will reappear as prepared after the next server restart. End that connection or restart the server, then resolve the branch</source>
-        <translation>服务器返回 OK 但未执行任何操作，因为准备该分支的连接曾被重置。该分支仍持有锁，并将在服务器下次重启后重新处于已准备状态。请结束该连接或重启服务器，然后再处置</translation>
+        <source>the server returned OK, and the transaction has finished</source>
+        <translation>服务器返回 OK，事务已结束</translation>
+    </message>
+    <message>
+        <source>the server returned OK, but the branch is still prepared</source>
+        <translation>服务器返回 OK，但该分支仍处于已准备状态</translation>
     </message>
     <message>
         <source>the server returned OK, but the connection was lost before the result was durable; the branch may reappear as prepared</source>
@@ -11404,8 +11348,8 @@
         <translation>响应丢失（%1），且无法再次查询服务器</translation>
     </message>
     <message>
-        <source>the response was lost (%1). The branch is no longer prepared, and MariaDB does not record the outcome; check the data</source>
-        <translation type="vanished">响应丢失（%1）。该分支已不处于准备状态，且 MariaDB 不保留其结果；请检查数据</translation>
+        <source>the response was lost (%1). The branch is no longer prepared, and %2 does not record the outcome; check the data</source>
+        <translation>响应已丢失（%1）。该分支已不再处于已准备状态，而 %2 不记录结果；请检查数据</translation>
     </message>
     <message>
         <source>it is still prepared: %1</source>
@@ -11414,6 +11358,54 @@
     <message>
         <source>the response was lost (%1), and the statement may still be running</source>
         <translation>响应丢失（%1），语句可能仍在执行</translation>
+    </message>
+    <message>
+        <source>unexpected response from the server</source>
+        <translation>服务器返回了意外的响应</translation>
+    </message>
+    <message>
+        <source>MySQL %1 is not supported; Indoubt needs MySQL 8.0 or later</source>
+        <translation>不支持 MySQL %1；Indoubt 需要 MySQL 8.0 或更高版本</translation>
+    </message>
+    <message>
+        <source>the PROCESS privilege is required to verify that the server executes the statement: GRANT PROCESS ON *.* TO %1</source>
+        <translation>需要 PROCESS 权限才能核实服务器确已执行该语句：GRANT PROCESS ON *.* TO %1</translation>
+    </message>
+    <message>
+        <source>a privilege is required to check that this server is not a replica: GRANT REPLICATION CLIENT ON *.* TO %1</source>
+        <translation>确认此服务器不是副本需要权限：GRANT REPLICATION CLIENT ON *.* TO %1</translation>
+    </message>
+    <message>
+        <source>a privilege is required to list prepared transactions: GRANT XA_RECOVER_ADMIN ON *.* TO %1</source>
+        <translation>列出已准备的事务需要权限：GRANT XA_RECOVER_ADMIN ON *.* TO %1</translation>
+    </message>
+    <message>
+        <source>the server does not renew information_schema.innodb_trx, because another program keeps reading it</source>
+        <translation>另一个程序在持续读取 information_schema.innodb_trx，因此服务器不刷新它</translation>
+    </message>
+    <message>
+        <source>it is no longer prepared, and MySQL does not remember how it ended</source>
+        <translation>它已不再处于已准备状态，而 MySQL 不记录其结果</translation>
+    </message>
+    <message>
+        <source>it is no longer prepared, and MariaDB does not remember how it ended</source>
+        <translation>该分支已不处于准备状态，且 MariaDB 不保留其结果</translation>
+    </message>
+    <message>
+        <source>ssl-mode=VERIFY_CA requires ssl-ca</source>
+        <translation>ssl-mode=VERIFY_CA 需要同时指定 ssl-ca</translation>
+    </message>
+    <message>
+        <source>cannot read the TLS file %1</source>
+        <translation>无法读取 TLS 文件 %1</translation>
+    </message>
+    <message>
+        <source>the client library does not support ssl-mode=PREFERRED; choose another mode</source>
+        <translation>客户端库不支持 ssl-mode=PREFERRED；请选择其他模式</translation>
+    </message>
+    <message>
+        <source>%1: the option files include each other</source>
+        <translation>%1：选项文件相互包含</translation>
     </message>
     <message>
         <source>no response within %1 seconds</source>
@@ -11438,6 +11430,10 @@
     <message>
         <source>GRANT SELECT ON %1 would show how many of its rows are locked</source>
         <translation>执行 GRANT SELECT ON %1 后可查看其中有多少行被锁定</translation>
+    </message>
+    <message>
+        <source>PostgreSQL cannot count the rows that a branch has inserted, or has changed in a savepoint</source>
+        <translation>PostgreSQL 无法统计分支插入的行，也无法统计其在保存点内修改的行</translation>
     </message>
     <message>
         <source>GRANT pg_read_all_stats TO %1 would show the queries of other users' waiting sessions</source>
@@ -11478,6 +11474,10 @@
     <message>
         <source>it is no longer prepared, and the server no longer has the outcome of transaction %1</source>
         <translation>该分支已不处于准备状态，且服务器已不保留事务 %1 的结果</translation>
+    </message>
+    <message>
+        <source>ssl-mode must be DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY</source>
+        <translation>ssl-mode 必须是 DISABLED、PREFERRED、REQUIRED、VERIFY_CA 或 VERIFY_IDENTITY</translation>
     </message>
     <message>
         <source>a password is required, and no password file has an entry for %1</source>
@@ -11528,6 +11528,10 @@
         <translation>%1，但%2</translation>
     </message>
     <message>
+        <source>do not resolve this branch: its subscription resolves it automatically, and stops permanently if it is resolved manually</source>
+        <translation>请勿处置此分支：其所属订阅会自动处置它，手动处置会导致订阅永久停止</translation>
+    </message>
+    <message>
         <source>do not resolve this branch: %1</source>
         <translation>请勿处置此分支：%1</translation>
     </message>
@@ -11556,12 +11560,36 @@
         <translation>其分支都不在已接入的服务器上</translation>
     </message>
     <message>
+        <source>%1 is not responding: %2</source>
+        <translation>%1 无响应：%2</translation>
+    </message>
+    <message>
+        <source>%1 is now a replica: the branches are on its primary</source>
+        <translation>%1 现在是副本：分支在其主库上</translation>
+    </message>
+    <message>
+        <source>%1. No command was sent to it</source>
+        <translation>%1。未向其发送任何命令</translation>
+    </message>
+    <message>
         <source>%1 no longer lists this branch, and has not yet reported how it ended. Try again</source>
         <translation>%1 已不再列出此分支，且尚未报告其结果。请重试</translation>
     </message>
     <message>
+        <source>%1 reported success but did nothing: the branch keeps its locks and will be listed again after the server restarts. Resolve it then</source>
+        <translation>%1 返回成功但并未执行：该分支仍持有锁，服务器重启后会重新列出。请届时再处置</translation>
+    </message>
+    <message>
+        <source>%1 has a branch that was only just found, so its transaction manager may still be running. Try again in a few seconds</source>
+        <translation>%1 上有一个刚发现的分支，其事务管理器可能仍在运行。请几秒后重试</translation>
+    </message>
+    <message>
         <source>%1 does not remember how its branch ended. This request is recorded as its outcome, so check the data on that server first</source>
         <translation>%1 没有保留其分支的结果。此请求将被记录为该分支的结果，请先检查该服务器上的数据</translation>
+    </message>
+    <message>
+        <source>%1 no longer has this branch, and its outcome is unknown. Check the data on that server, then commit or roll back to record what you found</source>
+        <translation>%1 上已没有此分支，其结果未知。请在该服务器上核对数据，然后按实际结果执行提交或回滚以作记录</translation>
     </message>
     <message>
         <source>%1. Use a separate request for this transaction</source>
@@ -11582,6 +11610,14 @@
     <message>
         <source>the opposite decision is already logged: %1 (%2: %3)</source>
         <translation>已记录相反的决定：%1（%2：%3）</translation>
+    </message>
+    <message>
+        <source>its transaction manager decided to commit it, but an operator chose to roll it back, and no server is known to have done so. Check its data on every server that is not responding</source>
+        <translation>其事务管理器已决定提交，但操作员选择了回滚，且未发现有服务器执行了回滚。请在每台无响应的服务器上核对其数据</translation>
+    </message>
+    <message>
+        <source>its transaction manager decided to roll it back, and no server is known to have committed it. Check its data on every server that is not responding</source>
+        <translation>其事务管理器已决定回滚，且未发现有服务器提交了它。请在每台无响应的服务器上核对其数据</translation>
     </message>
     <message>
         <source>transaction %1 at %2 has the same name and the opposite outcome, %3. They may belong together</source>
@@ -11664,12 +11700,24 @@
         <translation>另一个进程刚刚更改了此事务。请重试</translation>
     </message>
     <message>
+        <source>no branch was resolved: %1</source>
+        <translation>未处置任何分支：%1</translation>
+    </message>
+    <message>
         <source>no command was sent to it</source>
         <translation>未向其发送任何命令</translation>
     </message>
     <message>
+        <source>%1. Check the data on that server, then commit or roll back to record what you found</source>
+        <translation>%1。请在该服务器上核对数据，然后按实际结果执行提交或回滚以作记录</translation>
+    </message>
+    <message>
         <source>it was resolved at the server: %1</source>
         <translation>它已在服务器上被处置：%1</translation>
+    </message>
+    <message>
+        <source>%1 had already resolved it with the opposite outcome: %2</source>
+        <translation>%1 此前已按相反结果处置：%2</translation>
     </message>
     <message>
         <source>its branch at %1 was committed</source>
@@ -11692,6 +11740,18 @@
         <translation>服务器再次列出了该分支</translation>
     </message>
     <message>
+        <source>another server answers at this address now</source>
+        <translation>该地址上现在是另一台服务器</translation>
+    </message>
+    <message>
+        <source>the other branches of this transaction were committed before this one was found</source>
+        <translation>发现此分支之前，该事务的其他分支已提交</translation>
+    </message>
+    <message>
+        <source>the other branches of this transaction were rolled back before this one was found</source>
+        <translation>发现此分支之前，该事务的其他分支已回滚</translation>
+    </message>
+    <message>
         <source>%1 does not start with a description of its cluster</source>
         <translation>%1 的开头没有集群描述</translation>
     </message>
@@ -11708,132 +11768,72 @@
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
     </message>
     <message>
+        <source>the log of %1 is still being read</source>
+        <translation type="vanished">仍在读取 %1 的日志</translation>
+    </message>
+    <message>
+        <source>it was settled at the server</source>
+        <translation type="vanished">已在服务器上处置</translation>
+    </message>
+    <message>
+        <source>a transaction of the same name was committed before. If this branch belongs to it, it is to end so, too</source>
+        <translation type="vanished">此前有一个同名事务已提交。如果此分支属于该事务，也应提交</translation>
+    </message>
+    <message>
+        <source>a transaction of the same name was rolled back before. If this branch belongs to it, it is to end so, too</source>
+        <translation type="vanished">此前有一个同名事务已回滚。如果此分支属于该事务，也应回滚</translation>
+    </message>
+    <message>
+        <source>it was settled at the server: %1</source>
+        <translation type="vanished">已在服务器上处置：%1</translation>
+    </message>
+    <message>
+        <source>no decision has been made yet</source>
+        <translation type="vanished">尚未作出决定</translation>
+    </message>
+    <message>
+        <source>the branch has finished</source>
+        <translation type="vanished">该分支已结束</translation>
+    </message>
+    <message>
+        <source>timed out writing to the log</source>
+        <translation type="vanished">写入日志超时</translation>
+    </message>
+    <message>
+        <source>%1. It may hold a branch of this transaction</source>
+        <translation type="vanished">%1。该服务器上可能有此事务的分支</translation>
+    </message>
+    <message>
+        <source>the opposite decision is already logged: %1, in record %2 at %3</source>
+        <translation type="vanished">已有相反的决定：%1，见 %3 的记录 %2</translation>
+    </message>
+    <message>
+        <source>%1 did not respond in time</source>
+        <translation type="vanished">%1 未及时响应</translation>
+    </message>
+    <message>
+        <source>timed out logging the decision; no command was sent to any server</source>
+        <translation type="vanished">记录决定超时；未向任何服务器发送命令</translation>
+    </message>
+    <message>
+        <source>MySQL %1 is not supported; Indoubt supports PostgreSQL and MariaDB</source>
+        <translation type="vanished">不支持 MySQL %1；Indoubt 支持 PostgreSQL 和 MariaDB</translation>
+    </message>
+    <message>
+        <source>MariaDB does not report locks per branch, so this covers all prepared branches on the server</source>
+        <translation type="vanished">MariaDB 不按分支报告锁，因此以上信息涵盖该服务器上所有已准备的分支</translation>
+    </message>
+    <message>
+        <source>another session has resolved it, and MariaDB does not record the outcome</source>
+        <translation type="vanished">其他会话已处置该分支，且 MariaDB 不保留其结果</translation>
+    </message>
+    <message>
+        <source>the response was lost (%1). The branch is no longer prepared, and MariaDB does not record the outcome; check the data</source>
+        <translation type="vanished">响应丢失（%1）。该分支已不处于准备状态，且 MariaDB 不保留其结果；请检查数据</translation>
+    </message>
+    <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MySQL, MariaDB), or you are prompted for it</source>
-        <translation>其中包含密码，该密码会被存入文件；请将其删除。密码从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MySQL、MariaDB）读取，或提示您输入</translation>
-    </message>
-    <message>
-        <source>unknown parameter %1; the supported parameters are socket, defaults-file, group, ssl-mode, ssl-ca, ssl-capath, ssl-cert, ssl-key, ssl-cipher and ssl-crl</source>
-        <translation>未知参数 %1；支持的参数为 socket、defaults-file、group、ssl-mode、ssl-ca、ssl-capath、ssl-cert、ssl-key、ssl-cipher 和 ssl-crl</translation>
-    </message>
-    <message>
-        <source>it must begin with postgresql://, mysql:// or mariadb://</source>
-        <translation>必须以 postgresql://、mysql:// 或 mariadb:// 开头</translation>
-    </message>
-    <message>
-        <source>cannot pass the option files to the client library through /proc/self/fd</source>
-        <translation>无法通过 /proc/self/fd 将选项文件传给客户端库</translation>
-    </message>
-    <message>
-        <source>TLS is required, but the server does not offer it</source>
-        <translation>要求使用 TLS，但服务器未提供</translation>
-    </message>
-    <message>
-        <source>sessions waiting for a table metadata lock: %1. MariaDB does not report who holds these locks</source>
-        <translation>正在等待表元数据锁的会话数：%1。MariaDB 不报告这些锁的持有者</translation>
-    </message>
-    <message>
-        <source>performance_schema is disabled, so the server does not report locks</source>
-        <translation>performance_schema 已禁用，因此服务器不报告锁</translation>
-    </message>
-    <message>
-        <source>the server holds %1 row locks; listing them could stall it</source>
-        <translation>服务器持有 %1 个行锁；列出这些锁可能使其停顿</translation>
-    </message>
-    <message>
-        <source>GRANT SELECT ON performance_schema.* TO %1 would show the locks and the waiting sessions</source>
-        <translation>执行 GRANT SELECT ON performance_schema.* TO %1 后可显示锁和正在等待的会话</translation>
-    </message>
-    <message>
-        <source>%1 does not report which locks belong to this branch, so this also covers other prepared branches</source>
-        <translation>%1 不报告哪些锁属于此分支，因此这里也包含其他已准备的分支</translation>
-    </message>
-    <message>
-        <source>this server is read-only: resolve the branch on the primary, or turn off read_only if this is the primary</source>
-        <translation>此服务器为只读：请在主库上处置该分支；如果它就是主库，请关闭 read_only</translation>
-    </message>
-    <message>
-        <source>it was prepared again just now, so its application may still resolve it</source>
-        <translation>它刚刚被再次准备，因此其应用程序仍可能处置它</translation>
-    </message>
-    <message>
-        <source>connection %1 (%2 at %3) is still open and holds this branch, so its application may still resolve it. If the application has given up, end the connection with KILL %1. The branch stays prepared</source>
-        <translation>连接 %1（%2，来自 %3）仍未关闭并持有此分支，因此其应用程序仍可能处置它。如果应用程序已放弃，请用 KILL %1 结束该连接。分支仍保持已准备状态</translation>
-    </message>
-    <message>
-        <source>the response was lost (%1). The branch is no longer prepared, and %2 does not record the outcome; check the data</source>
-        <translation>响应已丢失（%1）。该分支已不再处于已准备状态，而 %2 不记录结果；请检查数据</translation>
-    </message>
-    <message>
-        <source>MySQL %1 is not supported; Indoubt needs MySQL 8.0 or later</source>
-        <translation>不支持 MySQL %1；Indoubt 需要 MySQL 8.0 或更高版本</translation>
-    </message>
-    <message>
-        <source>a privilege is required to check that this server is not a replica: GRANT REPLICATION CLIENT ON *.* TO %1</source>
-        <translation>确认此服务器不是副本需要权限：GRANT REPLICATION CLIENT ON *.* TO %1</translation>
-    </message>
-    <message>
-        <source>a privilege is required to list prepared transactions: GRANT XA_RECOVER_ADMIN ON *.* TO %1</source>
-        <translation>列出已准备的事务需要权限：GRANT XA_RECOVER_ADMIN ON *.* TO %1</translation>
-    </message>
-    <message>
-        <source>the server does not renew information_schema.innodb_trx, because another program keeps reading it</source>
-        <translation>另一个程序在持续读取 information_schema.innodb_trx，因此服务器不刷新它</translation>
-    </message>
-    <message>
-        <source>it is no longer prepared, and MySQL does not remember how it ended</source>
-        <translation>它已不再处于已准备状态，而 MySQL 不记录其结果</translation>
-    </message>
-    <message>
-        <source>ssl-mode=VERIFY_CA requires ssl-ca</source>
-        <translation>ssl-mode=VERIFY_CA 需要同时指定 ssl-ca</translation>
-    </message>
-    <message>
-        <source>cannot read the TLS file %1</source>
-        <translation>无法读取 TLS 文件 %1</translation>
-    </message>
-    <message>
-        <source>the client library does not support ssl-mode=PREFERRED; choose another mode</source>
-        <translation>客户端库不支持 ssl-mode=PREFERRED；请选择其他模式</translation>
-    </message>
-    <message>
-        <source>%1: the option files include each other</source>
-        <translation>%1：选项文件相互包含</translation>
-    </message>
-    <message>
-        <source>PostgreSQL cannot count the rows that a branch has inserted, or has changed in a savepoint</source>
-        <translation>PostgreSQL 无法统计分支插入的行，也无法统计其在保存点内修改的行</translation>
-    </message>
-    <message>
-        <source>ssl-mode must be DISABLED, PREFERRED, REQUIRED, VERIFY_CA or VERIFY_IDENTITY</source>
-        <translation>ssl-mode 必须是 DISABLED、PREFERRED、REQUIRED、VERIFY_CA 或 VERIFY_IDENTITY</translation>
-    </message>
-    <message>
-        <source>the database %1 contains the log of node %2; restore the original file</source>
-        <translation>数据库 %1 包含节点 %2 的日志；请恢复原文件</translation>
-    </message>
-    <message>
-        <source>the branch had moved to another server</source>
-        <translation>该分支已转移到另一台服务器</translation>
-    </message>
-    <message>
-        <source>transaction %1 is not in the decision record</source>
-        <translation>事务 %1 不在决定记录中</translation>
-    </message>
-    <message>
-        <source>this action does not apply to an XA transaction. After a mixed outcome, correct the data and use `tx forget`</source>
-        <translation>此操作不适用于 XA 事务。分支结果不一致时，请先更正数据，再使用 `tx forget`</translation>
-    </message>
-    <message>
-        <source>attached databases have no accounts</source>
-        <translation>已接入的数据库没有账户</translation>
-    </message>
-    <message>
-        <source>%1; correct this, then start the daemon again</source>
-        <translation>%1；请解决此问题，然后重新启动守护进程</translation>
     </message>
 </context>
 </TS>
