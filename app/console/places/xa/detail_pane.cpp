@@ -201,10 +201,13 @@ void DetailPane::askForText(Entry::Kind kind) {
     auto* dialog = new widgets::DialogFrame(session.environment(), session.cluster(), action, this);
     dialog->setObjectName(QStringLiteral("xa.textDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(widgets::Markup::of(
-        note ? tr("The note is added to the history of <b>%1</b> under your name.")
-             : tr("<b>%1</b> will no longer be listed as a mixed outcome. Your name and the description of the repair are recorded."),
-        feed::qs(m_key->first)));
+    const QString id = feed::qs(m_key->first);
+    if (note)
+        dialog->addWords(widgets::Markup::of(tr("The note is added to the history of <b>%1</b> under your name."), id));
+    else
+        dialog->addWords(widgets::Markup::of(tr("<b>%1</b> will no longer be listed as a mixed outcome. Your name and the description "
+                                                "of the repair are recorded."),
+                                             id));
     auto* text = dialog->addField(note ? tr("Note") : tr("How it was repaired"));
     text->setObjectName(QStringLiteral("xa.text"));
     auto* ticket = dialog->addField(tr("Ticket"), false);
