@@ -40,6 +40,7 @@ base::Result<std::vector<Outcome>> Resolver::run(const std::function<bool(std::s
 
     std::vector<Outcome> outcomes;
     std::optional<base::Error> stopped;
+    auto quickest = Clock::duration::max();
     // Batches start small, so that a request that is stopped at once has done little.
     for (std::size_t size = m_mode == Mode::preview ? batch_size_max : 1; outcomes.size() < m_request.transactions.size();) {
         if (!stopped && !outcomes.empty() && Clock::now() - m_survey.started > listings_valid)
@@ -54,7 +55,10 @@ base::Result<std::vector<Outcome>> Resolver::run(const std::function<bool(std::s
         report(batch, outcomes);
         for (std::size_t count = done + 1; progress && !stopped && count <= outcomes.size(); ++count)
             if (!progress(count)) stopped = {base::ErrorCode::aborted, msg("the request was stopped before this transaction")};
-        size = Clock::now() - started < batch_duration ? std::min(size * 2, batch_size_max) : std::max<std::size_t>(size / 2, 1);
+        // Every batch lists all branches again. Where that alone is slow, a smaller batch would not be quicker.
+        const auto took = Clock::now() - started;
+        quickest = std::min(quickest, took);
+        size = took < batch_duration + 2 * quickest ? std::min(size * 2, batch_size_max) : std::max<std::size_t>(size / 2, 1);
     }
     return outcomes;
 }

@@ -158,12 +158,12 @@ class Trial:
         return len(self.servers) * len(points)
 
     def at_every_statement(self, victim, count):
-        runs = 0
+        # The number of a statement varies with retries and with the daemon's polling, so counting alone could miss the ones that matter.
+        runs = self.around_the_resolving_statements(victim, count)
         for server, after in itertools.product(self.servers, (False, True)):
-            statements = list(itertools.takewhile(bool, (self.interrupt(victim, count, server, at_statement(number), after)
-                                                         for number in itertools.count(1))))
-            expect(any(RESOLVES.search(statement) for statement in statements), True, "a resolving statement was among them")
-            runs += len(statements)
+            number = 1
+            while self.interrupt(victim, count, server, at_statement(number), after):
+                number, runs = number + 1, runs + 1
         return runs
 
     def race(self, times):

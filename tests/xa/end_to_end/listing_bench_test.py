@@ -29,6 +29,7 @@ def measure(programs, servers, count):
             server.sql("UPDATE account SET cents = 0")
             for account in range(count):
                 server.prepare(f"order-{account}", account, 1)
+            server.sql(f"UPDATE account SET cents = 2 WHERE id = {count}")  # the server has gone on working since
         time.sleep(6)  # younger branches are not yet recorded as stuck, which makes listing them cheaper
         for options in [], ["--json"]:
             indoubt = Indoubt(stack, programs)  # with an empty decision record
@@ -51,7 +52,7 @@ def main():
     parser.add_argument("--counts", nargs="+", type=int, default=[1_000, 10_000])
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:
-        servers = start_servers(stack, {kind: kind for kind in arguments.servers}, max(arguments.counts))
+        servers = start_servers(stack, {kind: kind for kind in arguments.servers}, max(arguments.counts) + 1)
         for count in arguments.counts:
             measure(arguments.bin, servers, count)
 
