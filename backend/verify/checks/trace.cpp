@@ -64,6 +64,8 @@ void Trace::index_nodes() {
         m_node_of[i] = static_cast<std::uint8_t>(node);
         if (event.seq == 0) continue;  // told by no node of itself: a gap, or an old state told anew
         auto& lives = m_lives[node];
+        // The service reports the payments that it rejected for a node as incarnation 0, with sequence numbers of its own.
+        if (!lives.empty() && event.incarnation < lives.back().incarnation) continue;
         if (lives.empty() || lives.back().incarnation < event.incarnation) lives.push_back({event.incarnation, {}});
         auto& life = lives.back().events;
         if (!life.empty() && life.back().first >= event.seq) life.clear();  // it died before its number was on disk: the next life bears it too

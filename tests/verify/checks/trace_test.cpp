@@ -75,6 +75,18 @@ class TraceTest : public QObject {
         QCOMPARE(trace.find({A, 7, 1}), checks::never);
         QCOMPARE(trace.find({A, 1, 99}), checks::never);
     }
+    void rejections_that_the_service_reports_for_a_node_leave_its_events_in_place() {
+        Story story;
+        story.events.reserve(10);
+        const auto sent = story.add(T, EventKind::send).ref();
+        const auto received = story.add(A, EventKind::receive, {sent}).ref();
+        Event& rejected = story.add(T, EventKind::refuse);
+        rejected.incarnation = 0;
+        rejected.seq = 1;
+        const Trace trace(story.events);
+        QCOMPARE(trace.find(sent), checks::Index(0));
+        QVERIFY(trace.before(trace.find(sent), trace.find(received)));
+    }
     void events_may_come_in_any_order() {
         Story story;
         story.events.reserve(10);
