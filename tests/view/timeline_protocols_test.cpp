@@ -70,7 +70,7 @@ class TimelineProtocolsTest : public QObject {
         for (const auto& message : model.messages) QVERIFY(message.from >= 0 && message.to >= 0);
         for (const auto& band : model.bands) QVERIFY(band.lane != 1 || band.kind != view::BandKind::in_doubt);
         const std::string text = view::render_text(model);
-        QVERIFY2(text.find("replica") != std::string::npos && text.find("11 of 11 messages") != std::string::npos, text.c_str());
+        QVERIFY2(text.find("acceptor") != std::string::npos && text.find("11 of 11 messages") != std::string::npos, text.c_str());
     }
     // The decision is an entry of the managers' log: what they say of it is part of the payment's picture, and nothing of any other's.
     void a_replicated_decision_shows_its_way_through_the_managers() {

@@ -8,6 +8,7 @@
 #include "base/duration_text.h"
 #include "base/plain_text.h"
 #include "base/utf8.h"
+#include "engine/commit/declared.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::view {  // untranslated: the command line says this
@@ -129,6 +130,7 @@ class Sheet {
             std::string role(word(lane.role));
             if (lane.role != LaneRole::coordinator && !lane.amount.currency.empty()) role += " " + base::text(lane.amount);
             if (lane.role == LaneRole::coordinator) role = m_model.protocol.name;
+            if (lane.role == LaneRole::manager && commit::declared_of(m_model.protocol.name).acceptors) role = "acceptor";
             write(roles, x_of(static_cast<int>(i)), cut(role, m_pitch - 1));
             std::string vote;
             if (lane.role == LaneRole::manager) vote = "";
