@@ -15,6 +15,7 @@
 #include "engine/commit/machine.h"
 #include "events/references.h"
 #include "feed/text/localized.h"
+#include "feed/text/shown_reference.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
 
@@ -242,13 +243,18 @@ QString partiesText(const events::Party& debtor, const events::Party& creditor) 
     return name(debtor) + QStringLiteral(" → ") + name(creditor);
 }
 
-QString referenceText(const view::Transaction& t) {
-    if (t.payment) {
-        const std::string& best = events::best_reference(*t.payment);
-        if (!best.empty()) return qs(best);
-    }
-    return qs(t.xid.short_text());
+// indoubtctl generates "ctl-" and 32 hex digits, and the console a UUID.
+bool isGeneratedKey(std::string_view key) {
+    constexpr std::size_t length = 36;
+    return key.size() == length && key.find_first_not_of("0123456789abcdef-", key.starts_with("ctl-") ? 4 : 0) == std::string_view::npos;
 }
+
+QString shownReference(const events::Payment& payment, const base::Xid& xid) {
+    const std::string& best = events::best_reference(payment);
+    return best.empty() || (best == payment.idempotency_key && isGeneratedKey(best)) ? qs(xid.short_text()) : qs(best);
+}
+
+QString referenceText(const view::Transaction& t) { return t.payment ? shownReference(*t.payment, t.xid) : qs(t.xid.short_text()); }
 
 QString referenceText(const events::References& refs) { return qs(refs.reference.empty() ? refs.end_to_end_id : refs.reference); }
 

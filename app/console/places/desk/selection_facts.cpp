@@ -7,6 +7,8 @@
 
 #include "base/wide_sum.h"
 #include "events/references.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::desk {
 
@@ -30,7 +32,7 @@ SelectionFacts readSelectionFacts(client::OperatorClient& client, const view::Vi
     const auto add = [&](const view::Transaction& t, bool listed) {
         if (!t.payment) return;
         events::add(money, t.payment->amount);
-        if (listed) facts.members[t.xid] = {t.xid, std::string(events::best_reference(*t.payment)), t.payment->amount};
+        if (listed) facts.members[t.xid] = {t.xid, widgets::withoutIsolates(feed::referenceText(t)).toStdString(), t.payment->amount};
     };
     std::vector<base::Xid> evicted;
     for (const auto& xid : payments) {

@@ -12,6 +12,7 @@
 #include "events/event.h"
 #include "feed/text/localized.h"
 #include "feed/text/reasons.h"
+#include "feed/text/shown_reference.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
 #include "view/audit/bulk_actions.h"
@@ -179,7 +180,7 @@ AuditColumns auditColumns() {
     using widgets::Tone;
     constexpr auto left = Qt::AlignLeft;
     const auto payment = [](const Order& order, const AuditLook& look) {
-        if (!order.payment.empty()) return qs(order.payment);
+        if (!order.payment.empty() && (order.xid.empty() || !feed::isGeneratedKey(order.payment))) return qs(order.payment);
         if (!order.xid.empty()) return qs(order.xid.short_text());
         return look.unmasked ? qs(order.account) : qs(events::mask_account(order.account));
     };

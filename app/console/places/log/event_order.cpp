@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "feed/text/shown_reference.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
 #include "places/log/fields.h"
@@ -79,10 +80,10 @@ class EventKeys {
         }
     }
     QString reference(const base::Xid& xid) const {
-        if (const auto here = m_events.view.find(xid); here && here->payment) return feed::qs(events::best_reference(*here->payment));
+        if (const auto here = m_events.view.find(xid); here && here->payment) return feed::shownReference(*here->payment, xid);
         if (!m_events.olderPayments) return {};
         const auto older = m_events.olderPayments->find(xid);
-        return older == m_events.olderPayments->end() || !older->second ? QString() : feed::qs(events::best_reference(*older->second));
+        return older == m_events.olderPayments->end() || !older->second ? QString() : feed::shownReference(*older->second, xid);
     }
     std::uint32_t numberOf(const Cell& cell) {
         const auto known = m_numbers.constFind(cell);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "feed/stream/feed.h"
+#include "feed/text/shown_reference.h"
 #include "feed/text/wording.h"
 #include "places/log/event_order.h"
 #include "places/log/facts.h"
@@ -182,7 +183,7 @@ const LogModel::Line& LogModel::line(view::RowId id) const {
         if (const auto took = syncedInNs(rows, plain(id))) made->text[OnDisk] = tr("forced, %1").arg(feed::ageText(*took));
     if (!e.xid.empty()) {
         made->text[Transaction] = qs(e.xid.short_text());
-        if (const auto payment = paymentOf(e.xid)) made->text[Reference] = qs(events::best_reference(*payment));
+        if (const auto payment = paymentOf(e.xid)) made->text[Reference] = feed::shownReference(*payment, e.xid);
     }
     made->text[Detail] = detailText(e, m_context.session);
     made->text[Bytes] = countText(static_cast<std::uint64_t>(recordedSize(e)));

@@ -230,6 +230,23 @@ class WatchCausesTest : public QObject {
         QCOMPARE(table->model()->index(0, M::OnHold).data().toString(), QStringLiteral("–"));
     }
 
+    void a_payment_with_only_a_generated_key_is_listed_by_its_xid() {
+        Script s;
+        auto payment = std::make_shared<events::Payment>(*s.payment("INV-1"));
+        payment->refs = {};
+        s.all_yes(s.xid(1), payment);
+        const auto shown = [&](const char* key) {
+            payment->idempotency_key = key;
+            view::View view;
+            for (const auto& event : s.log) view.fold(event);
+            return feed::referenceText(*view.find(s.xid(1)));
+        };
+        const QString xid = QString::fromStdString(s.xid(1).short_text());
+        QCOMPARE(shown("ctl-e4f49cc5234aac4fdef09b4065e06e9b"), xid);
+        QCOMPARE(shown("0b9f6c1e-52d7-4a80-9c3b-7e1f04a6d5c2"), xid);
+        QCOMPARE(shown("order-17"), QStringLiteral("order-17"));
+    }
+
     void no_line_of_many_causes_is_crushed() {
         Script s = longCause();
         for (const auto node : {s.A, s.B, s.C}) s.crash(node);
