@@ -21,17 +21,19 @@ namespace indoubt::console::watch {
 
 namespace {
 constexpr int full_max = 3;  // cards with two lines of figures; more participants get small ones
+constexpr int named_max = 9;  // participants whose cards have room for a name
 constexpr int design_width = 328;
 constexpr int stacked_height = 54;  // of a narrow card, which has its name below the plate
 }  // namespace
 
-// A name that is too wide takes two lines, of which the first is as full as possible.
+// A name that is too wide takes two lines, of which the first is as full as possible. If that is not enough, the name is
+// left out: the card keeps the node's letter, and the tooltip has the name.
 static QStringList nameLines(const QString& name, const QFontMetrics& metrics, int width) {
     if (metrics.horizontalAdvance(name) <= width) return {name};
     qsizetype end = name.lastIndexOf(u' ');
     while (end > 0 && metrics.horizontalAdvance(name.left(end)) > width) end = name.lastIndexOf(u' ', end - 1);
-    if (end <= 0) return {metrics.elidedText(name, Qt::ElideRight, width)};
-    return {name.left(end), metrics.elidedText(name.mid(end + 1), Qt::ElideRight, width)};
+    if (end <= 0 || metrics.horizontalAdvance(name.mid(end + 1)) > width) return {};
+    return {name.left(end), name.mid(end + 1)};
 }
 
 static int longestWord(const QString& name) {
@@ -133,7 +135,7 @@ void ClusterMap::layOut() {
     }
     if (participants == 0) return;
     const bool full = participants <= full_max;
-    const int columns = full ? participants : participants == 5 ? 3 : 4;
+    const int columns = participants <= 4 ? participants : participants <= named_max ? 3 : 6;
     const int rows = (participants + columns - 1) / columns;
     const bool stacked = participants == 4;
     const qreal cardH = full ? cardHeight : stacked ? stacked_height : 32;
@@ -142,9 +144,10 @@ void ClusterMap::layOut() {
     for (int row = 0; row < rows; ++row) {
         const int inRow = std::min(columns, participants - row * columns);
         const qreal room = std::min(112.0 * inRow, w - gap * (inRow - 1));
-        // Stacked cards are narrow, so they share the row by the longest word of each name.
+        // Small cards share the row by the longest word of each name.
         QList<qreal> shares;
-        for (int column = 0; column < inRow; ++column) shares << (stacked ? longestWord(m_nodes[m_managers + column].name) + 12 : 1);
+        for (const MapNode& node : m_nodes.mid(m_managers + row * columns, inRow))
+            shares << (full || participants > named_max ? 1 : longestWord(node.name) + (stacked ? 12 : 30));
         const qreal all = std::accumulate(shares.begin(), shares.end(), 0.0);
         qreal x = left + (w - room - (inRow - 1) * gap) / 2;
         for (const qreal share : std::as_const(shares)) {
@@ -200,7 +203,8 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     // When a status icon replaces the plate, the node's letter precedes the name.
     const QString prefix = down || suspended ? node.id + u' ' : QString();
     if (stacked) painter.drawText(plate.translated(plate.width() + 4, 0), Qt::AlignLeft | Qt::AlignVCenter, prefix);
-    const QStringList lines = nameLines(stacked ? node.name : prefix + node.name, painter.fontMetrics(), static_cast<int>(nameWidth));
+    QStringList lines = nameLines(stacked ? node.name : prefix + node.name, painter.fontMetrics(), static_cast<int>(nameWidth));
+    if (lines.isEmpty() && !stacked) lines << prefix;
     qreal top = stacked ? plate.bottom() + 3 : lines.size() == 1 ? box.top() + 8 : box.top() + 3;
     for (const QString& line : lines) {
         painter.drawText(QRectF(nameLeft, top, nameWidth, lineHeight), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, line);

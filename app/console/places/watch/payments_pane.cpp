@@ -44,14 +44,16 @@ using M = PaymentsModel;
 
 namespace {
 
-// Widens its column for a long text, up to a third of the table. Less important columns are hidden to make room.
+// Widens its column for a long text. Less important columns are hidden to make room. Names can have any length, so the parties get at most
+// a third of the table.
 class GrowingDelegate : public widgets::RowDelegate {
   public:
     explicit GrowingDelegate(widgets::DataTable* table) : RowDelegate(table), m_table(table) {}
 
   protected:
     void paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index, const theme::Tokens& tokens) const override {
-        const int wanted = std::min(wholeWidth(index), m_table->viewport()->width() / 3);
+        const int whole = wholeWidth(index);
+        const int wanted = index.column() == PaymentsModel::Parties ? std::min(whole, m_table->viewport()->width() / 3) : whole;
         if (wanted > option.rect.width()) m_table->needRoom(index.column(), wanted);
         RowDelegate::paintCell(painter, cell, option, index, tokens);
     }

@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QStandardItemModel>
 #include <QVBoxLayout>
+#include <algorithm>
 #include <cmath>
 #include <limits>
 #include <map>
@@ -270,7 +271,8 @@ void TimeSeriesPlot::Impl::placeItems() {
         place(shade->bottomRight, {end, box.bottom()});
         shade->setLayer(QStringLiteral("background"));
         items << shade;
-        if (end - begin <= 16) return;
+        const auto crosses = [&](const Marker& marker) { return std::abs(xOf(marker.atMs) - (begin + end) / 2) < 8; };
+        if (end - begin <= 16 || std::ranges::any_of(markers, crosses)) return;
         QCPItemText* said = words(text, theme::font(TextRole::Axis), t.muted, Qt::AlignCenter);
         said->setRotation(-90);
         said->setBrush(QBrush(t.panel));  // the threshold's line goes on behind it

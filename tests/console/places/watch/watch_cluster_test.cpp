@@ -131,19 +131,39 @@ class WatchClusterTest : public QObject {
     }
 
     void bank_names_are_whole_on_a_small_map() {
-        const QStringList names{"Hafenbank", "Banque du Lac", "Kestrel Pay", "Fjordbanken", "Banco Tejo"};
-        for (const int banks : {3, 4, 5}) {
+        const QStringList names{"Hafenbank",  "Banque du Lac", "Kestrel Pay", "Fjordbanken", "Banco Tejo",
+                                "Alpenkasse", "Cassa Ligure",  "Isla Credit", "Baltic Trust"};
+        for (const int banks : {3, 4, 5, 6, 7, 8, 9}) {
             QList<watch::MapNode> nodes(banks + 1);
             nodes[0].coordinator = true;
             for (int i = 0; i < banks; ++i) nodes[i + 1].name = names[i];
             watch::ClusterMap small(nullptr);
-            small.resize(300, 200);
+            small.resize(300, 238);
             small.setNodes(nodes);
             small.show();
             QStringList painted;
             for (const auto& one : tests::paintedTexts(small)) painted << one.text;
             for (const QString& name : names.first(banks)) QVERIFY2(painted.join(u' ').contains(name), qPrintable(painted.join(u'|')));
         }
+    }
+
+    void a_map_of_sixteen_banks_shows_their_letters_and_no_parts_of_names() {
+        QList<watch::MapNode> nodes(17);
+        QStringList letters;
+        for (int i = 0; i < nodes.size(); ++i) {
+            nodes[i].id = QChar(u'A' + i);
+            nodes[i].name = i == 0 ? QString() : QStringLiteral("Fjordbanken");
+            letters << nodes[i].id;
+        }
+        nodes[0].coordinator = true;
+        watch::ClusterMap small(nullptr);
+        small.resize(300, 238);
+        small.setNodes(nodes);
+        small.show();
+        QStringList painted;
+        for (const auto& one : tests::paintedTexts(small)) painted << one.text;
+        QCOMPARE(painted, letters);
+        QCOMPARE(tests::spoiltTexts(small), QStringList());
     }
 
     // One replica leads, and that is news to whoever looks: which one, and from when on another.
