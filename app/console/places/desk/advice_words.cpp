@@ -327,8 +327,10 @@ Markup alsoOpen(const view::View& view, const view::Transaction& t, const QColor
     const auto others = view::open_of_same_payer(view, t);
     if (others.empty()) return {};
     Markup text = tr("Also open for this customer:");
-    for (std::size_t i = 0; i < std::min(others.size(), named_most); ++i)
-        text.add(Markup::of(tr("%1 (%2)"), Markup::link(qs(others[i]->xid.text()), feed::referenceText(*others[i]), ink), feed::stateWord(*others[i])));
+    for (std::size_t i = 0; i < std::min(others.size(), named_most); ++i) {
+        text += i == 0 ? QStringLiteral(" ") : feed::listed({QString(), QString()});
+        text += Markup::of(tr("%1 (%2)"), Markup::link(qs(others[i]->xid.text()), feed::referenceText(*others[i]), ink), feed::stateWord(*others[i]));
+    }
     if (others.size() > named_most)
         text.add(Markup::link(feed::filterTerm("account", t.payment->debtor.account) + QStringLiteral(" is:open"), tr("and %1 more").arg(others.size() - named_most), ink));
     return text;

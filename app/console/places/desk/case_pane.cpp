@@ -52,6 +52,14 @@ namespace {
 
 int tableHeight(int rows) { return theme::grid::tableHead + rows * theme::grid::row; }
 
+// What the amount and the buttons leave of the head's first line.
+int roomBeside(const QWidget& amount) {
+    const QWidget* head = amount.parentWidget();
+    int room = head->width() - 28 - 2 * 12 - amount.sizeHint().width();
+    for (const auto* button : head->findChildren<QPushButton*>()) room -= button->sizeHint().width() + 8;
+    return room;
+}
+
 // A narrow table has no room for the bank after an account holder's name.
 QList<widgets::CellRow> withoutBanks(QList<widgets::CellRow> rows, bool narrow) {
     if (narrow)
@@ -307,10 +315,7 @@ QString CasePane::named(const base::Xid& xid, const QString& text) const {
 
 // A long reference is written smaller before it takes the room of the buttons.
 void CasePane::fitReference() {
-    const auto* head = m_reference->parentWidget();
-    int room = head->width() - 28 - 2 * 12 - m_amount->sizeHint().width();
-    for (const auto* button : head->findChildren<QPushButton*>()) room -= button->sizeHint().width() + 8;
-    const bool fits = QFontMetrics(theme::font(TextRole::Title)).horizontalAdvance(m_reference->text()) <= room;
+    const bool fits = QFontMetrics(theme::font(TextRole::Title)).horizontalAdvance(m_reference->text()) <= roomBeside(*m_amount);
     if (const auto role = fits ? TextRole::Title : TextRole::Reference; m_reference->font() != theme::font(role)) m_reference->setRole(role);
 }
 
@@ -344,11 +349,13 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_waits->setVisible(waiting > 0);
     m_waits->setText(m_narrow ? tr("%1 waiting").arg(waiting) : feed::counted(waiting, tr("blocks 1 payment"), tr("blocks %1 payments")));
     // Where the buttons leave no room for the names they lead the line of the accounts.
-    m_parties->setVisible(!m_narrow);
+    const int names = QFontMetrics(theme::font(TextRole::Parties)).horizontalAdvance(feed::partiesText(t));
+    const bool below = m_narrow || m_reference->sizeHint().width() + names > roomBeside(*m_amount);
+    m_parties->setVisible(!below);
     // The banks stand in the lanes and the accounts under Money: they go before a reference is cut.
-    const QString lead = m_narrow ? feed::partiesText(t) + QStringLiteral("  ·  ") : QString();
+    const QString lead = below ? feed::partiesText(t) + QStringLiteral("  ·  ") : QString();
     QStringList lines{lead + accountsLine(m_context.feed->view(), t, false), lead + tr("XID %1").arg(qs(t.xid.short_text()))};
-    if (!m_narrow) lines.prepend(accountsLine(m_context.feed->view(), t, true));
+    if (!below) lines.prepend(accountsLine(m_context.feed->view(), t, true));
     const QFontMetricsF metrics(theme::font(TextRole::Small));
     while (lines.size() > 1 && theme::tabularWidth(metrics, lines.first()) + 2 > m_accounts->width()) lines.removeFirst();
     m_accounts->setText(lines.first());
@@ -516,6 +523,7 @@ QWidget* CasePane::makeEvidence() {
                                  {"order", tr("action", "an operator's"), 128},
                                  {"reason", tr("reason"), -1}},
                                 {}, 2));
+    new widgets::WrappingDelegate(m_tables[References], {1});
     new widgets::WrappingDelegate(m_tables[History], {3, 4});
     m_tables[History]->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);  // a row may be higher than the table
     for (const Tab sorted : {Money, References, History}) m_tables[sorted]->sortByHead();  // nodes and events have an order of their own

@@ -92,6 +92,7 @@ void CausesBox::refresh() {
             widgets::restFocus(button);
             button->setEnabled(false);
         }
+        m_card->setToolTip({});
         m_card->setSelected(false);
         showOthers(nullptr, now);
         return fit();
@@ -149,6 +150,9 @@ void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
     const bool past = !m_context.feed->actable();
     m_card->setText({words.glyph, words.title, words.age, words.allSize, words.due, words.detail, past ? QString() : words.best,
                      past ? QString() : words.remark, words.spare, words.longestAge});
+    QStringList lines{past ? QString() : words.best, past ? QString() : words.remark, words.allSize, words.due, words.detail};
+    lines.removeAll(QString());
+    m_card->setToolTip(lines.join(u'\n'));
     m_card->setSelected(words.key == m_chosen);
     feed::showSteps(m_context, m_card, words, {QStringLiteral("deskStep."), {}});  // the single payments are right below
     for (auto* button : m_card->actions()) connect(button, &QPushButton::clicked, this, &CausesBox::notePress, Qt::UniqueConnection);
@@ -158,7 +162,9 @@ void CausesBox::showOthers(const view::Cause* whole, std::int64_t now) {
     std::vector<const view::Cause*> others;
     for (const auto& cause : m_causes)
         if (&cause != whole) others.push_back(&cause);
-    const qsizetype room = std::clamp((height() - cause_card_least) / cause_row_height, 1, cause_rows_most);
+    m_card->fitInto(0);  // The rows get what the card's title, next step and buttons leave.
+    const int card = std::max(cause_card_least, m_card->heightForWidth(width()));
+    const qsizetype room = std::clamp((height() - card) / cause_row_height, 1, cause_rows_most);
     const qsizetype count = std::ssize(others), named = count <= room ? count : room - 1;
     QStringList unnamed;
     for (qsizetype i = 0; i < count; ++i) {

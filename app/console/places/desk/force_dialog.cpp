@@ -109,7 +109,7 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     QString target;
     if (m_payment && m_payment->payment)
         target += QStringLiteral(", %1, %2").arg(feed::amountText(m_payment->payment->amount.minor, m_payment->payment->amount.currency), feed::partiesText(*m_payment));
-    target += QStringLiteral(", xid ") + qs(xid.short_text());
+    target += QStringLiteral(", XID ") + qs(xid.short_text());
     addWords(Markup::of(QStringLiteral("<b>%1</b>%2<br>%3"), m_reference, target, tr("This is a heuristic decision, made without the "
                                                                                      "coordinator. It cannot be undone, only "
                                                                                      "compensated.")));

@@ -74,6 +74,8 @@ class Placer {
         if (!out.dense) messageLabels();
         railWords();
         foldMarks();
+        // When the lanes scroll, a label at the lower edge is left out instead of cut.
+        std::erase_if(out.texts, [&](const PlacedText& text) { return text.box.center().y() + fonts.axis.ascent() / 2 > g.size.height(); });
         return std::move(out);
     }
 
@@ -444,10 +446,9 @@ Geometry Geometry::fitting(QSizeF size, int lanes, bool compact) {
         g.nameY = -2;
     }
     const double below = theme::grid::lane + (compact ? 9 : 13);
-    if (lanes > 1)
-        g.pitch = std::clamp((size.height() - g.top - below) / (lanes - 1), double(theme::grid::lanePitchDesk),
-                             double(theme::grid::lanePitchTimeline));
-    if (compact) g.pitch = theme::grid::lanePitchDesk;
+    const double least = lanes > 4 ? theme::grid::lane : theme::grid::lanePitchDesk;
+    const double most = compact ? theme::grid::lanePitchDesk : theme::grid::lanePitchTimeline;
+    g.pitch = lanes > 1 ? std::clamp((size.height() - g.top - below) / (lanes - 1), least, most) : most;
     // What is left over goes above the first lane, where the tags and verdicts are.
     const double spare = size.height() - (g.top + (lanes - 1) * g.pitch + below);
     if (spare > 0 && !compact) g.top += std::min(spare * 0.3, 40.0);

@@ -21,7 +21,7 @@ struct Geometry {
     double left = 25, right = 14;  // from the heads to time 0; from the end to the edge
     bool compact = false;          // embedded
 
-    // Pitch follows the height between the embedded 54 and the full 84; below that the canvas scrolls.
+    // The pitch follows the height. More than four lanes move together until they touch, and only then does the canvas scroll.
     static Geometry fitting(QSizeF size, int lanes, bool compact);
     double laneTop(int lane) const { return top + lane * pitch - scrollY; }
     double laneY(int lane) const { return laneTop(lane) + theme::grid::laneLine; }

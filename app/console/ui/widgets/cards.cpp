@@ -9,6 +9,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
+#include <utility>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
@@ -108,6 +109,7 @@ void CauseCard::setTight(bool tight) {
 
 void CauseCard::fitInto(int height) {
     setTight(false);
+    setText(CauseText(m_text));  // restores what an earlier call has left out
     const auto fits = [&] {
         layout()->activate();  // words shown or hidden just now count at once
         return heightForWidth(width()) <= height;
@@ -117,8 +119,14 @@ void CauseCard::fitInto(int height) {
         words->hide();
     }
     if (!fits()) setTight(true);
-    for (TextLabel* words : {m_size, m_best})
-        if (!fits()) words->hide();
+    if (!fits()) m_size->hide();
+    if (!fits()) {
+        const QString remark = std::exchange(m_text.remark, {});
+        showBest();
+        m_text.remark = remark;
+        m_size->setVisible(!m_text.size.isEmpty());
+        if (!fits()) m_size->hide();
+    }
     layout()->activate();
 }
 

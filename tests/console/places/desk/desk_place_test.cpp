@@ -430,7 +430,7 @@ class DeskPlaceTest : public QObject {
         QVERIFY(all.contains(QStringLiteral("120.00 EUR too much")));
         QVERIFY(all.contains(QStringLiteral("consistent, difference 0.00 EUR")));
         // Whose payment, at which branch, what happens there and at the others, what it may cost and whose it is then.
-        QVERIFY2(all.contains(QStringLiteral("INV-2042</b>, 120.00 EUR, Mara Lindholm → Velo Atelier, xid ")), qPrintable(all));
+        QVERIFY2(all.contains(QStringLiteral("INV-2042</b>, 120.00 EUR, Mara Lindholm → Velo Atelier, XID ")), qPrintable(all));
         QVERIFY2(all.contains(QStringLiteral("A: the hold of 120.00 EUR on DE1 is released; nothing is debited.")), qPrintable(all));
         QVERIFY2(all.contains(QStringLiteral("B and C stay in doubt and wait for T's decision.")), qPrintable(all));
         QVERIFY2(all.contains(QStringLiteral("heuristic damage is recorded under your name")), qPrintable(all));

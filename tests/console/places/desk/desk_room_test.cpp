@@ -9,9 +9,11 @@
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
 #include "console/support/painted_text.h"
+#include "console/support/protocol_case.h"
 #include "feed/text/cause_words.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/queue_model.h"
+#include "places/timeline/timeline_canvas.h"
 #include "support/test_main.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
@@ -119,6 +121,57 @@ class DeskRoomTest : public QObject {
         }
         QCOMPARE(feed::countedText(all.feed->causes()), QStringLiteral("1 stuck, 3 to review"));
         QTRY_VERIFY2(spoiltTexts(desk.place).isEmpty(), qPrintable(spoiltTexts(desk.place).join(u'\n')));
+    }
+
+    void the_card_keeps_its_next_step_beside_three_other_causes() {
+        Script s = manyCurrencies();
+        for (const auto node : {s.A, s.B, s.C}) s.crash(node);
+        s.wait_ns(3 * second);
+        Surroundings all;
+        all.show(Trace{s.log, {}, 0});
+        Desk desk(all);
+        QCOMPARE(all.feed->causes().size(), std::size_t(4));
+        widgets::CauseCard* card = nullptr;
+        QTRY_VERIFY((card = desk.place.findChild<widgets::CauseCard*>()));
+        const auto hasNextStep = [card] {
+            return std::ranges::any_of(card->findChildren<QLabel*>(), [](const QLabel* label) {
+                return label->isVisible() && label->text().contains(QStringLiteral("Next step: restart"));
+            });
+        };
+        QTRY_VERIFY(hasNextStep());
+        QTRY_VERIFY2(spoiltTexts(desk.place).isEmpty(), qPrintable(spoiltTexts(desk.place).join(u'\n')));
+        widgets::CauseText text;
+        text.bestStep = QStringLiteral("Next step: restart T.");
+        text.remark = QStringLiteral("A remark of many lines. ").repeated(20);
+        card->setText(text);
+        card->fitInto(106);
+        QVERIFY(hasNextStep());
+        QVERIFY(card->heightForWidth(card->width()) <= 106);
+    }
+
+    void the_diagram_shows_three_acceptors_and_three_banks_without_scrolling() {
+        const auto made = protocol_case(R"(protocol: "paxos-commit" faults: 1
+            participants { node: "A" accounts { account: "mara" currency: "EUR" balance: "2480.00" } }
+            participants { node: "B" accounts { account: "shop" currency: "EUR" balance: "310.75" } }
+            participants { node: "C" accounts { account: "fees" currency: "EUR" balance: "0.00" } }
+            steps { at_ms: 5 fault: "crash after receive YES at T" }
+            steps { at_ms: 400 pay { reference: "INV-2042" currency: "EUR"
+                legs { kind: "debit" node: "A" account: "mara" amount: "120.00" }
+                legs { kind: "credit" node: "B" account: "shop" amount: "119.40" }
+                legs { kind: "fee" node: "C" account: "fees" amount: "0.60" } } })",
+                                        60'000);
+        Surroundings all;
+        all.show(Trace{made.until, made.xid, 0});
+        Desk desk(all);
+        auto* canvas = desk.place.findChild<timeline::TimelineCanvas*>();
+        QTRY_COMPARE(canvas->scene().lanes.size(), std::size_t(6));
+        const auto painted = [canvas] {
+            QStringList texts;
+            for (const auto& one : paintedTexts(*canvas)) texts << one.text;
+            return texts.join(u'|');
+        };
+        QTRY_VERIFY2(!painted().contains(QStringLiteral("more lane")), qPrintable(painted()));
+        QVERIFY(canvas->exportSize().height() <= canvas->height() + 4);  // the export is as high as all lanes
     }
 
     // Ages grow, causes come, change and go: whoever aims at a row hits it.
