@@ -96,7 +96,7 @@ void AuditPage::makeTable() {
         {static_cast<int>(AuditColumn::Ticket), static_cast<int>(AuditColumn::Node), static_cast<int>(AuditColumn::Outcome)});
     m_table->setSingleKeys(m_context.session->singleKeys());
     m_table->setItemDelegateForColumn(static_cast<int>(AuditColumn::Node), new widgets::PlateDelegate(m_table));
-    new widgets::WrappingDelegate(m_table, {m_table->columnOf("action"), m_table->columnOf("reason")});
+    new widgets::WrappingDelegate(m_table, {m_table->columnOf("action"), m_table->columnOf("payment"), m_table->columnOf("reason")});
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("audit.empty"));
     m_empty->followParent(8, 130);

@@ -6,6 +6,7 @@
 #include <QResizeEvent>
 #include <QSplitter>
 #include <QVBoxLayout>
+#include <utility>
 #include <algorithm>
 
 #include "feed/text/wording.h"
@@ -95,6 +96,7 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     connect(copy, &QPushButton::clicked, this,
             [this] { widgets::copyText(m_form->currentIndex() == 1 ? m_text->asText() : m_hex->selectedHex()); });
     connect(m_form, &widgets::SegmentedControl::currentChanged, this, [this](int form) {
+        m_form->setProperty("chosenByHand", true);
         m_hex->setVisible(form != 1);
         m_text->setVisible(form != 0);
     });
@@ -112,11 +114,13 @@ void BytesPane::divide() {
 
 void BytesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    constexpr int roomy_width = 860;
+    constexpr int both_width = 860, roomy_width = 940;
     const bool roomy = m_full && event->size().width() >= roomy_width;
-    if (roomy == m_roomy) return;
-    m_roomy = roomy;
-    m_hex->setRoomy(roomy);
+    if (m_form && !m_form->property("chosenByHand").toBool()) {  // Side by side in a narrow pane, the text would be cut.
+        m_form->setCurrentIndex(event->size().width() >= both_width ? 2 : 0);
+        m_form->setProperty("chosenByHand", false);
+    }
+    if (std::exchange(m_roomy, roomy) != roomy) m_hex->setRoomy(roomy);
     if (!m_split->property("dividedByHand").toBool()) divide();
 }
 
