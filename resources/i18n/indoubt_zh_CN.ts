@@ -1996,6 +1996,10 @@
         <source>alert rule %1</source>
         <translation>告警规则 %1</translation>
     </message>
+    <message>
+        <source>morning traffic</source>
+        <translation>示例流量</translation>
+    </message>
 </context>
 <context>
     <name>Reports</name>
@@ -9727,14 +9731,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>实时</translation>
     </message>
     <message>
-        <source>? of %1</source>
-        <translation>? / %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
         <source>%1 is down</source>
         <translation>%1 已宕机</translation>
     </message>
@@ -9746,6 +9742,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1: %2 down</source>
         <comment>a time, then nodes</comment>
         <translation>%1：%2 宕机</translation>
+    </message>
+    <message>
+        <source>? of %1 up</source>
+        <translation>? / %1 正常</translation>
+    </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1 / %2 正常</translation>
     </message>
 </context>
 <context>
@@ -10603,6 +10607,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>No past incidents</source>
         <translation>没有历史事故</translation>
     </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::SandboxRestart</name>
@@ -11105,11 +11113,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 截至 %2</translation>
     </message>
     <message>
-        <source>%1 as of %2, %3 %4</source>
-        <comment>nodes, time, nodes, time</comment>
-        <translation>%1 截至 %2，%3 截至 %4</translation>
-    </message>
-    <message>
         <source>That point in time is no longer in memory. Showing the earliest available one.</source>
         <translation>该时间点已不在内存中，现显示最早的可用时间点。</translation>
     </message>
@@ -11124,6 +11127,15 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1: down from %2 to %3</source>
         <translation>%1：%2 至 %3 不可用</translation>
+    </message>
+    <message>
+        <source>%1 as of %2; %3 as of %4</source>
+        <comment>nodes, time, nodes, time</comment>
+        <translation>%1 截至 %2；%3 截至 %4</translation>
+    </message>
+    <message>
+        <source>%1 nodes as of %2 or later</source>
+        <translation>%1 个节点截至 %2 或更晚</translation>
     </message>
 </context>
 <context>
@@ -13642,14 +13654,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>新支付被拒绝。</translation>
     </message>
     <message>
-        <source>1 cause</source>
-        <translation>1 个原因</translation>
-    </message>
-    <message>
-        <source>%1 causes</source>
-        <translation>%1 个原因</translation>
-    </message>
-    <message>
         <source>1 alert</source>
         <translation>1 条告警</translation>
     </message>
@@ -13708,6 +13712,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Watch, Rules</source>
         <translation>监控，规则</translation>
+    </message>
+    <message>
+        <source>1 other cause</source>
+        <translation>1 个原因</translation>
+    </message>
+    <message>
+        <source>%1 other causes</source>
+        <translation>%1 个原因</translation>
     </message>
 </context>
 <context>

@@ -107,7 +107,7 @@ class ShellContactTest : public QObject {
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
         QTRY_VERIFY2_WITH_TIMEOUT(alert->text().contains(QStringLiteral("T is up but not responding")), qPrintable(alert->text()), 5000);
         QTRY_COMPARE_WITH_TIMEOUT(band->accessibleDescription(), QStringLiteral("T is not responding"), 3000);
-        QCOMPARE(console.window().findChild<console::widgets::Rail*>()->accessibleDescription(), QStringLiteral("live 3 of 4"));
+        QCOMPARE(console.window().findChild<console::widgets::Rail*>()->accessibleDescription(), QStringLiteral("live 3 of 4 up"));
     }
 };
 

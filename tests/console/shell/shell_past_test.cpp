@@ -39,7 +39,7 @@ class ShellPastTest : public QObject {
         feed.scrubTo(then);
         QTRY_COMPARE(feed.shownEvents(), then);
         QTRY_VERIFY2(band->accessibleDescription().endsWith(QStringLiteral(": A down")), qPrintable(band->accessibleDescription()));
-        QCOMPARE(rail->accessibleDescription(), QStringLiteral("paused 3 of 4"));
+        QCOMPARE(rail->accessibleDescription(), QStringLiteral("paused 3 of 4 up"));
         QVERIFY2(console.window().windowTitle().contains(QStringLiteral(", as of ")), qPrintable(console.window().windowTitle()));
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
         QTRY_VERIFY2(alert->text().contains(QStringLiteral("Now: No alerts.")) && alert->text().contains(QStringLiteral(": A down since")),

@@ -285,9 +285,11 @@ class ShellReportTest : public QObject {
         QVERIFY(window);
         auto* list = window->findChild<QComboBox*>(QStringLiteral("reportIncidents"));
         QTRY_COMPARE(list->count(), 2);
-        QVERIFY2(list->itemText(0).contains(QStringLiteral("the daemon was stopped")), qPrintable(list->itemText(0)));
+        const QString listed = list->itemData(0, Qt::ToolTipRole).toString();
+        QVERIFY2(listed.startsWith(list->itemText(0) + QStringLiteral(": ")), qPrintable(listed));  // the closed list has only the times
+        QVERIFY2(listed.contains(QStringLiteral("the daemon was stopped")), qPrintable(listed));
         const int oneLine = list->view()->sizeHintForRow(0);
-        list->setItemData(0, list->itemText(0).repeated(4), Qt::ToolTipRole);
+        list->setItemData(0, listed.repeated(4), Qt::ToolTipRole);
         QVERIFY(list->view()->sizeHintForRow(0) > oneLine);  // a long text wraps
         list->hidePopup();
         QTest::keyClick(list, Qt::Key_End);

@@ -235,7 +235,7 @@ class ShellTimeTest : public QObject {
         parts.feed.attach(cluster);
         QTRY_COMPARE(parts.feed.newest().last_hlc(), s.log.back().hlc);
         const auto time = [&](std::int64_t hlc) { return feed::timeText(hlc, parts.context.session->zone(), feed::Precision::Seconds); };
-        const QString said = QStringLiteral("C as of %1, T %2").arg(time(cWent), time(tWent));
+        const QString said = QStringLiteral("C as of %1; T as of %2").arg(time(cWent), time(tWent));
         QTRY_COMPARE(bar.lag(), said);
         for (const auto& text : tests::paintedTexts(bar))
             QVERIFY2(!text.text.contains(QChar(0x2026)), qPrintable(text.text));  // it has room

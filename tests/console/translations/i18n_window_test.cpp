@@ -88,7 +88,7 @@ QStringList badTextsIn(QWidget& window) {
     static const QRegularExpression latinStop(QStringLiteral("[\\x{4e00}-\\x{9fff}]\\.(?:\\s|$)"));
     // What an account, a person's rule or a filter is called is data, in whatever language.
     static const QStringList names{QStringLiteral("due<1h"), QStringLiteral("Kestrel Pay fees"), QStringLiteral("crash after force COMMIT at T"), QStringLiteral("crash after force COMMIT"),
-                                   QStringLiteral("morning traffic"), QStringLiteral("times N"), QStringLiteral("always"), QStringLiteral("for XID")};
+                                   QStringLiteral("times N"), QStringLiteral("always"), QStringLiteral("for XID")};
     const auto look = [&](QString text, const QString& where) {
         for (const QString& name : names) text.remove(name);
         if (!tests::englishLeft(text).isEmpty() || text.contains(stuck) || text.contains(latinStop)) found.insert(QStringLiteral("%1: \"%2\"").arg(where, text.left(160)));

@@ -444,8 +444,8 @@ Line changeLine(const view::GivenOrder& change, const feed::Context& context) {
     QStringList words{feed::localized(change.action)};
     if (!change.reason.empty()) words << feed::localized(change.reason);
     line.cells = {timeCell(change.hlc, context),
-                  {feed::listed(words), Tone::Muted, theme::Glyph::None, {}, qs(change.actor)},
-                  {qs(change.actor), Tone::Muted},
+                  {feed::listed(words), Tone::Muted, theme::Glyph::None, {}, feed::actorText({}, change.actor)},
+                  {feed::actorText({}, change.actor), Tone::Muted},
                   {},
                   {}};
     return line;

@@ -202,7 +202,7 @@ void WatchPlace::showAlert() {
     const auto rules = static_cast<std::uint64_t>(std::count_if(open.begin() + 1, open.end(), [](const auto& cause) { return cause.kind == Kind::rule; }));
     const std::uint64_t causes = open.size() - 1 - rules;
     QStringList others;
-    if (causes > 0) others << feed::counted(causes, tr("1 cause"), tr("%1 causes"));
+    if (causes > 0) others << feed::counted(causes, tr("1 other cause"), tr("%1 other causes"));
     if (rules > 0) others << feed::counted(rules, tr("1 alert"), tr("%1 alerts"));
     if (!others.isEmpty()) told += u' ' + tr("Also: %1.").arg(feed::listed(others));
     told = feed::withSentenceSpacing(told);

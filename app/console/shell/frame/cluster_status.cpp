@@ -113,8 +113,8 @@ void ClusterStatus::showHealth() {
                       : m_feed.reading()            ? tr("loading")
                                                     : tr("live"),
                       !live || all == 0 ? QString()
-                      : unknown         ? tr("? of %1").arg(all)
-                                        : tr("%1 of %2").arg(up).arg(all));
+                      : unknown         ? tr("? of %1 up").arg(all)
+                                        : tr("%1 of %2 up").arg(up).arg(all));
     if (lost) {
         const QString at = feed::timeText(m_feed.liveHlc(), m_session.zone(), feed::Precision::Seconds);
         if (m_feed.rejectedCount())

@@ -10,6 +10,7 @@
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "ui/theme/fonts.h"
 #include "ui/widgets/time_bar.h"
 #include "ui/widgets/typed_text.h"
 
@@ -296,11 +297,17 @@ QString TimeBarLink::behindOthers() const {
         names << feed::listed(nodes);
         times << feed::timeText(second * s_ns, zone, feed::Precision::Seconds);
     }
-    if (times.size() == 2) return tr("%1 as of %2, %3 %4", "nodes, time, nodes, time").arg(names[0], times[0], names[1], times[1]);
     const QString all = feed::listed(names), &time = times.first();
-    if (times.size() > 2) return tr("%1 as of %2 or later").arg(all, time);
-    if (static_cast<std::size_t>(stopped.begin()->second.size()) == feed.newest().nodes().size()) return tr("%1 as of %2").arg(all, time);
-    return tr("%1 as of %2, others lag %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
+    std::size_t count = 0;
+    for (const auto& [second, nodes] : stopped) count += static_cast<std::size_t>(nodes.size());
+    QString text;
+    if (times.size() == 2) text = tr("%1 as of %2; %3 as of %4", "nodes, time, nodes, time").arg(names[0], times[0], names[1], times[1]);
+    else if (times.size() > 2) text = tr("%1 as of %2 or later").arg(all, time);
+    else if (count == feed.newest().nodes().size()) text = tr("%1 as of %2").arg(all, time);
+    else text = tr("%1 as of %2, others lag %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
+    constexpr int room = 214;  // what the time bar has for this text
+    if (count == 1 || theme::tabularWidth(theme::font(theme::TextRole::Small), text) <= room) return text;
+    return tr("%1 nodes as of %2 or later").arg(count).arg(time);
 }
 
 void TimeBarLink::tick() {

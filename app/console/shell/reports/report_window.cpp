@@ -35,7 +35,7 @@ namespace indoubt::console::shell {
 
 namespace {
 
-// The closed list has one line for an incident. The open list wraps its full text, which is the item's tooltip.
+// The closed list shows the time range of an incident. The open list adds its causes, from the item's tooltip.
 class IncidentDelegate : public QStyledItemDelegate {
   public:
     explicit IncidentDelegate(QComboBox* list) : QStyledItemDelegate(list), m_list(list) {}
@@ -201,7 +201,6 @@ void ReportWindow::loadIncidents() {
 void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& found) {
     const std::int64_t now = m_context.feed->liveHlc();
     const auto shown = [&](std::int64_t hlc) { return feed::momentText(hlc, now, m_context.session->zone()); };
-    constexpr int beside_text = 180;  // the margins, the label and the arrow of the list
     m_incidents.clear();
     m_incidentList->clear();
     if (found) m_incidents.assign(found->incidents.rbegin(), found->incidents.rend());
@@ -211,7 +210,7 @@ void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& foun
             current = m_incidentList->count();
         const QString until = incident.until_hlc == 0 ? tr("ongoing") : shown(incident.until_hlc);
         const QString text = tr("%1 to %2: %3").arg(shown(incident.from_hlc), until, feed::localized(report::causes_text(incident)));
-        m_incidentList->addItem(m_incidentList->fontMetrics().elidedText(text, Qt::ElideRight, width() - beside_text));
+        m_incidentList->addItem(tr("%1 to %2").arg(shown(incident.from_hlc), until));
         m_incidentList->setItemData(m_incidentList->count() - 1, text, Qt::ToolTipRole);
     }
     m_incidentList->setPlaceholderText(!found                ? tr("Cannot load past incidents")

@@ -93,7 +93,7 @@ class WatchFocusTest : public QObject {
         for (const char* node : {"B", "C"}) QVERIFY(console.client().node(base::NodeId::of(node), client::NodeAction::crash, "test").ok());
         console.go(1);
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
-        QTRY_VERIFY_WITH_TIMEOUT(alert->text().contains(QStringLiteral("Also: 1 cause.")), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(alert->text().contains(QStringLiteral("Also: 1 other cause.")), 15'000);
         auto* acknowledge = alert->findChild<QPushButton*>(QStringLiteral("acknowledge"));
         QVERIFY(acknowledge);
         acknowledge->setFocus(Qt::TabFocusReason);
