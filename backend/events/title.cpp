@@ -30,7 +30,11 @@ Text titled_data(EventKind kind, std::string_view data) { return titled(kind, ba
 
 Text with_detail(const Text& line, const Text& detail) { return detail.empty() ? line : msg("%1: %2", line, detail); }
 
-Text by_actor(const Text& line, const OperatorNote* order) { return order ? msg("%1 by %2", line, order->actor) : line; }
+Text by_actor(const Text& line, const OperatorNote* order) {
+    if (!order) return line;
+    constexpr const char* traffic = translatable("morning traffic");  // It opens the sample accounts, and is not a user's name.
+    return order->actor == traffic ? msg("%1 by %2", line, base::term(traffic)) : msg("%1 by %2", line, order->actor);
+}
 
 Text refusal_words(const Note& note) { return note.text.empty() && note.refusal != Refusal::none ? base::term(word(note.refusal)) : note.text; }
 

@@ -1996,10 +1996,6 @@
         <source>alert rule %1</source>
         <translation>告警规则 %1</translation>
     </message>
-    <message>
-        <source>morning traffic</source>
-        <translation>示例流量</translation>
-    </message>
 </context>
 <context>
     <name>Reports</name>

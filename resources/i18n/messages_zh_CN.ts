@@ -11835,5 +11835,9 @@
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
     </message>
+    <message>
+        <source>morning traffic</source>
+        <translation>示例流量</translation>
+    </message>
 </context>
 </TS>

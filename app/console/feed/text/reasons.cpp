@@ -18,7 +18,7 @@ QString reasonText(std::string_view reason) { return events::is_fixed_reason(rea
 
 QString actorText(const events::NoteFacts& facts, std::string_view actor) {
     if (facts.kind == events::NoteKind::expiry) return localized(base::term(events::phrase::the_cluster));
-    if (actor == "morning traffic") return QCoreApplication::translate("Reasons", "morning traffic");  // It opens the sample accounts.
+    if (actor == "morning traffic") return localized(base::term(actor));  // It opens the sample accounts.
     return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "alert rule %1").arg(qs(facts.alert.rule)) : qs(actor);
 }
 

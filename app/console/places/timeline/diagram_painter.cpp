@@ -268,7 +268,12 @@ void paintRegions(QPainter& p, const DiagramFrame& f, const Tokens& t, const Sto
         QPen pen(t.accent, 1);
         pen.setDashPattern({4, 3});
         p.setPen(pen);
+        QRegion besideTexts(f.geometry.plot().toAlignedRect());
+        for (const PlacedText& text : f.layout.texts) besideTexts -= text.box.toAlignedRect();
+        p.save();
+        p.setClipRegion(besideTexts, Qt::IntersectClip);
         for (const double x : {x0, x1}) p.drawLine(QPointF(x + 0.5, top), QPointF(x + 0.5, bottom));
+        p.restore();
         p.setFont(theme::font(TextRole::AxisStrong));
         p.setPen(t.text);
         // At the right edge the second word moves in rather than being cut.
