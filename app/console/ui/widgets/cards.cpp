@@ -109,7 +109,8 @@ void CauseCard::setTight(bool tight) {
 
 void CauseCard::fitInto(int height) {
     setTight(false);
-    setText(CauseText(m_text));  // restores what an earlier call has left out
+    showBest();  // An earlier call may have left things out.
+    for (TextLabel* words : {m_size, m_due, m_detail}) words->setVisible(!words->text().isEmpty());
     const auto fits = [&] {
         layout()->activate();  // words shown or hidden just now count at once
         return heightForWidth(width()) <= height;

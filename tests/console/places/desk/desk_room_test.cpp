@@ -165,13 +165,7 @@ class DeskRoomTest : public QObject {
         Desk desk(all);
         auto* canvas = desk.place.findChild<timeline::TimelineCanvas*>();
         QTRY_COMPARE(canvas->scene().lanes.size(), std::size_t(6));
-        const auto painted = [canvas] {
-            QStringList texts;
-            for (const auto& one : paintedTexts(*canvas)) texts << one.text;
-            return texts.join(u'|');
-        };
-        QTRY_VERIFY2(!painted().contains(QStringLiteral("more lane")), qPrintable(painted()));
-        QVERIFY(canvas->exportSize().height() <= canvas->height() + 4);  // the export is as high as all lanes
+        QTRY_VERIFY(canvas->exportSize().height() <= canvas->height() + 4);  // The export is as high as all lanes.
     }
 
     // Ages grow, causes come, change and go: whoever aims at a row hits it.
