@@ -415,7 +415,10 @@ class RecoveryRulesTest : public QObject {
         for (int number = 0; number < 40; ++number) s.prepare(s.pg, {Site::unique, "t" + std::to_string(number), "p"});
         recovery::Request request{{}, commit, {}, {"ana"}};
         for (const auto& one : s.list()) request.transactions.push_back({one.id, one.use});
-        const auto stopped = s.xa->resolve(request, [](std::size_t done) { return done < 3; }).value();
+        s.pg.on_step = [&](Step step) {  // a slow first batch must not keep the second one small
+            if (step == Step::sending && s.pg.statements == 0) QTest::qSleep(2'100);
+        };
+        const auto stopped = s.xa->resolve(request, [](std::size_t done) { return done < 2; }).value();
         QVERIFY(stopped.size() == 40 && !stopped[2].error && stopped[3].error->code == base::ErrorCode::aborted);
         QVERIFY(s.pg.prepared.size() == 37 && std::ranges::none_of(s.list(), [](const auto& one) { return one.decision.has_value(); }));
         s.pg.looks = 0;
