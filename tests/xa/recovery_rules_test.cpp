@@ -280,6 +280,7 @@ class RecoveryRulesTest : public QObject {
         QTest::addColumn<bool>("at_postgresql");
         QTest::addColumn<bool>("inherits");
         QTest::newRow("by its unique id") << qint64{Site::unique} << false << true;
+        QTest::newRow("of Bitronix") << qint64{databases::bitronix_format} << false << true;
         QTest::newRow("by its prepare time") << qint64{Site::reusable} << true << true;
         QTest::newRow("nothing shows it") << qint64{Site::reusable} << false << false;
     }

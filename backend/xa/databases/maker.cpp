@@ -315,7 +315,7 @@ std::string_view plain_name(const Maker& maker) {
 
 bool has_unique_ids(Manager manager) {
     using enum Manager;
-    constexpr std::array unique{narayana, atomikos, seata, sqlalchemy, websphere, msdtc, weblogic, pgdog, seatunnel};
+    constexpr std::array unique{narayana, atomikos, bitronix, seata, sqlalchemy, websphere, msdtc, weblogic, pgdog, seatunnel};
     return std::find(unique.begin(), unique.end(), manager) != unique.end();
 }
 
