@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "support/test_main.h"
+#include "xa/bitronix_files.h"
 #include "xa/recovery_fixture.h"
 
 using namespace indoubt;
@@ -126,6 +127,22 @@ class RecoveryRulesTest : public QObject {
         s.xa = recovery::Recovery::open(options).value();
         QVERIFY(s.newest().advice.resolution == commit && !s.newest().decision);
         VERIFY_CONTAINS(s.resolve(t, rollback), "decided to commit");
+    }
+
+    void the_start_of_a_transaction_does_not_show_that_a_copy_is_recent_enough() {
+        Site s;
+        const databases::XaId id = tests::bitronix_branch(1);
+        const std::string record = tests::bitronix_record(id, databases::BitronixRecord::Status::preparing);
+        tests::write_log(s.path("logs/btm1.tlog"), tests::bitronix_journal(record));
+        tests::write_log(s.path("logs/btm2.tlog"), tests::bitronix_journal(""));
+        const auto advice_from_copy = [&](std::int64_t copied_ms) {
+            s.change_list([&](databases::Attached& list) { return list.add_decisions(s.path("logs"), copied_ms), base::Ok{}; });
+            return s.newest().advice.sure;
+        };
+        s.prepare(s.my, id, 3'600'000);
+        QCOMPARE(advice_from_copy(s.now_ms - 600'000), Sure::unknown);
+        s.now_ms += 60'000;
+        QCOMPARE(advice_from_copy(s.now_ms), Sure::likely);
     }
 
     void nothing_more_is_resolved_against_the_manager() {

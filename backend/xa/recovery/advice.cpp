@@ -21,6 +21,14 @@ databases::Judgement logged_for(const Tracked& tracked, const std::vector<databa
         const std::int64_t bound_ms = listed.prepared_by_ms != 0 ? listed.prepared_by_ms : branch.first_seen_ms;
         latest_ms = std::max(latest_ms, listed.prepared_ms != 0 ? listed.prepared_ms : bound_ms);
     }
+    // The bound of MariaDB and MySQL can be the start of the transaction, which may have been prepared only after a log was copied.
+    const auto is_exact = [](const Branch& branch) { return branch.listed.prepared_ms != 0; };
+    const auto is_silent_copy = [&](const databases::Decisions& log) {
+        const auto finding = log.of(tracked.maker(), latest_ms);
+        return finding.copied_ms != 0 && finding.decided == databases::Decided::nothing;
+    };
+    if (std::ranges::none_of(tracked.branches, is_exact) && std::ranges::any_of(logs, is_silent_copy))
+        for (const Branch& branch : tracked.branches) latest_ms = std::max(latest_ms, branch.first_seen_ms);
     return databases::judge(tracked.maker(), latest_ms, logs);
 }
 
