@@ -27,7 +27,7 @@ void wait_for_managers(const Context& context, const std::vector<const recovery:
     for (const auto* transaction : transactions)
         for (const recovery::Branch& branch : transaction->branches) {
             if (!is_prepared(branch)) continue;
-            const std::int64_t reported_ms = branch.listed.prepared_ms != 0 ? branch.listed.prepared_ms : branch.listed.prepared_by_ms;
+            const std::int64_t reported_ms = branch.listed.prepared_ms;  // not prepared_by_ms, which can be the transaction's start
             latest_ms = std::max(latest_ms, reported_ms != 0 ? std::min(reported_ms, branch.first_seen_ms) : branch.first_seen_ms);
         }
     constexpr std::int64_t margin_ms = 100;
