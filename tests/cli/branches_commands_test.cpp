@@ -33,6 +33,16 @@ class BranchesCommandsTest : public QObject {
     QString id_at(const QString& server, const QString& name) const {
         return values(run("list --json --filter \"server:" + server + " ref:" + name + "\"").json().value("transactions"), "id").value(0);
     }
+    // A command with --filter begins to catch SIGINT when its preview is confirmed.
+    static bool wait_until_confirmed(const QProcess& process) {
+        const auto catches_interrupts = [&] {
+            QFile status(QString("/proc/%1/status").arg(process.processId()));
+            if (!status.open(QIODevice::ReadOnly)) return true;
+            const QString mask = QRegularExpression("SigCgt:\\s*(\\w+)").match(QString::fromUtf8(status.readAll())).captured(1);
+            return (mask.toULongLong(nullptr, 16) >> (SIGINT - 1) & 1) != 0;
+        };
+        return QTest::qWaitFor(catches_interrupts, 60'000);
+    }
 
   private slots:
     void initTestCase() {
@@ -45,7 +55,7 @@ class BranchesCommandsTest : public QObject {
         QCOMPARE(run("check --older 5m").out,
                  "XA OK - 0 prepared transactions at 2 servers | oldest=0s;;300;0 prepared=0;;;0 mixed=0;0;;0 unchecked=0;;;0;2\n");
         // All are prepared now, so that only the first test has to wait until they are old enough to be resolved.
-        for (const int row : {0, 20, 21, 30, 50, 55, 60, 70}) m_servers.prepare(row);
+        for (const int row : {0, 20, 21, 30, 50, 55, 56, 57, 60, 70}) m_servers.prepare(row);
         for (int row = 100; row < 100 + interrupted; ++row) m_servers.prepare(row);
         m_servers.at_postgres(preparing("pg_gid_1_2"));
         for (const std::string row : {"1", "2"}) {
@@ -106,13 +116,7 @@ class BranchesCommandsTest : public QObject {
         // The lock keeps the command from finishing before the signal arrives.
         auto lock = std::optional(recovery::ResolutionLock::take(recovery::record_file(databases::Attached::file())));
         const auto process = m_home->begin(QProcess::splitCommand("branches " + command));
-        const auto catches_interrupts = [&] {
-            QFile status(QString("/proc/%1/status").arg(process->processId()));
-            if (!status.open(QIODevice::ReadOnly)) return true;
-            const QString mask = QRegularExpression("SigCgt:\\s*(\\w+)").match(QString::fromUtf8(status.readAll())).captured(1);
-            return (mask.toULongLong(nullptr, 16) >> (SIGINT - 1) & 1) != 0;
-        };
-        QVERIFY(QTest::qWaitFor(catches_interrupts, 60'000));
+        QVERIFY(wait_until_confirmed(*process));
         if (process->processId() != 0) ::kill(static_cast<pid_t>(process->processId()), SIGINT);
         lock.reset();
         process->waitForFinished(60'000);
@@ -170,6 +174,21 @@ class BranchesCommandsTest : public QObject {
         const auto stated = run("resolve t-55 --commit --server my --yes --reason \"the row has the new value\"");
         QVERIFY2(stated.code == 0, stated.text());
         QVERIFY(!run("list").out.contains("Unknown outcome"));
+    }
+
+    void a_confirmation_does_not_cover_a_vanished_branch_that_nobody_was_shown() {
+        auto lock = std::optional(recovery::ResolutionLock::take(recovery::record_file(databases::Attached::file())));
+        const auto process = m_home->begin({"branches", "resolve", "--filter", "ref:t-57", "--rollback", "--reason", "unpaid", "--yes"});
+        QVERIFY(wait_until_confirmed(*process));
+        for (const char* name : {"t-56", "t-57"}) m_servers.at_mariadb({"XA COMMIT " + databases::sql_of({77, name, "m"})});
+        lock.reset();
+        process->waitForFinished(60'000);
+        QCOMPARE(process->exitCode(), 1);
+        QCOMPARE(run("resolve t-56 --rollback --reason unpaid --yes").code, 1);
+        for (const int row : {56, 57}) {
+            QCOMPARE(run(QString("resolve t-%1 --commit --reason \"the row has the new value\"").arg(row)).code, 0);
+            QCOMPARE(m_servers.held(row), "1 1");
+        }
     }
 
     void a_daemon_for_databases_keeps_its_permissions_and_its_audit_log() {

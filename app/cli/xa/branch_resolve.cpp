@@ -85,7 +85,12 @@ void resolve_branches(Context& context, const BranchOptions& options) {
         return;
     request->transactions = {{transaction.id, transaction.use}};
     request->by.actor = context.actor;
-    request->previewed = options.yes;
+    // --yes alone must not state an outcome that nobody has checked, because the prepared branches would then get it too.
+    request->previewed = options.yes && std::ranges::any_of(transaction.branches, [&](const recovery::Branch& branch) {
+                             return branch.state == recovery::BranchState::vanished && branch.server == options.server;
+                         });
+    if (request->previewed)
+        context.message(options.server + " no longer lists its branch, so this only records the outcome that you state");
     wait_for_managers(context, {&transaction});
     if (!accept_namesakes(context, options, *inspection->recovery, *request)) return;
     const auto outcomes = inspection->recovery->resolve(*request);

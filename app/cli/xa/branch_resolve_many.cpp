@@ -91,7 +91,12 @@ struct XaResult {
     recovery::Outcome outcome;
 };
 
-// Each request names its resolution, so that advice which has changed since the preview cannot reverse what was confirmed.
+bool has_vanished_branch(const recovery::Transaction& transaction) {
+    return std::ranges::count(transaction.branches, recovery::BranchState::vanished, &recovery::Branch::state) > 0;
+}
+
+// Each request names its resolution, so that advice which has changed since the preview cannot reverse what was confirmed. Nor does the
+// confirmation state the outcome of a transaction whose branch has vanished since then.
 std::vector<XaResult> resolve_previewed(recovery::Recovery& recovery, const XaOutcomes& preview, recovery::Request request) {
     std::vector<XaResult> results;
     for (const recovery::Outcome& one : preview) {
@@ -105,12 +110,18 @@ std::vector<XaResult> resolve_previewed(recovery::Recovery& recovery, const XaOu
         if (line.is_old()) line.show(count_text(before + finished) + " of " + counted(all, "transaction"));
         return stop_signal() == 0;
     };
-    for (const auto resolution : {databases::Resolution::commit, databases::Resolution::rollback}) {
+    using enum databases::Resolution;
+    const bool may_state = request.previewed;
+    for (const auto& [resolution, vanished] : {std::pair{commit, false}, {commit, true}, {rollback, false}, {rollback, true}}) {
         request.resolution = resolution;
+        request.previewed = may_state && vanished;
         request.transactions.clear();
         std::vector<XaResult*> pending;
-        for (XaResult& result : results) {
-            if (result.word != "not tried" || result.outcome.resolution != resolution) continue;
+        for (std::size_t at = 0; at < results.size(); ++at) {
+            XaResult& result = results[at];
+            if (!is_planned(preview[at]) || preview[at].resolution != resolution ||
+                has_vanished_branch(preview[at].transaction) != vanished)
+                continue;
             pending.push_back(&result);
             request.transactions.push_back({result.outcome.transaction.id, result.outcome.transaction.use});
         }
