@@ -2,6 +2,7 @@
 // ctest: timeout=300
 // The `branches` commands against real servers, without a daemon unless a test starts one. The rows show what was really done.
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <csignal>
 #include <memory>
@@ -55,7 +56,7 @@ class BranchesCommandsTest : public QObject {
         QCOMPARE(run("check --older 5m").out,
                  "XA OK - 0 prepared transactions at 2 servers | oldest=0s;;300;0 prepared=0;;;0 mixed=0;0;;0 unchecked=0;;;0;2\n");
         // All are prepared now, so that only the first test has to wait until they are old enough to be resolved.
-        for (const int row : {0, 20, 21, 30, 50, 55, 56, 57, 60, 70}) m_servers.prepare(row);
+        for (const int row : {0, 20, 21, 30, 50, 55, 56, 57, 60, 61, 70}) m_servers.prepare(row);
         for (int row = 100; row < 100 + interrupted; ++row) m_servers.prepare(row);
         m_servers.at_postgres(preparing("pg_gid_1_2"));
         for (const std::string row : {"1", "2"}) {
@@ -210,6 +211,19 @@ class BranchesCommandsTest : public QObject {
         QCOMPARE(at_daemon("tx show --json " + done.json().value("xid").toString()).json().value("state").toString(), "committed");
         const auto audit = at_daemon("audit --filter by:Ben");
         QVERIFY2(audit.out.contains("Ben has checked"), audit.text());
+
+        // A laptop has the same list of servers, but its own decision record.
+        QCOMPARE(run("resolve t-61 --commit --server pg --reason paid").code, 0);
+        const QTemporaryDir laptop;
+        QVERIFY(QFile::copy(m_directory.filePath("databases.json"), laptop.filePath("databases.json")));
+        const auto restore = qScopeGuard([&] { m_home->further.clear(); });
+        m_home->further["INDOUBT_DATABASES"] = laptop.filePath("databases.json");
+        for (const QString target : {"t-61", "--filter ref:t-61 --yes"}) {
+            const auto opposite = run("resolve " + target + " --rollback --reason unpaid --connect " + daemon.address());
+            QVERIFY2(opposite.code == 1 && opposite.err.contains("which says COMMIT"), opposite.text());
+        }
+        QCOMPARE(run("resolve t-61 --commit --reason paid --connect " + daemon.address()).code, 0);
+        QCOMPARE(m_servers.held(61), "1 1");
     }
 
     void an_unreachable_server_is_unknown_unless_something_is_critical() {

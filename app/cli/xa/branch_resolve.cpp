@@ -81,8 +81,8 @@ void resolve_branches(Context& context, const BranchOptions& options) {
     if (!context.take(found)) return;
     const recovery::Transaction& transaction = **found;
     const DaemonLink daemon(context, transaction.environment);
-    if (!context.take(daemon.authorise(transaction, action_for(request->resolution ? request->resolution : transaction.advice.resolution))))
-        return;
+    const auto resolution = request->resolution ? request->resolution : transaction.advice.resolution;
+    if (!context.take(daemon.authorise(transaction, action_for(resolution)))) return;
     request->transactions = {{transaction.id, transaction.use}};
     request->by.actor = context.actor;
     // --yes alone must not state an outcome that nobody has checked, because the prepared branches would then get it too.
@@ -93,6 +93,7 @@ void resolve_branches(Context& context, const BranchOptions& options) {
         context.message(options.server + " no longer lists its branch, so this only records the outcome that you state");
     wait_for_managers(context, {&transaction});
     if (!accept_namesakes(context, options, *inspection->recovery, *request)) return;
+    if (!context.take(daemon.check_decisions(*inspection->recovery, {{transaction, resolution}}))) return;
     const auto outcomes = inspection->recovery->resolve(*request);
     if (!outcomes) return reject_resolution(context, outcomes.error());
     const recovery::Outcome& outcome = outcomes->front();

@@ -213,6 +213,7 @@ void resolve_matching_branches(Context& context, const BranchOptions& options) {
     const recovery::Outcome& first = *std::ranges::find_if(*preview, is_planned);
     const DaemonLink daemon(context, first.transaction.environment);
     if (!context.take(daemon.authorise(first.transaction, action_for(first.resolution)))) return;
+    if (!context.take(daemon.check_decisions(*inspection->recovery, *preview))) return;
     request->by.actor = context.actor;  // a user token may have changed it
     stop_on_signal();
     const auto results = resolve_previewed(*inspection->recovery, *preview, *request);

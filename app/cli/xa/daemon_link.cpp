@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/xa/daemon_link.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <limits>
+#include <map>
 #include <utility>
 
 #include "cli/common/find_payment.h"
@@ -88,6 +90,31 @@ base::Result<> DaemonLink::authorise(const recovery::Transaction& transaction, c
     // The daemon words the rejection and adds it to its audit log. Without a reason, it cannot accept the request.
     const auto reply = m_client->order({xid(transaction), action, {}, m_context.actor, {}, {}, Context::new_key()});
     return reply ? base::Result<>(base::Ok{}) : base::Result<>(reply.error());
+}
+
+base::Result<> DaemonLink::check_decisions(recovery::Recovery& recovery, const std::vector<recovery::Outcome>& planned) const {
+    using databases::Resolution;
+    if (!m_client) return base::Ok{};
+    const auto open = m_client->list("is:open", std::numeric_limits<std::size_t>::max());
+    if (!open) return open.error();
+    std::map<std::string, Resolution> wanted;
+    for (const recovery::Outcome& one : planned)
+        if (!one.error && one.resolution) wanted.emplace(one.transaction.id, *one.resolution);
+    for (const auto& theirs : open->transactions) {
+        const auto ours = wanted.find(transaction_id_of(theirs->xid));
+        const Resolution decided = theirs->decision == events::Outcome::commit ? Resolution::commit : Resolution::rollback;
+        if (theirs->decision == events::Outcome::none || ours == wanted.end() || ours->second == decided) continue;
+        const auto history = recovery.history(ours->first);
+        if (!history) return history.error();
+        const auto is_that_decision = [&](const recovery::Entry& entry) {
+            return entry.kind == recovery::Entry::Kind::decided && entry.resolution == decided;
+        };
+        if (std::ranges::none_of(*history, is_that_decision))
+            return base::failed_precondition("no branch was resolved: the daemon has its own decision record, which says " +
+                                             std::string(word(decided)) + " for " + ours->first +
+                                             ". To finish it, use `indoubtctl tx deliver " + theirs->xid.text() + "`");
+    }
+    return base::Ok{};
 }
 
 base::Result<std::string> id_for_xid(Context& context, const std::string& typed) {

@@ -5,9 +5,10 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "cli/common/context.h"
-#include "xa/recovery/transaction.h"
+#include "xa/recovery/recovery.h"
 
 namespace indoubt::cli {
 
@@ -21,6 +22,8 @@ class DaemonLink {
     base::Xid xid(const recovery::Transaction& transaction) const;
     // Fails if the token is invalid or its user may not act, or if --connect names an address that does not answer.
     base::Result<> authorise(const recovery::Transaction& transaction, client::Action action) const;
+    // The daemon of another user or machine has its own decision record. Fails if only that one has the opposite of a planned outcome.
+    base::Result<> check_decisions(recovery::Recovery& recovery, const std::vector<recovery::Outcome>& planned) const;
 
   private:
     void consider(client::OperatorClient& candidate, const std::string& environment);
