@@ -132,7 +132,10 @@ class BranchesCommandsTest : public QObject {
     void opposite_outcomes_for_namesakes_get_a_warning() {
         const std::size_t before = m_servers.prepared();
         QVERIFY(run("list").out.contains("has the same name"));
-        for (const QString name : {"order-1", "order-2"}) QCOMPARE(run("resolve " + id_at("pg", name) + " --commit --reason paid").code, 0);
+        QCOMPARE(run("show order-1").code, 2);
+        QCOMPARE(run("show order-1 --server my --json").json().value("id").toString(), id_at("my", "order-1"));
+        QCOMPARE(run("resolve order-1 --server pg --commit --reason paid").code, 0);
+        QCOMPARE(run("resolve " + id_at("pg", "order-2") + " --commit --reason paid").code, 0);
         const auto one = run("resolve order-1 --rollback --reason unrelated");
         QVERIFY2(one.code == 0 && one.err.contains("the opposite outcome"), one.text());
         const auto many = run("resolve --filter ref:order-2 --rollback --reason unrelated --yes");

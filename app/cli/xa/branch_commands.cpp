@@ -24,6 +24,11 @@ void add_log_options(CLI::App& command, BranchOptions& options) {
         ->needs(decisions);
 }
 
+void add_server_choice(CLI::App& command, BranchOptions& options) {
+    command.add_option("--server", options.server, "if several transactions match, the one with a branch at this server")
+        ->type_name("NAME");
+}
+
 void add_author_options(CLI::App& command, BranchOptions& options, const std::string& reason_help) {
     command.add_option("--reason", options.reason, reason_help)->required()->type_name("TEXT");
     command.add_option("--ticket", options.ticket, "a ticket number to record with the reason")->type_name("TEXT");
@@ -78,6 +83,7 @@ void add_branch_commands(CLI::App& app, Context& context) {
     auto* show =
         group->add_subcommand("show", "show one transaction: its decision, locks, blocked sessions, and the command for each server");
     show->add_option("id", options->id, transaction_id_help)->required()->type_name("ID");
+    add_server_choice(*show, *options);
     add_log_options(*show, *options);
     show->callback([&context, options] { show_branches(context, *options); });
 
@@ -94,6 +100,7 @@ void add_branch_commands(CLI::App& app, Context& context) {
 
     auto* dismiss = group->add_subcommand("dismiss", "remove a mixed outcome from the list after you have corrected the data");
     dismiss->add_option("id", options->id, transaction_id_help)->required()->type_name("ID");
+    add_server_choice(*dismiss, *options);
     add_author_options(*dismiss, *options, "how the data was corrected");
     dismiss->callback([&context, options] { dismiss_mixed_outcome(context, *options); });
 

@@ -11,7 +11,7 @@ void dismiss_mixed_outcome(Context& context, const BranchOptions& options) {
     if (options.reason.empty()) return context.fail(base::invalid_argument("--reason must not be empty"));
     const auto inspection = inspect(context, options);
     if (!inspection) return;
-    const auto found = find_transaction(context, *inspection, options.id, is_mixed);
+    const auto found = find_transaction(context, *inspection, options, is_mixed);
     if (!found && found.error().code != base::ErrorCode::invalid_argument)
         return context.fail(base::not_found("no transaction with a mixed outcome has the id " + options.id));
     if (!context.take(found)) return;

@@ -76,8 +76,8 @@ void resolve_branches(Context& context, const BranchOptions& options) {
     if (!inspection) return;
     // With --server, a person can also state the outcome of a branch that has vanished.
     const auto is_open = [](const recovery::Transaction& transaction) { return transaction.open(); };
-    const auto found = options.server.empty() ? find_transaction(context, *inspection, options.id)
-                                              : find_transaction(context, *inspection, options.id, is_open);
+    const auto found =
+        options.server.empty() ? find_transaction(context, *inspection, options) : find_transaction(context, *inspection, options, is_open);
     if (!context.take(found)) return;
     const recovery::Transaction& transaction = **found;
     const DaemonLink daemon(context, transaction.environment);

@@ -65,7 +65,7 @@ void say_xa_advice(const recovery::Transaction& transaction) {
 void show_branches(Context& context, const BranchOptions& options) {
     const auto inspection = inspect(context, options);
     if (!inspection) return;
-    const auto found = find_transaction(context, *inspection, options.id);
+    const auto found = find_transaction(context, *inspection, options);
     if (!context.take(found)) return;
     const recovery::Transaction& transaction = **found;
     const bool complete = inspection->unchecked.empty() || transaction.maker.alone;

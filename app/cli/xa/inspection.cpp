@@ -75,20 +75,25 @@ bool is_prepared(const recovery::Transaction& transaction) {
 
 bool is_mixed(const recovery::Transaction& transaction) { return !transaction.repaired && !transaction.against().empty(); }
 
-base::Result<const recovery::Transaction*> find_transaction(Context& context, const Inspection& inspection, const std::string& typed,
+base::Result<const recovery::Transaction*> find_transaction(Context& context, const Inspection& inspection, const BranchOptions& options,
                                                             bool (*wanted)(const recovery::Transaction&)) {
+    const std::string& typed = options.id;
     const auto id = id_for_xid(context, typed);
     if (!id) return id.error();
     auto found = recovery::named(inspection.snapshot->transactions, *id);
     const bool mixed = std::ranges::any_of(found, [](const auto* one) { return is_mixed(*one); });
     std::erase_if(found, [&](const auto* one) { return !wanted(*one); });
+    const auto is_elsewhere = [&](const auto* one) {
+        return std::ranges::count(one->branches, options.server, &recovery::Branch::server) == 0;
+    };
+    if (!std::ranges::all_of(found, is_elsewhere)) std::erase_if(found, is_elsewhere);
     if (found.size() == 1) return found.front();
     if (found.size() > 1) {
         constexpr std::size_t shown_max = 10;
         std::vector<std::string> ids;
         for (const auto* one : found)
             if (ids.size() < shown_max) ids.push_back(one->id + " at " + one->branches.front().server);
-        return base::invalid_argument("several transactions match " + typed + "; give one of their ids: " + join(ids, ", ") +
+        return base::invalid_argument("several transactions match " + typed + "; give one of their ids, or --server: " + join(ids, ", ") +
                                       (found.size() > shown_max ? ", ..." : ""));
     }
     if (!inspection.unchecked.empty())

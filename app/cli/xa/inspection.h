@@ -29,8 +29,8 @@ bool is_prepared(const recovery::Branch& branch);
 bool is_prepared(const recovery::Transaction& transaction);  // a server lists a branch of it now
 bool is_mixed(const recovery::Transaction& transaction);     // and nobody has dismissed it
 
-// The one transaction that `typed` names, among those that `wanted` accepts.
-base::Result<const recovery::Transaction*> find_transaction(Context& context, const Inspection& inspection, const std::string& typed,
+// The one transaction that the id in `options` names, among those that `wanted` accepts. If there are several, its server chooses.
+base::Result<const recovery::Transaction*> find_transaction(Context& context, const Inspection& inspection, const BranchOptions& options,
                                                             bool (*wanted)(const recovery::Transaction&) = is_prepared);
 
 }  // namespace indoubt::cli
