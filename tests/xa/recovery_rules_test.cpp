@@ -202,6 +202,20 @@ class RecoveryRulesTest : public QObject {
         QCOMPARE(s.resolve(t, commit), "done");
     }
 
+    void a_refused_decision_is_no_advice_once_the_application_has_ended_a_branch() {
+        Site s;
+        const auto t = s.stuck();
+        s.my.fault = Fault::in_use;
+        VERIFY_CONTAINS(s.resolve(t, rollback), "my: not now");
+        Site::end_all(s.my, commit);
+        QCOMPARE(s.newest().advice.sure, Sure::unknown);
+        VERIFY_CONTAINS(s.resolve(t, std::nullopt, "pg"), "not certain");
+        auto stated = Site::request(t, commit);
+        stated.previewed = true;
+        QVERIFY(!s.resolve(stated).error);
+        QCOMPARE(s.state(t), "COMMIT: my committed, pg committed");
+    }
+
     void a_mixed_outcome_is_listed_until_it_is_repaired() {
         Site s;
         const auto t = s.stuck();

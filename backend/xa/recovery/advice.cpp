@@ -43,6 +43,12 @@ databases::Judgement advice_for(const Tracked& tracked, const databases::Judgeme
                     decided_by_text(decision), databases::word(tracked.disputed->resolution), decided_by_text(*tracked.disputed)),
                 true};
     const Text why = msg("%1 is the recorded decision (%2)", databases::word(decision.resolution), decided_by_text(decision));
+    // No server has received a person's decision, so somebody else has ended the vanished branch, possibly the other way.
+    const auto vanished = std::ranges::find(tracked.branches, BranchState::vanished, &TrackedBranch::state);
+    if (logged.sure != Sure::certain && decision.source == Decision::Source::person && vanished != tracked.branches.end() &&
+        !tracked.carried_out(decision.resolution) && std::ranges::none_of(tracked.branches, &TrackedBranch::sent))
+        return {
+            Sure::unknown, {}, msg("%1, but %2", why, msg("%1 no longer has its branch, and that outcome is unknown", vanished->server))};
     if (logged.sure != Sure::certain) return {Sure::certain, decision.resolution, why, false, decision.log};
     if (logged.resolution == decision.resolution) return logged;
     return {Sure::unknown, {}, msg("%1, but %2", why, logged.why), true};
