@@ -2480,6 +2480,415 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>XaDetails</name>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>session %1 of %2</source>
+        <translation>%2 的会话 %1</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <translation>已等待 %1</translation>
+    </message>
+    <message>
+        <source>behind session %1</source>
+        <translation>排在会话 %1 之后</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
+    </message>
+    <message>
+        <source>1 session</source>
+        <translation>1 个会话</translation>
+    </message>
+    <message>
+        <source>%1 sessions</source>
+        <translation>%1 个会话</translation>
+    </message>
+    <message>
+        <source>1 row</source>
+        <translation>1 行</translation>
+    </message>
+    <message>
+        <source>%1 rows</source>
+        <translation>%1 行</translation>
+    </message>
+    <message>
+        <source>advisory lock %1</source>
+        <translation>咨询锁 %1</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>waiting sessions</source>
+        <translation>等待中的会话</translation>
+    </message>
+    <message>
+        <source>still connected</source>
+        <translation>仍在连接</translation>
+    </message>
+    <message>
+        <source>not reported</source>
+        <translation>未提供</translation>
+    </message>
+    <message>
+        <source>%1, by %2 at %3: %4</source>
+        <translation>%1，由 %2 于 %3 决定：%4</translation>
+    </message>
+    <message>
+        <source>%1, read from the manager&apos;s log at %2</source>
+        <translation>%1，于 %2 从事务管理器日志读取</translation>
+    </message>
+    <message>
+        <source>%1, because a branch had ended that way by %2</source>
+        <translation>%1，因为截至 %2 已有分支如此结束</translation>
+    </message>
+    <message>
+        <source>Advice</source>
+        <translation>建议</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>The branch at %1 ended against the decision. Correct the data, and then mark the transaction as repaired.</source>
+        <translation>%1 上的分支结果与决定相反。请先更正数据，再将事务标记为已修复。</translation>
+    </message>
+    <message>
+        <source>recorded decision</source>
+        <translation>已记录的决定</translation>
+    </message>
+    <message>
+        <source>claimed by</source>
+        <translation>认领人</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%2 上的 %1</translation>
+    </message>
+    <message>
+        <source>undecided</source>
+        <translation>尚未决定</translation>
+    </message>
+    <message>
+        <source>same name</source>
+        <translation>同名事务</translation>
+    </message>
+    <message>
+        <source>Transactions with the same name may be parts of the same work, and then need the same outcome.</source>
+        <translation>同名事务可能属于同一项工作，若是如此，它们的结果必须相同。</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>%1, owner %2</source>
+        <translation>%1，所有者 %2</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>结束时间</translation>
+    </message>
+    <message>
+        <source>to commit</source>
+        <translation>提交语句</translation>
+    </message>
+    <message>
+        <source>to roll back</source>
+        <translation>回滚语句</translation>
+    </message>
+    <message>
+        <source>impact</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>VACUUM cannot remove the dead rows of 1 later transaction</source>
+        <translation>VACUUM 无法清理其后 1 笔事务产生的死行</translation>
+    </message>
+    <message>
+        <source>VACUUM cannot remove the dead rows of %1 later transactions</source>
+        <translation>VACUUM 无法清理其后 %1 笔事务产生的死行</translation>
+    </message>
+    <message>
+        <source>reading...</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>Transaction manager</source>
+        <translation>事务管理器</translation>
+    </message>
+    <message>
+        <source>global id</source>
+        <translation>全局 ID</translation>
+    </message>
+    <message>
+        <source>keeps decisions</source>
+        <translation>决定保存位置</translation>
+    </message>
+    <message>
+        <source>without a record</source>
+        <translation>没有记录时</translation>
+    </message>
+    <message>
+        <source>own recovery</source>
+        <translation>自动恢复</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Nothing is recorded yet.</source>
+        <translation>尚无记录。</translation>
+    </message>
+    <message>
+        <source>%1 earlier entries are not shown.</source>
+        <translation>未显示更早的 %1 条记录。</translation>
+    </message>
+</context>
+<context>
+    <name>XaOutcomes</name>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>%1 has claimed it.</source>
+        <translation>%1 已认领该事务。</translation>
+    </message>
+    <message>
+        <source>At %1.</source>
+        <translation>在 %1 上执行。</translation>
+    </message>
+    <message>
+        <source>It stays prepared at %1.</source>
+        <translation>在 %1 上仍保持已准备状态。</translation>
+    </message>
+    <message>
+        <source>%1 to commit</source>
+        <translation>%1 笔将提交</translation>
+    </message>
+    <message>
+        <source>%1 to roll back</source>
+        <translation>%1 笔将回滚</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 笔跳过</translation>
+    </message>
+    <message>
+        <source>1 transaction has a warning, and is listed first.</source>
+        <translation>1 笔事务有警告，已列在最前。</translation>
+    </message>
+    <message>
+        <source>%1 transactions have warnings, and are listed first.</source>
+        <translation>%1 笔事务有警告，已列在最前。</translation>
+    </message>
+    <message>
+        <source>%1 at %2.</source>
+        <translation>已在 %2 上执行 %1。</translation>
+    </message>
+    <message>
+        <source>Not resolved at %1.</source>
+        <translation>在 %1 上未处置。</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <source>not resolved</source>
+        <translation>未处置</translation>
+    </message>
+    <message>
+        <source>partly resolved</source>
+        <translation>部分处置</translation>
+    </message>
+    <message>
+        <source>%1 committed</source>
+        <translation>%1 笔已提交</translation>
+    </message>
+    <message>
+        <source>%1 rolled back</source>
+        <translation>%1 笔已回滚</translation>
+    </message>
+    <message>
+        <source>%1 partly resolved</source>
+        <translation>%1 笔部分处置</translation>
+    </message>
+    <message>
+        <source>%1 not resolved</source>
+        <translation>%1 笔未处置</translation>
+    </message>
+</context>
+<context>
+    <name>XaWording</name>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <source>mixed outcome</source>
+        <translation>结果不一致</translation>
+    </message>
+    <message>
+        <source>mixed outcome, repaired</source>
+        <translation>结果不一致，已修复</translation>
+    </message>
+    <message>
+        <source>conflicting decisions</source>
+        <translation>决定相互冲突</translation>
+    </message>
+    <message>
+        <source>leave alone</source>
+        <translation>请勿干预</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1, likely</source>
+        <translation>%1，很可能</translation>
+    </message>
+    <message>
+        <source>%1, certain</source>
+        <translation>%1，确定</translation>
+    </message>
+    <message>
+        <source>prepared</source>
+        <translation>已准备</translation>
+    </message>
+    <message>
+        <source>prepared when the server last answered</source>
+        <translation>服务器上次响应时为已准备</translation>
+    </message>
+    <message>
+        <source>no longer listed, outcome unknown</source>
+        <translation>已不再列出，结果未知</translation>
+    </message>
+    <message>
+        <source>holds its locks until the server restarts</source>
+        <translation>在服务器重启前一直持有锁</translation>
+    </message>
+    <message>
+        <source>password required</source>
+        <translation>需要密码</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>replica without primary</source>
+        <translation>副本，未连接主库</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>replica</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>reachable</source>
+        <translation>可连接</translation>
+    </message>
+    <message>
+        <source>found prepared</source>
+        <translation>发现已准备的分支</translation>
+    </message>
+    <message>
+        <source>no decision in the log</source>
+        <translation>日志中没有决定</translation>
+    </message>
+    <message>
+        <source>decided: %1</source>
+        <translation>已决定：%1</translation>
+    </message>
+    <message>
+        <source>ended, outcome unknown</source>
+        <translation>已结束，结果未知</translation>
+    </message>
+    <message>
+        <source>outcome stated: %1</source>
+        <translation>人工确认结果：%1</translation>
+    </message>
+    <message>
+        <source>not resolved</source>
+        <translation>未处置</translation>
+    </message>
+    <message>
+        <source>note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>claimed</source>
+        <translation>已认领</translation>
+    </message>
+    <message>
+        <source>claim released</source>
+        <translation>已取消认领</translation>
+    </message>
+    <message>
+        <source>marked as repaired</source>
+        <translation>已标记为已修复</translation>
+    </message>
+    <message>
+        <source>0 s</source>
+        <translation>0 秒</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>%1 (ticket %2)</source>
+        <translation>%1（工单 %2）</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk</name>
     <message>
         <source>COMMIT</source>
@@ -9749,6 +10158,96 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::DatabaseReports</name>
+    <message>
+        <source>Reports need the background service, which is not running.</source>
+        <translation>生成报告需要后台服务，但该服务未运行。</translation>
+    </message>
+    <message>
+        <source>Creating the report...</source>
+        <translation>正在生成报告…</translation>
+    </message>
+    <message>
+        <source>Cannot create the report. %1</source>
+        <translation>无法生成报告。%1</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>保存报告</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>The service does not list this transaction yet. Try again in a few seconds.</source>
+        <translation>服务尚未列出该事务，请几秒后重试。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::DatabasesWindow</name>
+    <message>
+        <source>The background service did not start, so this window sends no alerts and saves no reports. You can still resolve transactions.</source>
+        <translation>后台服务未能启动，因此本窗口不会发送告警，也无法保存报告。您仍可处置事务。</translation>
+    </message>
+    <message>
+        <source>The daemon at %1 has not confirmed your permissions, so this window is read-only.</source>
+        <translation>%1 上的守护进程尚未确认您的权限，因此本窗口为只读。</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Theme: system</source>
+        <translation>主题：跟随系统</translation>
+    </message>
+    <message>
+        <source>Theme: light</source>
+        <translation>主题：浅色</translation>
+    </message>
+    <message>
+        <source>Theme: dark</source>
+        <translation>主题：深色</translation>
+    </message>
+    <message>
+        <source>Language: system</source>
+        <translation>语言：跟随系统</translation>
+    </message>
+    <message>
+        <source>Time zone: local</source>
+        <translation>时区：本地</translation>
+    </message>
+    <message>
+        <source>Time zone: UTC</source>
+        <translation>时区：UTC</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>That server belongs to another environment, which opens in a separate window.</source>
+        <translation>该服务器属于另一个环境，需在独立窗口中打开。</translation>
+    </message>
+    <message>
+        <source>Open window</source>
+        <translation>打开窗口</translation>
+    </message>
+    <message>
+        <source>The daemon at %1 keeps its own decision record, so this window is read-only and shows only the servers that you have attached. To resolve a transaction through that daemon, use indoubtctl tx resolve.</source>
+        <translation>位于 %1 的守护进程使用自己的决定记录，因此本窗口为只读，且只显示你已连接的服务器。要通过该守护进程处理事务，请使用 indoubtctl tx resolve。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::DayField</name>
     <message>
         <source>d MMMM yyyy</source>
@@ -14054,515 +14553,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>log</name>
-    <message>
-        <source>matches with the current filter</source>
-        <translation>结合当前筛选条件的匹配数</translation>
-    </message>
-</context>
-<context>
-    <name>timeline</name>
-    <message>
-        <source>Events of this payment in causal order</source>
-        <translation>该支付的事件（按因果顺序）</translation>
-    </message>
-</context>
-<context>
-    <name>XaDetails</name>
-    <message>
-        <source>and %1 more</source>
-        <translation>另有 %1 项</translation>
-    </message>
-    <message>
-        <source>session %1 of %2</source>
-        <translation>%2 的会话 %1</translation>
-    </message>
-    <message>
-        <source>for %1</source>
-        <translation>已等待 %1</translation>
-    </message>
-    <message>
-        <source>behind session %1</source>
-        <translation>排在会话 %1 之后</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>from %1</source>
-        <translation>来自 %1</translation>
-    </message>
-    <message>
-        <source>1 session</source>
-        <translation>1 个会话</translation>
-    </message>
-    <message>
-        <source>%1 sessions</source>
-        <translation>%1 个会话</translation>
-    </message>
-    <message>
-        <source>1 row</source>
-        <translation>1 行</translation>
-    </message>
-    <message>
-        <source>%1 rows</source>
-        <translation>%1 行</translation>
-    </message>
-    <message>
-        <source>advisory lock %1</source>
-        <translation>咨询锁 %1</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>locks</source>
-        <translation>锁</translation>
-    </message>
-    <message>
-        <source>changes</source>
-        <translation>更改</translation>
-    </message>
-    <message>
-        <source>waiting sessions</source>
-        <translation>等待中的会话</translation>
-    </message>
-    <message>
-        <source>still connected</source>
-        <translation>仍在连接</translation>
-    </message>
-    <message>
-        <source>not reported</source>
-        <translation>未提供</translation>
-    </message>
-    <message>
-        <source>%1, by %2 at %3: %4</source>
-        <translation>%1，由 %2 于 %3 决定：%4</translation>
-    </message>
-    <message>
-        <source>%1, read from the manager&apos;s log at %2</source>
-        <translation>%1，于 %2 从事务管理器日志读取</translation>
-    </message>
-    <message>
-        <source>%1, because a branch had ended that way by %2</source>
-        <translation>%1，因为截至 %2 已有分支如此结束</translation>
-    </message>
-    <message>
-        <source>Advice</source>
-        <translation>建议</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>The branch at %1 ended against the decision. Correct the data, and then mark the transaction as repaired.</source>
-        <translation>%1 上的分支结果与决定相反。请先更正数据，再将事务标记为已修复。</translation>
-    </message>
-    <message>
-        <source>recorded decision</source>
-        <translation>已记录的决定</translation>
-    </message>
-    <message>
-        <source>claimed by</source>
-        <translation>认领人</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%2 上的 %1</translation>
-    </message>
-    <message>
-        <source>undecided</source>
-        <translation>尚未决定</translation>
-    </message>
-    <message>
-        <source>same name</source>
-        <translation>同名事务</translation>
-    </message>
-    <message>
-        <source>Transactions with the same name may be parts of the same work, and then need the same outcome.</source>
-        <translation>同名事务可能属于同一项工作，若是如此，它们的结果必须相同。</translation>
-    </message>
-    <message>
-        <source>Branches</source>
-        <translation>分支</translation>
-    </message>
-    <message>
-        <source>database</source>
-        <translation>数据库</translation>
-    </message>
-    <message>
-        <source>%1, owner %2</source>
-        <translation>%1，所有者 %2</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>结束时间</translation>
-    </message>
-    <message>
-        <source>to commit</source>
-        <translation>提交语句</translation>
-    </message>
-    <message>
-        <source>to roll back</source>
-        <translation>回滚语句</translation>
-    </message>
-    <message>
-        <source>impact</source>
-        <translation>影响</translation>
-    </message>
-    <message>
-        <source>VACUUM cannot remove the dead rows of 1 later transaction</source>
-        <translation>VACUUM 无法清理其后 1 笔事务产生的死行</translation>
-    </message>
-    <message>
-        <source>VACUUM cannot remove the dead rows of %1 later transactions</source>
-        <translation>VACUUM 无法清理其后 %1 笔事务产生的死行</translation>
-    </message>
-    <message>
-        <source>reading...</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message>
-        <source>unknown: %1</source>
-        <translation>未知：%1</translation>
-    </message>
-    <message>
-        <source>Transaction manager</source>
-        <translation>事务管理器</translation>
-    </message>
-    <message>
-        <source>global id</source>
-        <translation>全局 ID</translation>
-    </message>
-    <message>
-        <source>keeps decisions</source>
-        <translation>决定保存位置</translation>
-    </message>
-    <message>
-        <source>without a record</source>
-        <translation>没有记录时</translation>
-    </message>
-    <message>
-        <source>own recovery</source>
-        <translation>自动恢复</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Nothing is recorded yet.</source>
-        <translation>尚无记录。</translation>
-    </message>
-    <message>
-        <source>%1 earlier entries are not shown.</source>
-        <translation>未显示更早的 %1 条记录。</translation>
-    </message>
-</context>
-<context>
-    <name>XaOutcomes</name>
-    <message>
-        <source>skipped</source>
-        <translation>已跳过</translation>
-    </message>
-    <message>
-        <source>%1 has claimed it.</source>
-        <translation>%1 已认领该事务。</translation>
-    </message>
-    <message>
-        <source>At %1.</source>
-        <translation>在 %1 上执行。</translation>
-    </message>
-    <message>
-        <source>It stays prepared at %1.</source>
-        <translation>在 %1 上仍保持已准备状态。</translation>
-    </message>
-    <message>
-        <source>%1 to commit</source>
-        <translation>%1 笔将提交</translation>
-    </message>
-    <message>
-        <source>%1 to roll back</source>
-        <translation>%1 笔将回滚</translation>
-    </message>
-    <message>
-        <source>%1 skipped</source>
-        <translation>%1 笔跳过</translation>
-    </message>
-    <message>
-        <source>1 transaction has a warning, and is listed first.</source>
-        <translation>1 笔事务有警告，已列在最前。</translation>
-    </message>
-    <message>
-        <source>%1 transactions have warnings, and are listed first.</source>
-        <translation>%1 笔事务有警告，已列在最前。</translation>
-    </message>
-    <message>
-        <source>%1 at %2.</source>
-        <translation>已在 %2 上执行 %1。</translation>
-    </message>
-    <message>
-        <source>Not resolved at %1.</source>
-        <translation>在 %1 上未处置。</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>rolled back</source>
-        <translation>已回滚</translation>
-    </message>
-    <message>
-        <source>not resolved</source>
-        <translation>未处置</translation>
-    </message>
-    <message>
-        <source>partly resolved</source>
-        <translation>部分处置</translation>
-    </message>
-    <message>
-        <source>%1 committed</source>
-        <translation>%1 笔已提交</translation>
-    </message>
-    <message>
-        <source>%1 rolled back</source>
-        <translation>%1 笔已回滚</translation>
-    </message>
-    <message>
-        <source>%1 partly resolved</source>
-        <translation>%1 笔部分处置</translation>
-    </message>
-    <message>
-        <source>%1 not resolved</source>
-        <translation>%1 笔未处置</translation>
-    </message>
-</context>
-<context>
-    <name>XaWording</name>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>rolled back</source>
-        <translation>已回滚</translation>
-    </message>
-    <message>
-        <source>mixed outcome</source>
-        <translation>结果不一致</translation>
-    </message>
-    <message>
-        <source>mixed outcome, repaired</source>
-        <translation>结果不一致，已修复</translation>
-    </message>
-    <message>
-        <source>conflicting decisions</source>
-        <translation>决定相互冲突</translation>
-    </message>
-    <message>
-        <source>leave alone</source>
-        <translation>请勿干预</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>%1, likely</source>
-        <translation>%1，很可能</translation>
-    </message>
-    <message>
-        <source>%1, certain</source>
-        <translation>%1，确定</translation>
-    </message>
-    <message>
-        <source>prepared</source>
-        <translation>已准备</translation>
-    </message>
-    <message>
-        <source>prepared when the server last answered</source>
-        <translation>服务器上次响应时为已准备</translation>
-    </message>
-    <message>
-        <source>no longer listed, outcome unknown</source>
-        <translation>已不再列出，结果未知</translation>
-    </message>
-    <message>
-        <source>holds its locks until the server restarts</source>
-        <translation>在服务器重启前一直持有锁</translation>
-    </message>
-    <message>
-        <source>password required</source>
-        <translation>需要密码</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>无法连接</translation>
-    </message>
-    <message>
-        <source>replica without primary</source>
-        <translation>副本，未连接主库</translation>
-    </message>
-    <message>
-        <source>not checked</source>
-        <translation>未检查</translation>
-    </message>
-    <message>
-        <source>replica</source>
-        <translation>副本</translation>
-    </message>
-    <message>
-        <source>reachable</source>
-        <translation>可连接</translation>
-    </message>
-    <message>
-        <source>found prepared</source>
-        <translation>发现已准备的分支</translation>
-    </message>
-    <message>
-        <source>no decision in the log</source>
-        <translation>日志中没有决定</translation>
-    </message>
-    <message>
-        <source>decided: %1</source>
-        <translation>已决定：%1</translation>
-    </message>
-    <message>
-        <source>ended, outcome unknown</source>
-        <translation>已结束，结果未知</translation>
-    </message>
-    <message>
-        <source>outcome stated: %1</source>
-        <translation>人工确认结果：%1</translation>
-    </message>
-    <message>
-        <source>not resolved</source>
-        <translation>未处置</translation>
-    </message>
-    <message>
-        <source>note</source>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>claimed</source>
-        <translation>已认领</translation>
-    </message>
-    <message>
-        <source>claim released</source>
-        <translation>已取消认领</translation>
-    </message>
-    <message>
-        <source>marked as repaired</source>
-        <translation>已标记为已修复</translation>
-    </message>
-    <message>
-        <source>0 s</source>
-        <translation>0 秒</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
-    </message>
-    <message>
-        <source>%1 (ticket %2)</source>
-        <translation>%1（工单 %2）</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::DatabaseReports</name>
-    <message>
-        <source>Reports need the background service, which is not running.</source>
-        <translation>生成报告需要后台服务，但该服务未运行。</translation>
-    </message>
-    <message>
-        <source>Creating the report...</source>
-        <translation>正在生成报告…</translation>
-    </message>
-    <message>
-        <source>Cannot create the report. %1</source>
-        <translation>无法生成报告。%1</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>保存报告</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>已保存 %1</translation>
-    </message>
-    <message>
-        <source>The service does not list this transaction yet. Try again in a few seconds.</source>
-        <translation>服务尚未列出该事务，请几秒后重试。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::DatabasesWindow</name>
-    <message>
-        <source>The background service did not start, so this window sends no alerts and saves no reports. You can still resolve transactions.</source>
-        <translation>后台服务未能启动，因此本窗口不会发送告警，也无法保存报告。您仍可处置事务。</translation>
-    </message>
-    <message>
-        <source>The daemon at %1 has not confirmed your permissions, so this window is read-only.</source>
-        <translation>%1 上的守护进程尚未确认您的权限，因此本窗口为只读。</translation>
-    </message>
-    <message>
-        <source>Databases</source>
-        <translation>数据库</translation>
-    </message>
-    <message>
-        <source>Theme: system</source>
-        <translation>主题：跟随系统</translation>
-    </message>
-    <message>
-        <source>Theme: light</source>
-        <translation>主题：浅色</translation>
-    </message>
-    <message>
-        <source>Theme: dark</source>
-        <translation>主题：深色</translation>
-    </message>
-    <message>
-        <source>Language: system</source>
-        <translation>语言：跟随系统</translation>
-    </message>
-    <message>
-        <source>Time zone: local</source>
-        <translation>时区：本地</translation>
-    </message>
-    <message>
-        <source>Time zone: UTC</source>
-        <translation>时区：UTC</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>退出</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>That server belongs to another environment, which opens in a separate window.</source>
-        <translation>该服务器属于另一个环境，需在独立窗口中打开。</translation>
-    </message>
-    <message>
-        <source>Open window</source>
-        <translation>打开窗口</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::xa::AttachDialog</name>
     <message>
         <source>Attach a database server</source>
@@ -15386,6 +15376,20 @@ It is kept in memory only.</source>
     <message>
         <source>checked at %1</source>
         <translation>检查于 %1</translation>
+    </message>
+</context>
+<context>
+    <name>log</name>
+    <message>
+        <source>matches with the current filter</source>
+        <translation>结合当前筛选条件的匹配数</translation>
+    </message>
+</context>
+<context>
+    <name>timeline</name>
+    <message>
+        <source>Events of this payment in causal order</source>
+        <translation>该支付的事件（按因果顺序）</translation>
     </message>
 </context>
 </TS>

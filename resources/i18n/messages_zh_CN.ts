@@ -3996,6 +3996,10 @@
         <translation>备注：%1</translation>
     </message>
     <message>
+        <source>morning traffic</source>
+        <translation>示例流量</translation>
+    </message>
+    <message>
         <source>%1 by %2</source>
         <translation>%1，操作者 %2</translation>
     </message>
@@ -11528,6 +11532,10 @@
         <translation>%1，但%2</translation>
     </message>
     <message>
+        <source>%1 no longer has its branch, and that outcome is unknown</source>
+        <translation>%1 上的分支已不存在，其结果未知</translation>
+    </message>
+    <message>
         <source>do not resolve this branch: its subscription resolves it automatically, and stops permanently if it is resolved manually</source>
         <translation>请勿处置此分支：其所属订阅会自动处置它，手动处置会导致订阅永久停止</translation>
     </message>
@@ -11546,10 +11554,6 @@
     <message>
         <source>%1 is no longer attached, so its branch is not resolved</source>
         <translation>%1 已不再接入，因此不会处置其分支</translation>
-    </message>
-    <message>
-        <source>%1 no longer has its branch, and that outcome is unknown</source>
-        <translation>%1 上的分支已不存在，其结果未知</translation>
     </message>
     <message>
         <source>the transaction has no branch at %1</source>
@@ -11834,10 +11838,6 @@
     <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>morning traffic</source>
-        <translation>示例流量</translation>
     </message>
 </context>
 </TS>

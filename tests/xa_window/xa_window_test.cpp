@@ -199,6 +199,16 @@ class XaWindowTest : public QObject {
         QVERIFY(!ben.enabled("xa.resolveAll"));
         QVERIFY(m_window->service().client()->change_users({view::UserChange::Change::set, {"ben", true}, {}, "ana", "on call", "2"}));
         EVENTUALLY(ben.enabled("xa.resolveAll"));
+
+        // On another machine, the same token meets the same servers but another decision record.
+        const QTemporaryDir laptop;
+        QVERIFY(QFile::copy(m_directory->filePath("databases.json"), laptop.filePath("databases.json")));
+        qputenv("INDOUBT_DATABASES", laptop.filePath("databases.json").toUtf8());
+        DatabasesWindow remote(options);
+        remote.show();
+        const XaUser away{&remote};
+        EVENTUALLY(away.rows() == 6 && away.text("xa.service").contains("its own decision record"));
+        QVERIFY(!away.enabled("xa.resolveAll"));
     }
 
     void the_window_works_without_its_service_and_says_so() {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cluster/config/copies.h"
 #include "cluster/history/open_orders.h"
+#include "cluster/xa/xid.h"
 #include "events/notes.h"
 #include "view/fold/xa.h"
 #include "xa/recovery/metrics.h"
@@ -63,6 +64,7 @@ base::Result<> XaHost::start() {
     if (auto followed = follow_servers(*m_snapshot); !followed) return followed;
     m_facts.shape = m_logs.shape();
     m_current_facts = &m_facts;
+    static_cast<void>(m_recovery.set_position(service_mark(m_facts.shape.identity), "started"));  // a read-only record can still be listed
     if (auto served = serve(); !served) return served;
     m_journal.flush();
     m_directory.remove_obsolete_files(m_facts.shape);

@@ -17,4 +17,7 @@ inline std::uint64_t xid_counter_of(const std::string& id) {
     return counter & base::xid_counter_max;
 }
 
+// A service stores a position under this name in its decision record, so that a client can tell whether both use the same record.
+inline std::string service_mark(std::uint64_t cluster_identity) { return "service:" + std::to_string(cluster_identity); }
+
 }  // namespace indoubt::cluster

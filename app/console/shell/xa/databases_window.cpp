@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/xa/xid.h"
 #include "feed/text/wording.h"
 #include "places/xa/attach_dialog.h"
 #include "places/xa/pages.h"
@@ -104,6 +105,10 @@ void DatabasesWindow::showEnvironment(const QString& environment) {
     });
     if (connects) {
         connect(m_service.get(), &ClusterHost::started, this, &DatabasesWindow::readPermissions);
+        const auto recordOpened = [this] {
+            if (m_service->client()) readPermissions();
+        };
+        connect(m_monitor.get(), &xa::Monitor::changed, this, recordOpened, Qt::SingleShotConnection);
         m_permissionTimer.start(5000);
         m_service->start(m_options);
     } else {
@@ -128,18 +133,22 @@ void DatabasesWindow::setReadOnly() {
     m_session.setUsers(users);
 }
 
-// Without an answer, the token may have been revoked, so the window is read-only until the daemon answers again.
+// Without an answer, the token may have been revoked, so the window is read-only until the daemon answers again. It also stays read-only
+// if the daemon has another decision record, because the window could then contradict that daemon's decisions.
 void DatabasesWindow::readPermissions() {
     if (!m_service->client()) return m_service->start(m_options);
-    if (std::exchange(m_readingPermissions, true)) return;
-    m_calls.start([this, client = m_service->client()] {
-        const auto take = [this, users = client->people()] {
+    if (!m_monitor->recovery() || std::exchange(m_readingPermissions, true)) return;
+    const std::string mark = cluster::service_mark(m_service->info().shape.identity);
+    m_calls.start([this, client = m_service->client(), record = m_monitor->recovery(), mark] {
+        const auto marked = record->position(mark);
+        const auto take = [this, users = client->people(), shared = marked && !marked->empty()] {
             m_readingPermissions = false;
+            m_otherRecord = !shared;
             const bool tooOld = !users && users.error().code == base::ErrorCode::unimplemented;  // it knows only its owner
             m_serviceError = users || tooOld ? std::nullopt : std::optional(users.error());
             if (users) m_session.setUsers(*users);
             if (tooOld) m_session.setUsers({{}, {}, {{}, true}, true});
-            if (m_serviceError || m_options.role == QLatin1String("viewer")) setReadOnly();
+            if (m_serviceError || m_otherRecord || m_options.role == QLatin1String("viewer")) setReadOnly();
             showServiceProblem();
         };
         QMetaObject::invokeMethod(this, take, Qt::QueuedConnection);
@@ -147,6 +156,11 @@ void DatabasesWindow::readPermissions() {
 }
 
 void DatabasesWindow::showServiceProblem() {
+    if (!m_serviceError && m_otherRecord)
+        return m_pages->setServiceProblem(
+            tr("The daemon at %1 keeps its own decision record, so this window is read-only and shows only the servers that you have "
+               "attached. To resolve a transaction through that daemon, use indoubtctl tx resolve.")
+                .arg(m_options.connectTarget));
     if (!m_serviceError) return m_pages->setServiceProblem({});
     const QString consequence =
         m_options.connectTarget.isEmpty()

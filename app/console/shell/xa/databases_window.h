@@ -53,6 +53,7 @@ class DatabasesWindow : public QMainWindow {
     xa::Pages* m_pages = nullptr;
     QTimer m_permissionTimer;
     bool m_readingPermissions = false;
+    bool m_otherRecord = false;  // the daemon of --connect does not use this window's decision record
     feed::SerialQueue m_calls{"permissions"};
 };
 
