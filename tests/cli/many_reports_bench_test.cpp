@@ -4,6 +4,8 @@
 // them are counted, and a few shown, is.
 #include <sys/resource.h>
 
+#include <QLocale>
+
 #include "cli/stuck_payments.h"
 #include "support/test_main.h"
 
@@ -11,6 +13,8 @@ using namespace indoubt::tests;
 
 class ManyReportsBenchTest : public QObject {
     Q_OBJECT
+    static QByteArray grouped(qlonglong count) { return QLocale(QLocale::English).toString(count).toUtf8(); }
+
   private slots:
     void five_thousand_are_summarised_in_a_short_text() {
         StuckPayments stuck;
@@ -31,8 +35,8 @@ class ManyReportsBenchTest : public QObject {
             const QByteArray text = html.readAll();
             qInfo("report %s: %.1f s, at most %ld MB, %lld KB of HTML", qPrintable(of.front()), seconds, used.ru_maxrss / 1024,
                   static_cast<long long>(text.size() / 1024));
-            QVERIFY2(text.contains(QByteArray::number(stuck.all) + " payments totalling "), text.left(3000));
-            QVERIFY2(text.contains("And " + QByteArray::number(stuck.all - 25) + " more"), text.left(3000));
+            QVERIFY2(text.contains(grouped(stuck.all) + " payments totalling "), text.left(3000));
+            QVERIFY2(text.contains(grouped(stuck.all - 25) + " more are not shown"), text.left(3000));
         }
     }
 };
