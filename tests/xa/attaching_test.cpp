@@ -119,12 +119,6 @@ class AttachingTest : public QObject {
         QCOMPARE(try_out({"stock", stock, "test"}, {bank, orders}).same_as, std::string("orders"));
         QCOMPARE(try_out({"again", m_mariadb->uri(), "test"}, {bank, orders}).same_as, std::string("bank"));
         QCOMPARE(try_out(bank, {orders}).same_as, std::string());
-        // A list that has it twice all the same shows each branch once.
-        at_postgres("BEGIN; CREATE TABLE a (n int); PREPARE TRANSACTION 'once'");
-        const auto both = survey({orders, {"stock", stock, "test"}});
-        QCOMPARE(together(both).size(), std::size_t{1});
-        QCOMPARE(together(both).front().places.size(), std::size_t{1});
-        at_postgres("ROLLBACK PREPARED 'once'");
     }
 
     void missing_rights_are_said_with_the_grant_that_helps() {

@@ -37,8 +37,12 @@ class DrillTest : public QObject {
         for (const auto& one : servers) QVERIFY2(one.look, one.look ? "" : one.look.error().message.c_str());
 
         QStringList seen;
-        for (const auto& global : databases::together(servers)) {
-            const Judgement with = judge(global, *decisions), without = judge(global, {});
+        std::vector<databases::Place> places;
+        for (const auto& one : servers)
+            for (const auto& branch : one.look->branches) places.push_back({one.attached.name, one.server->about().engine, branch});
+        for (const auto& global : databases::together(places)) {
+            const std::int64_t prepared_ms = global.places.back().branch.prepared_ms;
+            const Judgement with = judge(global.maker(), prepared_ms, *decisions), without = judge(global.maker(), prepared_ms, {});
             seen << QStringLiteral("%1 %2 %3 %4 %5")
                         .arg(QString::fromStdString(std::string(databases::word(global.maker().manager))))
                         .arg(global.places.size())

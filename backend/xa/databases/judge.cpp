@@ -122,13 +122,6 @@ bool has_log_reader(Manager manager) {
     return manager == Manager::narayana || manager == Manager::atomikos || manager == Manager::bitronix;
 }
 
-Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
-    std::int64_t latest_ms = 0;
-    for (const Place& place : global.places)
-        latest_ms = std::max(latest_ms, place.branch.prepared_ms != 0 ? place.branch.prepared_ms : place.branch.prepared_by_ms);
-    return judge(global.maker(), latest_ms, decisions);
-}
-
 Judgement judge(const Maker& maker, std::int64_t prepared_by_ms, const std::vector<Decisions>& decisions) {
     using Sure = Judgement::Sure;
     if (maker.leave_alone) return {Sure::leave_alone, {}, keeping(maker).by_itself};

@@ -45,7 +45,6 @@ std::string_view word(Judgement::Sure sure);
 // It shows whether a copy of a log is recent enough for a missing record to mean anything.
 Judgement judge(const Maker& maker, std::int64_t prepared_by_ms, const std::vector<Decisions>& decisions);
 inline Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) { return judge(maker, 0, decisions); }
-Judgement judge(const Global& global, const std::vector<Decisions>& decisions);
 bool has_log_reader(Manager manager);  // whether Decisions can read this manager's log
 
 }  // namespace indoubt::databases

@@ -3,7 +3,6 @@
 
 #include <future>
 #include <mutex>
-#include <set>
 
 namespace indoubt::databases {
 
@@ -26,17 +25,6 @@ std::vector<Surveyed> survey(const std::vector<AttachedServer>& servers, const P
     std::vector<Surveyed> all;
     for (auto& one : under_way) all.push_back(one.get());
     return all;
-}
-
-std::vector<Global> together(const std::vector<Surveyed>& surveyed) {
-    std::vector<Place> places;
-    std::set<std::string> seen;
-    for (const Surveyed& one : surveyed) {
-        if (!one.look || one.look->replica) continue;
-        if (const std::string& running = one.server->about().running; !running.empty() && !seen.insert(running).second) continue;
-        for (const Branch& branch : one.look->branches) places.push_back({one.attached.name, one.server->about().engine, branch});
-    }
-    return together(std::move(places));
 }
 
 }  // namespace indoubt::databases

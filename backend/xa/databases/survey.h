@@ -16,7 +16,5 @@ struct Surveyed {
 };
 // `password` is asked for one server after the other.
 std::vector<Surveyed> survey(const std::vector<AttachedServer>& servers, const Password& password = {});
-// What a replica lists belongs to its primary, and a server that is attached by two names holds its branches once.
-std::vector<Global> together(const std::vector<Surveyed>& surveyed);
 
 }  // namespace indoubt::databases
