@@ -33,6 +33,7 @@ foreach(pair "postgresql;mariadb" "postgresql-18;mysql-8" "postgresql-18;mysql-9
   xa_end_to_end(interruptions every-statement.${second} "xa;nightly" 7200 --every-statement --servers ${pair})
 endforeach()
 xa_end_to_end(bitronix late-copy "xa;nightly" 600 --late-copy)
+xa_end_to_end(first_use mariadb xa 300)
 xa_end_to_end(interruptions mariadb xa 900)
 xa_end_to_end(psycopg postgresql xa 300)
 xa_end_to_end(psycopg postgresql-18 xa 300 --server postgresql-18)

@@ -99,6 +99,9 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
         mysql_options(raw, MYSQL_READ_DEFAULT_FILE, others.path().c_str());
         if (const auto set = use_tls(raw, tls); !set) return set.error();
         mysql_options(raw, MYSQL_SET_CHARSET_NAME, "utf8mb4");
+        // The library would ignore the port of "localhost", and reach whichever server has the default socket.
+        if (const unsigned tcp = MYSQL_PROTOCOL_TCP; address->port != 0 && address->socket.empty())
+            mysql_options(raw, MYSQL_OPT_PROTOCOL, &tcp);
         if (mysql_real_connect(raw, or_null(address->host), or_null(address->user), or_null(known), or_null(address->database),
                                address->port, or_null(address->socket), 0)) {
             if (tls.effective_mode() >= TlsMode::required && connection.tls().empty())  // in case another version of the library goes on
