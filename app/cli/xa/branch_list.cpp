@@ -36,7 +36,7 @@ void say_prepared(const std::vector<const recovery::Transaction*>& transactions,
     bool namesakes = false;
     for (const auto* transaction : transactions) {
         namesakes = namesakes || !transaction->namesakes.empty();
-        table.row({transaction->id, manager_text(transaction->maker), age_text(*transaction, now_ms),
+        table.row({transaction->id, origin_text(transaction->maker), age_text(*transaction, now_ms),
                    prepared_at_text(*transaction) + (transaction->namesakes.empty() ? "" : " *"), advice_text(transaction->advice)});
     }
     table.print();

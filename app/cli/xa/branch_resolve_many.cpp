@@ -60,7 +60,7 @@ void say_xa_preview(const XaOutcomes& preview, std::int64_t now_ms) {
         for (const recovery::Outcome& one : preview) {
             if (is_planned(one) != planned) continue;
             const recovery::Transaction& transaction = one.transaction;
-            table.row({transaction.id, manager_text(transaction.maker), transaction.branches.empty() ? "-" : age_text(transaction, now_ms),
+            table.row({transaction.id, origin_text(transaction.maker), transaction.branches.empty() ? "-" : age_text(transaction, now_ms),
                        prepared_at_text(transaction), planned ? word(*one.resolution) : "skipped"});
             if (one.error) skipped[events::display_text(one.error->message)].push_back(transaction.id);
             if (planned)

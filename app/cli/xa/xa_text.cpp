@@ -45,6 +45,10 @@ std::string manager_text(const databases::Maker& maker) {
     return maker.instance.empty() ? name : name + ", " + maker.instance;
 }
 
+std::string origin_text(const databases::Maker& maker) {
+    return manager_text(maker) + (maker.manager == databases::Manager::unknown && !maker.global.empty() ? ", id " + maker.global : "");
+}
+
 std::string advice_text(const databases::Judgement& advice) {
     return (advice.resolution ? std::string(word(*advice.resolution)) + ", " : std::string()) + std::string(word(advice.sure));
 }

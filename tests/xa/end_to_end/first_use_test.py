@@ -14,12 +14,21 @@ def localhost_with_a_port_is_reached_at_that_port(indoubt, server):
     expect("1 branch prepared" in reply.output, True, f"the server behind the port ({reply})")
 
 
+def a_transaction_of_an_unknown_manager_is_listed_by_its_global_id(indoubt, server):
+    indoubt.attach(server)
+    listed = indoubt.do("branches", "list")
+    expect("nightly-batch" in listed.output, True, f"the global id in the list ({listed})")
+    preview = indoubt.run("branches", "resolve", "--filter", "advice:unknown", "--as-advised", "--reason", "a trial", "--yes")
+    expect("nightly-batch" in preview.output, True, f"the global id in the preview ({preview})")
+
+
 def main():
     arguments = argument_parser(__doc__).parse_args()
     with contextlib.ExitStack() as stack:
         server, = start_servers(stack, {"my-prod-01": "mariadb"}, accounts=1)
         server.prepare("nightly-batch", 0, 25)
         for test in (localhost_with_a_port_is_reached_at_that_port,
+                     a_transaction_of_an_unknown_manager_is_listed_by_its_global_id,
                      ):
             test(Indoubt(stack, arguments.bin), server)
         print("passed")
