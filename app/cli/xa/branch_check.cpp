@@ -85,7 +85,7 @@ CheckFindings check_findings(const recovery::Snapshot& snapshot, const AgeLimits
     return found;
 }
 
-std::string check_summary(const CheckFindings& found, const AgeLimits& limits, const Inspection& inspection) {
+std::string check_summary(const CheckFindings& found, const AgeLimits& limits, const Inspection& inspection, std::size_t unfiltered) {
     const recovery::Snapshot& snapshot = *inspection.snapshot;
     const auto older = [&](std::size_t count, std::int64_t limit_ms) {
         return counted(count, "transaction") + " older than " + base::exact_duration_text(limit_ms * 1'000'000).english() +
@@ -101,11 +101,14 @@ std::string check_summary(const CheckFindings& found, const AgeLimits& limits, c
             parts.push_back(server.attached.name + (server.error ? " is unreachable: " + events::display_text(server.error->message)
                                                                  : " is a replica whose primary is not attached"));
     if (found.mixed > 0) parts.push_back(counted(found.mixed, "mixed outcome"));
-    if (!parts.empty()) return join(parts, "; ");
-    return counted(found.prepared, "prepared transaction") + " at " + counted(snapshot.servers.size(), "server");
+    if (parts.empty())
+        parts.push_back(counted(found.prepared, "prepared transaction") + " at " + counted(snapshot.servers.size(), "server"));
+    if (unfiltered > found.prepared) parts.push_back("the filter excludes " + count_text(unfiltered - found.prepared) + " more");
+    return join(parts, "; ");
 }
 
-void report_check(Context& context, const Inspection& inspection, const AgeLimits& limits) {
+// `unfiltered` is the number of prepared transactions without the filter.
+void report_check(Context& context, const Inspection& inspection, const AgeLimits& limits, std::size_t unfiltered) {
     const recovery::Snapshot& snapshot = *inspection.snapshot;
     const CheckFindings found = check_findings(snapshot, limits);
     const PluginStatus status = found.critical > 0                ? plugin_critical
@@ -113,7 +116,7 @@ void report_check(Context& context, const Inspection& inspection, const AgeLimit
                                 : found.warning + found.mixed > 0 ? plugin_warning
                                                                   : plugin_ok;
     context.exit_code = status;
-    const std::string summary = check_summary(found, limits, inspection);
+    const std::string summary = check_summary(found, limits, inspection, unfiltered);
     const std::int64_t oldest_ms = found.oldest ? std::max<std::int64_t>(snapshot.at_ms - found.oldest->since_ms, 0) : 0;
     if (context.json)
         return context.print({{"status", plugin_status_words.at(status)},
@@ -149,9 +152,10 @@ void check_branches(Context& context, const BranchOptions& options) {
     selected->servers = all.servers;
     for (const auto* transaction : *matches) selected->transactions.push_back(*transaction);
     for (const Text& warning : all.warnings) context.message(warning);
+    const std::size_t unfiltered = check_findings(all, *limits).prepared;
     inspection->snapshot = selected;
     if (options.prometheus) return say("{}", Lines{recovery::prometheus_text(*selected)});
-    report_check(context, *inspection, *limits);
+    report_check(context, *inspection, *limits, unfiltered);
 }
 
 int exit_code_for_monitoring(const Context& context, int code, const std::string& problem) {

@@ -22,6 +22,14 @@ def a_transaction_of_an_unknown_manager_is_listed_by_its_global_id(indoubt, serv
     expect("nightly-batch" in preview.output, True, f"the global id in the preview ({preview})")
 
 
+def a_check_counts_what_its_filter_leaves_out(indoubt, server):
+    indoubt.attach(server)
+    for name, summary in [("my-prod-1", "0 prepared transactions at 1 server; the filter excludes 1 more"),
+                          (server.name, "1 prepared transaction at 1 server")]:
+        reply = indoubt.do("branches", "check", "--older", "1h", "--filter", f"server:{name}", "--json")
+        expect(reply.json["text"], summary, "the summary")
+
+
 def main():
     arguments = argument_parser(__doc__).parse_args()
     with contextlib.ExitStack() as stack:
@@ -29,6 +37,7 @@ def main():
         server.prepare("nightly-batch", 0, 25)
         for test in (localhost_with_a_port_is_reached_at_that_port,
                      a_transaction_of_an_unknown_manager_is_listed_by_its_global_id,
+                     a_check_counts_what_its_filter_leaves_out,
                      ):
             test(Indoubt(stack, arguments.bin), server)
         print("passed")
