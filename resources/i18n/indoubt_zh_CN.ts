@@ -2887,6 +2887,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 (ticket %2)</source>
         <translation>%1（工单 %2）</translation>
     </message>
+    <message>
+        <source>privilege required</source>
+        <translation>需要权限</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk</name>

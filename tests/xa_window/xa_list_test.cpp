@@ -23,7 +23,7 @@ namespace {
 struct SimulatedState {
     std::mutex mutex;
     std::map<int, databases::Branch> prepared;  // by transaction number
-    std::atomic<bool> down = false, paused = false, waiting = false;
+    std::atomic<bool> down = false, denies = false, forgets = false, paused = false, waiting = false;
 };
 
 class SimulatedServer : public databases::Server {
@@ -32,6 +32,7 @@ class SimulatedServer : public databases::Server {
     const databases::About& about() const override { return m_about; }
     base::Result<databases::Look> look() override {
         if (m_state.down) return base::Error{base::ErrorCode::unavailable, base::verbatim("connection refused")};
+        if (m_state.denies) return base::Error{base::ErrorCode::permission_denied, base::verbatim("access denied")};
         const std::scoped_lock lock(m_state.mutex);
         databases::Look look{.now_ms = QDateTime::currentMSecsSinceEpoch(), .branches = {}};
         for (const auto& [number, branch] : m_state.prepared) look.branches.push_back(branch);
@@ -143,6 +144,15 @@ class XaListTest : public QObject {
         QCOMPARE(m_user.rows(), count - 3);
         m_state.down = false;
         EVENTUALLY(!m_user.visible("xa.problems"));
+    }
+
+    void a_missing_privilege_is_not_called_unreachable() {
+        m_state.denies = true;
+        EVENTUALLY(m_user.text("xa.problems").contains("Access denied"));
+        const QString problems = m_user.text("xa.problems");
+        m_state.denies = false;
+        EVENTUALLY(!m_user.visible("xa.problems"));
+        QVERIFY2(problems.contains("unknown: privilege required."), qPrintable(problems));
     }
 
     void a_stopped_request_accounts_for_every_transaction() {

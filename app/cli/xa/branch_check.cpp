@@ -98,8 +98,9 @@ std::string check_summary(const CheckFindings& found, const AgeLimits& limits, c
         parts.push_back(older(found.warning, *limits.warning_ms));
     for (const auto& server : snapshot.servers)
         if (!server.checked)
-            parts.push_back(server.attached.name + (server.error ? " is unreachable: " + events::display_text(server.error->message)
-                                                                 : " is a replica whose primary is not attached"));
+            parts.push_back(server.attached.name +
+                            (server.error ? " is " + failure_word(*server.error) + ": " + events::display_text(server.error->message)
+                                          : " is a replica whose primary is not attached"));
     if (found.mixed > 0) parts.push_back(counted(found.mixed, "mixed outcome"));
     if (parts.empty())
         parts.push_back(counted(found.prepared, "prepared transaction") + " at " + counted(snapshot.servers.size(), "server"));

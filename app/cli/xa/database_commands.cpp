@@ -8,6 +8,7 @@
 #include "cli/common/render.h"
 #include "cli/xa/inspection.h"
 #include "cli/xa/xa_json.h"
+#include "cli/xa/xa_text.h"
 #include "xa/databases/address.h"
 #include "xa/databases/attaching.h"
 #include "xa/databases/decisions.h"
@@ -58,7 +59,7 @@ void add_database(Context& context, DatabaseOptions options) {
     if (context.json) return context.print(surveyed_json(found.asked));
     const auto& [server, open, look] = found.asked;
     if (!look) {
-        context.message(server.name + " is unreachable: " + look.error().message);
+        context.message(server.name + " is " + failure_word(look.error()) + ": " + look.error().message);
         return say("{} was attached anyway.\n", server.name);
     }
     for (const auto& remark : found.remarks) context.message(server.name + ": " + remark);
@@ -76,7 +77,7 @@ void list_databases(Context& context) {
     Table table({{"NAME", Align::left, 0}, {"SERVER"}, {"ENVIRONMENT"}, {"PREPARED", Align::right}, {"TLS"}, {"ADDRESS", Align::left, 0}});
     for (const auto& [attached, open, look] : all) {
         if (!look) {
-            table.row({attached.name, Coloured("unreachable", "1;31"), attached.environment, "?", "?", attached.uri});
+            table.row({attached.name, Coloured(failure_word(look.error()), "1;31"), attached.environment, "?", "?", attached.uri});
             context.message(attached.name + ": " + look.error().message);
             continue;
         }

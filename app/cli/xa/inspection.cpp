@@ -7,6 +7,7 @@
 
 #include "cli/common/render.h"
 #include "cli/xa/daemon_link.h"
+#include "cli/xa/xa_text.h"
 #include "client/api/running.h"
 #include "xa/databases/terminal_password.h"
 #include "xa/recovery/copy_time.h"
@@ -60,7 +61,8 @@ std::optional<Inspection> inspect(Context& context, const BranchOptions& options
     for (const Text& warning : inspection->snapshot->warnings) context.message(warning);
     for (const auto& server : inspection->snapshot->servers) {
         if (server.error)
-            context.message("the result is incomplete: " + server.attached.name + " is unreachable: " + server.error->message);
+            context.message("the result is incomplete: " + server.attached.name + " is " + failure_word(*server.error) + ": " +
+                            server.error->message);
         else if (server.replica)
             context.message(server.attached.name + " is a replica; prepared transactions are listed and resolved at its primary");
     }

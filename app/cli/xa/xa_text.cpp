@@ -49,6 +49,11 @@ std::string origin_text(const databases::Maker& maker) {
     return manager_text(maker) + (maker.manager == databases::Manager::unknown && !maker.global.empty() ? ", id " + maker.global : "");
 }
 
+std::string failure_word(const base::Error& error) {
+    const bool rejected = error.code == base::ErrorCode::unauthenticated || error.code == base::ErrorCode::permission_denied;
+    return rejected ? "inaccessible" : "unreachable";
+}
+
 std::string advice_text(const databases::Judgement& advice) {
     return (advice.resolution ? std::string(word(*advice.resolution)) + ", " : std::string()) + std::string(word(advice.sure));
 }

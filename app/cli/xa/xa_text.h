@@ -19,6 +19,7 @@ std::string advice_text(const databases::Judgement& advice);                    
 std::string age_text(const recovery::Transaction& transaction, std::int64_t now_ms);  // "at least 5 min 2 s"
 std::string prepared_at_text(const recovery::Transaction& transaction);               // the servers that list it
 std::string origin_text(const databases::Maker& maker);                               // its manager; if that is unknown, also its global id
+std::string failure_word(const base::Error& error);  // of a server that cannot be checked: "unreachable" or "inaccessible"
 
 void say_heading(const recovery::Transaction& transaction);  // its ids and its recorded decision
 void say_history(const std::vector<recovery::Entry>& entries, bool with_ids);

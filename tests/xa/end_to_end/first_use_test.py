@@ -30,6 +30,15 @@ def a_check_counts_what_its_filter_leaves_out(indoubt, server):
         expect(reply.json["text"], summary, "the summary")
 
 
+def a_server_that_rejects_the_account_is_not_called_unreachable(indoubt, server):
+    options = indoubt.home / "wrong.cnf"
+    options.write_text("[client]\npassword=wrong\n")
+    for reply in (indoubt.do("database", "add", server.name, f"mysql://bank@127.0.0.1:{server.port}?defaults-file={options}"),
+                  indoubt.do("database", "list"), indoubt.rejects("branches", "list"), reply_of(indoubt.spawn("branches", "check"))):
+        text = reply.output + reply.messages
+        expect("inaccessible" in text and "unreachable" not in text, True, f"the state of the server ({reply})")
+
+
 def main():
     arguments = argument_parser(__doc__).parse_args()
     with contextlib.ExitStack() as stack:
@@ -38,6 +47,7 @@ def main():
         for test in (localhost_with_a_port_is_reached_at_that_port,
                      a_transaction_of_an_unknown_manager_is_listed_by_its_global_id,
                      a_check_counts_what_its_filter_leaves_out,
+                     a_server_that_rejects_the_account_is_not_called_unreachable,
                      ):
             test(Indoubt(stack, arguments.bin), server)
         print("passed")

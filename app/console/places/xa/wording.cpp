@@ -70,6 +70,7 @@ Status statusOf(const recovery::Branch& branch) {
 }
 
 Status statusOf(const recovery::ServerStatus& server) {
+    if (server.error && server.error->code == base::ErrorCode::permission_denied) return {Glyph::Lock, XaWording::tr("privilege required")};
     if (server.error)
         return server.error->code == base::ErrorCode::unauthenticated ? Status{Glyph::Lock, XaWording::tr("password required")}
                                                                       : Status{Glyph::Blocked, XaWording::tr("unreachable")};
