@@ -105,6 +105,14 @@ class XaListTest : public QObject {
         m_state.paused.notify_all();
     }
 
+    void a_narrow_list_keeps_the_global_ids() {
+        m_pages->resize(1100, 720);
+        EVENTUALLY(table()->isColumnHidden(Field::GlobalId) || table()->isColumnHidden(Field::Manager));
+        const bool hidden = table()->isColumnHidden(Field::GlobalId);
+        m_pages->resize(1280, 720);
+        QVERIFY(!hidden);
+    }
+
     void the_selection_follows_its_transactions() {
         table()->selectRow(5000);
         QTest::keyClick(table(), Qt::Key_Down, Qt::ShiftModifier);

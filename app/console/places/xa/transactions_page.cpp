@@ -80,7 +80,7 @@ QWidget* TransactionsPage::makeList() {
     globalIds->setElideMode(Qt::ElideMiddle);  // the ids of one manager differ at their ends
     m_table->setItemDelegateForColumn(TransactionsModel::GlobalId, globalIds);
     m_table->setStretchMinimum(80);
-    m_table->setGivingWay({TransactionsModel::GlobalId, TransactionsModel::ClaimedBy});
+    m_table->setGivingWay({TransactionsModel::Manager, TransactionsModel::ClaimedBy, TransactionsModel::GlobalId});
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("xa.empty"));
     m_empty->followParent(0, 180);
