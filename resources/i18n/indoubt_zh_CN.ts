@@ -2891,6 +2891,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>privilege required</source>
         <translation>需要权限</translation>
     </message>
+    <message>
+        <source>outcome unknown</source>
+        <translation>结果未知</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk</name>

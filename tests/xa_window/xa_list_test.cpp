@@ -47,7 +47,10 @@ class SimulatedServer : public databases::Server {
         m_state.prepared.erase(static_cast<int>(branch.transaction));
         return {databases::Settled::End::done, resolution};
     }
-    databases::Settled ended(const databases::Branch&) override { return {databases::Settled::End::before, databases::Resolution::commit}; }
+    databases::Settled ended(const databases::Branch&) override {
+        if (m_state.forgets) return {databases::Settled::End::before};
+        return {databases::Settled::End::before, databases::Resolution::commit};
+    }
     std::string command(const databases::Branch& branch, databases::Resolution) const override { return branch.listed; }
 
   private:
@@ -179,6 +182,15 @@ class XaListTest : public QObject {
         QVERIFY(left > 0 && left < count - 3);
         QCOMPARE(outcomes.count("not resolved"), left);
         QCOMPARE(outcomes.count("rolled back"), count - 3 - left);
+    }
+
+    void a_transaction_that_ended_unseen_is_not_advised_like_a_prepared_one() {
+        QVERIFY(m_user.press("dialog.safe"));
+        const int last = m_state.prepared.rbegin()->first;
+        QVERIFY(m_user.filter(QStringLiteral("ref:job-%1").arg(last), 1));
+        m_state.forgets = true;
+        finish(last);
+        EVENTUALLY(m_user.column(Field::Advice) == QStringList{"outcome unknown"});
     }
 };
 

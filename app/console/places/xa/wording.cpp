@@ -44,6 +44,8 @@ Status statusOf(const recovery::Transaction& transaction) {
     if (!transaction.open()) return endedAs(has(BranchState::committed) ? Resolution::commit : Resolution::rollback);
     const auto& advice = transaction.advice;
     if (advice.conflict) return {Glyph::Blocked, XaWording::tr("conflicting decisions")};
+    if (has(BranchState::vanished) && !has(BranchState::prepared) && !has(BranchState::unchecked) && !has(BranchState::hidden))
+        return {Glyph::Undetermined, XaWording::tr("outcome unknown")};
     if (advice.sure == Sure::leave_alone) return {Glyph::Clock, XaWording::tr("leave alone")};
     if (!advice.resolution || advice.sure == Sure::unknown) return {Glyph::InDoubt, XaWording::tr("unknown")};
     const QString resolution = resolutionText(*advice.resolution);
