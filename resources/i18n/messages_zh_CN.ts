@@ -10393,7 +10393,7 @@
     </message>
     <message>
         <source>%1 NO, %2</source>
-        <translation>%1 NO，%2</translation>
+        <translation type="vanished">%1 NO，%2</translation>
     </message>
     <message>
         <source>%1 rejected the PREPARE: %2</source>

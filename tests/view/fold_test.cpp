@@ -167,12 +167,12 @@ class FoldTest : public QObject {
         s.prepare_all(xid, pay);
         s.vote_no(xid, s.B, Refusal::insufficient_funds, "4711 08 has 80.00 EUR available");
         const View view = fold(s.log);
-        QCOMPARE(view.find(xid)->last_event, std::string("B NO, insufficient funds"));
+        QCOMPARE(view.find(xid)->last_event, std::string("B voted NO: insufficient funds"));
         QCOMPARE(view.find(xid)->branch(s.B)->reason, std::string("4711 08 has 80.00 EUR available"));
         s.decide_abort(xid, pay, Refusal::insufficient_funds, "B said NO");
         const View after = fold(s.log);
         QCOMPARE(state(after, xid), std::string("aborted"));
-        QCOMPARE(after.find(xid)->last_event, std::string("B NO, insufficient funds"));
+        QCOMPARE(after.find(xid)->last_event, std::string("B voted NO: insufficient funds"));
         QCOMPARE(after.find(xid)->reason, std::string("B said NO"));
     }
 

@@ -230,12 +230,12 @@ class LinkAndFlowTest : public QObject {
         s.ask(s.xid(2), s.C);
         const auto sent = s.send_decision(s.xid(2), s.C, MessageKind::abort);
         s.take_abort(s.xid(2), pay, s.C, sent);
-        QCOMPARE(fold(s.log).find(s.xid(2))->last_event, std::string("A NO, insufficient funds"));
+        QCOMPARE(fold(s.log).find(s.xid(2))->last_event, std::string("A voted NO: insufficient funds"));
         std::vector<Event> records;
         for (const Event& event : s.log)
             if (event.kind == EventKind::append || event.kind == EventKind::sync || event.kind == EventKind::restart)
                 records.push_back(event);
-        QCOMPARE(fold(records).find(s.xid(2))->last_event, std::string("A NO, insufficient funds"));
+        QCOMPARE(fold(records).find(s.xid(2))->last_event, std::string("A voted NO: insufficient funds"));
     }
 };
 

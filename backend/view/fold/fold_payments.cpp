@@ -273,7 +273,7 @@ bool TraceFold::fold_vote(const Event& event, const events::Note& note, Transact
 void say_no(Transaction& tx, const Branch& branch) {
     const Text why = branch.refusal == Refusal::none ? branch.reason : base::term(events::word(branch.refusal));
     const std::string node = branch.node.name();
-    tx.last_event = branch.vote == Vote::no ? msg("%1 NO, %2", node, why) : msg("%1 rejected the PREPARE: %2", node, why);
+    tx.last_event = branch.vote == Vote::no ? msg("%1 voted NO: %2", node, why) : msg("%1 rejected the PREPARE: %2", node, why);
 }
 
 // Who refused and why, or what else ended it: that a branch asked in between is not what the list should keep. Of several that
