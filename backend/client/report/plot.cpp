@@ -125,7 +125,8 @@ class Drawing {
         }
         for (const Plot::Mark& tick : m_plot.ticks) {
             m_out += box(x_of(tick.at), plot_height - edge_foot, 1, 4, attribute("fill", grey_ink));
-            m_out += words(x_of(tick.at), plot_height - 5, tick.text, "middle", grey_ink);
+            const double last_x = plot_width - 2 - letter_width * static_cast<double>(tick.text.size()) / 2;  // keeps the label inside
+            m_out += words(std::min(x_of(tick.at), last_x), plot_height - 5, tick.text, "middle", grey_ink);
         }
     }
 

@@ -96,6 +96,15 @@ class FlowPlotsTest : public QObject {
         QVERIFY(plots_of({}, {at_s * second, (at_s + 60) * second}, {}).empty());
     }
 
+    void the_label_of_the_last_tick_stays_inside_the_chart() {
+        report::Plot plot = plots_of(paused_flow(), {at_s * second, (at_s + 60) * second}, {}).front();
+        plot.ticks = {{static_cast<double>(plot.series.front().values.size()), "12:02:00"}};
+        const QString svg = QString::fromStdString(report::svg(plot));
+        const double middle = svg.section(">12:02:00<", 0, 0).section("<text x=\"", -1).section('"', 0, 0).toDouble();
+        constexpr int half_label = 29;  // in DejaVu Sans, a wide font
+        QVERIFY2(middle > 600 && middle + half_label <= report::plot_width, qPrintable(QString::number(middle)));
+    }
+
     void a_page_holds_the_charts_and_loads_nothing() {
         report::Report report{"Incident", {}, {}, {}, {}};
         report.plots = plots_of(paused_flow(), {at_s * second, (at_s + 60) * second}, {{at_s * second, 0}});

@@ -3,6 +3,7 @@
 
 #include <QPointer>
 #include <QTextDocument>
+#include <QTextFormat>
 #include <QUrl>
 #include <algorithm>
 #include <memory>
@@ -25,6 +26,16 @@ QTextOption::WrapMode wrapOf(const QTextDocument& page) {
     laid->setTextWidth(paper);
     return laid->size().width() > paper + 1 ? QTextOption::WrapAtWordBoundaryOrAnywhere : QTextOption::WordWrap;
 }
+
+QList<QTextImageFormat> imagesOf(const QTextDocument& page) {
+    QList<QTextImageFormat> images;
+    for (const QTextFormat& format : page.allFormats())
+        if (format.isImageFormat()) images << format.toImageFormat();
+    return images;
+}
+
+// The resource that keeps an image at its full resolution, for printing.
+QUrl originalUrl(const QTextImageFormat& image) { return {image.name() + QStringLiteral("-original")}; }
 
 }  // namespace
 
@@ -49,9 +60,16 @@ void Paper::setPage(const QString& marks, const QList<QImage>& pictures) {
     font.setPointSizeF(9);
     page->setDefaultFont(theme::copyable(font));
     page->setDocumentMargin(24);
-    for (qsizetype i = 0; i < pictures.size(); ++i)
-        page->addResource(QTextDocument::ImageResource, QUrl(QStringLiteral("plot%1").arg(i)), pictures[i]);
     page->setHtml(marks);
+    for (const QTextImageFormat& format : imagesOf(*page)) {
+        const QImage picture = pictures.value(format.name().mid(QLatin1String("plot").size()).toInt());
+        if (picture.isNull()) continue;
+        // Qt shrinks an image by dropping pixels, so the screen gets a smooth copy of the exact size.
+        const QSize pixels = (QSizeF(format.width(), format.height()) * devicePixelRatioF()).toSize();
+        page->addResource(QTextDocument::ImageResource, QUrl(format.name()),
+                          picture.scaled(pixels, Qt::IgnoreAspectRatio, Qt::SmoothTransformation));
+        page->addResource(QTextDocument::ImageResource, originalUrl(format), picture);
+    }
     const QPointer<QTextDocument> before = document();
     setWordWrapMode(wrapOf(*page));
     setDocument(page);
@@ -68,6 +86,12 @@ ExportResult Paper::saveAsPdf(const QString& path, const QString& title) const {
     return exportPages(path, title, [this](QPagedPaintDevice& pages) { printOn(pages); });
 }
 
-void Paper::printOn(QPagedPaintDevice& device) const { printOnSheets(*document(), device); }
+void Paper::printOn(QPagedPaintDevice& device) const {
+    const std::unique_ptr<QTextDocument> page(document()->clone());
+    for (const QTextImageFormat& format : imagesOf(*page))
+        page->addResource(QTextDocument::ImageResource, QUrl(format.name()),
+                          page->resource(QTextDocument::ImageResource, originalUrl(format)));
+    printOnSheets(*page, device);
+}
 
 }  // namespace indoubt::console::widgets

@@ -91,6 +91,23 @@ class WidgetsPaperTest : public QObject {
         QCOMPARE(above("Evidence", "09:15:30.224"), above("Money", "prepared"));
     }
 
+    void a_chart_is_smooth_on_screen_and_printed_at_full_resolution() {
+        QImage stripes(300, 300, QImage::Format_RGB32);  // every third column is black
+        for (int y = 0; y < stripes.height(); ++y)
+            for (int x = 0; x < stripes.width(); ++x) stripes.setPixelColor(x, y, x % 3 == 0 ? Qt::black : Qt::white);
+        Paper paper;
+        paper.resize(400, 300);
+        paper.show();
+        paper.setPage(QStringLiteral(R"(<p><img src="plot0" width="100" height="100"></p>)"), {stripes});
+        const int grey = qGray(paper.grab().toImage().pixel(74, 84));
+        QVERIFY2(grey > 150 && grey < 190, qPrintable(QString::number(grey)));
+        QBuffer pdf;
+        pdf.open(QIODevice::WriteOnly);
+        QPdfWriter writer(&pdf);
+        paper.printOn(writer);
+        QVERIFY(pdf.data().contains("/Width 300"));
+    }
+
     // On paper Qt would scale the two in different ways.
     void no_margin_stands_beside_those_of_the_page() {
         Paper paper;
