@@ -25,6 +25,7 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/labels.h"
+#include "ui/widgets/wrapping_delegate.h"
 
 namespace indoubt::console::imports {
 
@@ -105,6 +106,9 @@ void FilePage::makeTable() {
     m_table->setItemDelegateForColumn(FileRows::State, new TickDelegate(m_table));
     m_table->setItemDelegateForColumn(FileRows::Amount, new widgets::AmountDelegate(m_table));
     m_table->setItemDelegateForColumn(FileRows::Earlier, new LinkDelegate(m_table));
+    new widgets::WrappingDelegate(m_table, {FileRows::Why});
+    // A group heading must not keep the height of a wrapped row that was in its place.
+    connect(m_rows, &QAbstractItemModel::modelReset, this, [this] { m_table->verticalHeader()->setDefaultSectionSize(grid::row); });
     m_table->installEventFilter(this);
     connect(m_tiles, &StandingTiles::chosen, m_rows, &FileRows::showOnly);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this,

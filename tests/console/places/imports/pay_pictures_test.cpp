@@ -71,6 +71,7 @@ class PayPicturesTest : public QObject {
         QCOMPARE(tests::kindsOf(console).size(), 5);
         auto* table = console.find<QTableView>(QStringLiteral("fileTable"));
         table->setCurrentIndex(table->model()->index(1, 1));
+        QTRY_VERIFY(table->rowHeight(2) > table->rowHeight(0));  // The details about wrong check digits take two lines.
         QStringList wrong = look(console, QStringLiteral("file"), true);
         console.window().speak(Language::Chinese);
         wrong << look(console, QStringLiteral("file-chinese"));
