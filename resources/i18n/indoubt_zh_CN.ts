@@ -2222,22 +2222,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>Timeline</name>
     <message>
-        <source>1 more lane above</source>
-        <translation>上方还有 1 条泳道</translation>
-    </message>
-    <message>
-        <source>%1 more lanes above</source>
-        <translation>上方还有 %1 条泳道</translation>
-    </message>
-    <message>
-        <source>1 more lane below</source>
-        <translation>下方还有 1 条泳道</translation>
-    </message>
-    <message>
-        <source>%1 more lanes below</source>
-        <translation>下方还有 %1 条泳道</translation>
-    </message>
-    <message>
         <source>in doubt</source>
         <translation>存疑</translation>
     </message>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/timeline/diagram_painter.h"
 
-#include <QCoreApplication>
 #include <QPainterPath>
 #include <cmath>
 #include <map>
@@ -223,9 +222,10 @@ void paintBarWords(QPainter& p, const DiagramFrame& f, const Tokens& t) {
     for (const SceneSpan& span : f.scene.spans) {
         if (span.kind != SceneSpan::Kind::Heuristic) continue;
         const QRectF seen = spanBox(span, f.projection, f.geometry).intersected(f.geometry.plot());
+        const double y = f.geometry.laneY(span.lane);
         const double w = theme::tabularWidth(QFontMetricsF(p.font()), span.text) + 8;
-        if (seen.width() < w + 30) continue;
-        const QRectF ground(seen.left() + 24, seen.center().y() - 8, w, 16);
+        if (seen.width() < w + 30 || y - 8 < f.geometry.ruler || y + 8 > f.geometry.size.height()) continue;
+        const QRectF ground(seen.left() + 24, y - 8, w, 16);
         p.fillRect(ground, t.heuristic);
         p.setPen(t.dark ? t.surface : t.text);
         theme::drawTabular(p, ground, Qt::AlignCenter, span.text);
@@ -294,19 +294,6 @@ void paintRegions(QPainter& p, const DiagramFrame& f, const Tokens& t, const Sto
     }
 }
 
-void paintBadges(QPainter& p, const DiagramFrame& f, const Tokens& t, const Story& story) {
-    p.setRenderHint(QPainter::Antialiasing);
-    for (const Story::Badge& badge : story.badges) {
-        const QPointF at(f.projection.x(badge.event), f.geometry.laneY(f.scene.events[static_cast<std::size_t>(badge.event)].lane) - 19);
-        p.setPen(QPen(t.surface, 1.5));
-        p.setBrush(t.accent);
-        p.drawEllipse(at, 8.5, 8.5);
-        p.setFont(theme::font(TextRole::AxisStrong));
-        p.setPen(t.onAccent);
-        theme::drawTabular(p, QRectF(at.x() - 9, at.y() - 9, 18, 18), Qt::AlignCenter, badge.text);
-    }
-}
-
 // First line: the node, and its vote or decision. Second line: its state, and as much of its role and amount as fits.
 void paintLaneHead(QPainter& p, const SceneLane& lane, double y, double right, const Tokens& t, bool clocks) {
     constexpr double left = 34, gap = 6;
@@ -360,7 +347,6 @@ void paintPlot(QPainter& p, const DiagramFrame& f, const Tokens& t, const Story&
     paintBarWords(p, f, t);
     paintTexts(p, f, t);
     paintRegions(p, f, t, story);
-    paintBadges(p, f, t, story);
     p.restore();
 }
 
@@ -374,27 +360,13 @@ void paintLaneHeads(QPainter& p, const DiagramFrame& f, const Tokens& t, bool cl
     if (!f.scene.origin.isEmpty())
         theme::drawTabular(p, QRectF(12, 3, g.head - 24, g.ruler - 4), Qt::AlignLeft | Qt::AlignVCenter, f.scene.origin);
     p.setClipRect(QRectF(0, g.ruler, g.head - 1, g.size.height()), Qt::IntersectClip);
-    // A head is drawn whole or not at all. The notes about hidden lanes need room of their own.
-    constexpr double headAbove = 8, headBelow = 25, noteHeight = 19;
-    const auto middle = [&](int lane) { return g.laneY(lane) + g.nameY; };  // of the first line
-    const bool cutAbove = g.scrollY > 0 && middle(0) - headAbove < g.ruler;
-    const bool cutBelow = g.scrollY + g.size.height() < g.contentHeight() - 1 && middle(g.lanes - 1) + headBelow > g.size.height();
-    int above = 0, below = 0;
+    // A head is drawn whole or not at all.
+    constexpr double headAbove = 8, headBelow = 25;
     for (int i = 0; i < static_cast<int>(f.scene.lanes.size()); ++i) {
-        if (cutAbove && middle(i) - headAbove < g.ruler + noteHeight) ++above;
-        else if (cutBelow && middle(i) + headBelow > g.size.height() - noteHeight) ++below;
-        else paintLaneHead(p, f.scene.lanes[static_cast<std::size_t>(i)], middle(i), g.head - (g.compact ? 7 : 12), t, clocks);
+        const double middle = g.laneY(i) + g.nameY;  // of the first line
+        if (middle - headAbove >= g.ruler && middle + headBelow <= g.size.height())
+            paintLaneHead(p, f.scene.lanes[static_cast<std::size_t>(i)], middle, g.head - (g.compact ? 7 : 12), t, clocks);
     }
-    // Lanes out of sight are said, never cut in silence.
-    const auto more = [&](int count, double y, const QString& text) {
-        if (count == 0) return;
-        p.fillRect(QRectF(1, y, g.head - 2, 18), t.surface);
-        p.setFont(theme::font(TextRole::AxisStrong));
-        p.setPen(t.muted);
-        theme::drawTabular(p, QRectF(34, y, g.head - 46, 18), Qt::AlignLeft | Qt::AlignVCenter, count == 1 ? text : text.arg(count));
-    };
-    more(above, g.ruler, above == 1 ? QCoreApplication::translate("Timeline", "1 more lane above") : QCoreApplication::translate("Timeline", "%1 more lanes above"));
-    more(below, g.size.height() - 19, below == 1 ? QCoreApplication::translate("Timeline", "1 more lane below") : QCoreApplication::translate("Timeline", "%1 more lanes below"));
     p.restore();
 }
 

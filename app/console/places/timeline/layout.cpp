@@ -74,8 +74,11 @@ class Placer {
         if (!out.dense) messageLabels();
         railWords();
         foldMarks();
-        // When the lanes scroll, a label at the lower edge is left out instead of cut.
-        std::erase_if(out.texts, [&](const PlacedText& text) { return text.box.center().y() + fonts.axis.ascent() / 2 > g.size.height(); });
+        // When the lanes scroll, a label at the upper or lower edge is left out instead of cut.
+        std::erase_if(out.texts, [&](const PlacedText& text) {
+            const double middle = text.box.center().y(), half = fonts.axis.ascent() / 2;
+            return middle - half < g.ruler || middle + half > g.size.height();
+        });
         return std::move(out);
     }
 

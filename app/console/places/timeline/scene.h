@@ -79,15 +79,10 @@ Axis axisOf(const Scene& scene, AxisKind kind, qint64 nowNs, double foldPx);
 
 // What a guided tour points at.
 struct Story {
-    struct Badge {
-        int event;
-        QString text;
-    };  // a number in a disc over the event
     struct Region {
         int from, to;
         QString fromText, toText;
     };  // between two events, dashed edges
-    std::vector<Badge> badges;
     std::vector<Region> regions;
 };
 

@@ -3,6 +3,7 @@
 
 #include <QKeyEvent>
 #include <QMouseEvent>
+#include <QScrollBar>
 #include <QWheelEvent>
 #include <cmath>
 
@@ -14,17 +15,21 @@ namespace indoubt::console::timeline {
 namespace {
 
 constexpr double zoomStep = 1.25;
-constexpr int leastDrag = 4;
+constexpr int leastDrag = 4, laneStep = 27;
 
 }  // namespace
 
-TimelineCanvas::TimelineCanvas(QWidget* parent) : QWidget(parent), m_scene(std::make_shared<const Scene>()) {
+TimelineCanvas::TimelineCanvas(QWidget* parent) : QWidget(parent), m_scene(std::make_shared<const Scene>()), m_laneBar(new QScrollBar(Qt::Vertical, this)) {
     setObjectName(QStringLiteral("timelineCanvas"));
     setFocusPolicy(Qt::StrongFocus);
     setProperty("indoubtEnds", true);
     setMouseTracking(true);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("Timeline"));
+    m_laneBar->hide();
+    m_laneBar->setSingleStep(laneStep);
+    m_laneBar->setCursor(Qt::ArrowCursor);
+    connect(m_laneBar, &QScrollBar::valueChanged, this, [this] { invalidate(); });
     m_motion.setStartValue(0.0);
     m_motion.setEndValue(1.0);
     m_motion.setEasingCurve(QEasingCurve::OutCubic);
@@ -42,7 +47,7 @@ void TimelineCanvas::setScene(ScenePtr scene, const QString& key) {
         m_marks.clear();
         m_highlight = {};
         m_hover = -1;
-        m_scrollY = 0;
+        m_laneBar->setValue(0);
         m_fitted = true;
         m_motion.stop();
     } else {
@@ -54,6 +59,7 @@ void TimelineCanvas::setScene(ScenePtr scene, const QString& key) {
     rebuildAxis();
     if (!m_fitted && follow) m_window.offset += std::max(0.0, m_axis.length(m_window.scale) - before);
     clampWindow();
+    arrangeLaneBar();
     updateGeometry();
     invalidate();
 }
@@ -74,12 +80,14 @@ void TimelineCanvas::setCompact(bool compact) {
     m_compact = compact;
     rebuildAxis();
     clampWindow();
+    arrangeLaneBar();
     updateGeometry();
     invalidate();
 }
 
 void TimelineCanvas::setStory(const Story& story) {
     m_story = story;
+    arrangeLaneBar();
     invalidate();
 }
 
@@ -133,8 +141,18 @@ Geometry TimelineCanvas::geometryNow() const {
     g.size = size();
     g.top += words;
     if (const double over = g.contentHeight() - g.size.height(); over > 0) g.top -= std::min(over, words);  // the last lane's holds before more air above
-    g.scrollY = std::clamp(m_scrollY, 0.0, std::max(0.0, g.contentHeight() - g.size.height()));
+    if (g.contentHeight() - g.size.height() >= 1) g.size.rwidth() -= m_laneBar->sizeHint().width();
+    g.scrollY = m_laneBar->value();
     return g;
+}
+
+void TimelineCanvas::arrangeLaneBar() {
+    const Geometry g = geometryNow();
+    const int left = static_cast<int>(g.size.width()), top = static_cast<int>(g.ruler);
+    m_laneBar->setGeometry(left, top, width() - left, height() - top);
+    m_laneBar->setRange(0, std::max(0, static_cast<int>(g.contentHeight()) - height()));
+    m_laneBar->setPageStep(height() - top);
+    m_laneBar->setVisible(m_laneBar->maximum() > 0 && !m_scene->events.empty());
 }
 
 Projection TimelineCanvas::projectionNow(const Geometry& g) const {
@@ -388,6 +406,7 @@ Readout TimelineCanvas::readoutOf(int event) const {
 }
 
 void TimelineCanvas::resizeEvent(QResizeEvent*) {
+    arrangeLaneBar();
     rebuildAxis();
     clampWindow();
     invalidate();
@@ -403,24 +422,20 @@ void TimelineCanvas::wheelEvent(QWheelEvent* event) {
     if (angle.x() != 0 || event->modifiers() & Qt::ShiftModifier) {
         panBy(-(angle.x() != 0 ? angle.x() : angle.y()) * 0.75);
     } else if (event->modifiers() & Qt::AltModifier || (event->position().x() < geometryNow().head)) {
-        scrollLanes(-angle.y() * 0.5);
+        scrollLanes(-angle.y() / 2);
     } else {
         zoomBy(std::pow(zoomStep, angle.y() / 120.0), event->position().x());
     }
     event->accept();
 }
 
-void TimelineCanvas::scrollLanes(double px) {
-    const Geometry g = geometryNow();
-    m_scrollY = std::clamp(m_scrollY + px, 0.0, std::max(0.0, g.contentHeight() - g.size.height()));
-    invalidate();
-}
+void TimelineCanvas::scrollLanes(int px) { m_laneBar->setValue(m_laneBar->value() + px); }
 
 void TimelineCanvas::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return QWidget::mousePressEvent(event);
     m_pressed = event->position();
     m_pressedWindow = m_window;
-    m_pressedScrollY = m_scrollY;
+    m_pressedScrollY = m_laneBar->value();
     m_dragging = false;
 }
 
@@ -435,8 +450,7 @@ void TimelineCanvas::mouseMoveEvent(QMouseEvent* event) {
         if (m_dragging) {
             m_fitted = false;
             m_window.offset = m_pressedWindow.offset - moved.x();
-            const Geometry g = geometryNow();
-            m_scrollY = std::clamp(m_pressedScrollY - moved.y(), 0.0, std::max(0.0, g.contentHeight() - g.size.height()));
+            m_laneBar->setValue(m_pressedScrollY - qRound(moved.y()));
             clampWindow();
             invalidate();
         }
@@ -506,7 +520,7 @@ void TimelineCanvas::keyPressEvent(QKeyEvent* event) {
             return stepEvent(key == Qt::Key_Home ? -1'000'000 : 1'000'000);
         case Qt::Key_Up:
         case Qt::Key_Down:
-            return scrollLanes(key == Qt::Key_Up ? -27 : 27);
+            return scrollLanes(key == Qt::Key_Up ? -laneStep : laneStep);
         case Qt::Key_Return:
         case Qt::Key_Enter:
             return;

@@ -10,6 +10,8 @@
 
 #include "places/timeline/diagram_painter.h"
 
+class QScrollBar;
+
 namespace indoubt::console::timeline {
 
 using ScenePtr = std::shared_ptr<const Scene>;
@@ -75,7 +77,8 @@ class TimelineCanvas : public QWidget {
     DiagramFrame frameNow();
     void rebuildAxis();
     void clampWindow();
-    void scrollLanes(double px);
+    void arrangeLaneBar();
+    void scrollLanes(int px);
     void bringIntoView(int event);
     void invalidate();
     Readout readoutOf(int event) const;
@@ -94,7 +97,7 @@ class TimelineCanvas : public QWidget {
     Story m_story;
     Highlight m_highlight;
     std::vector<qint64> m_marks;
-    double m_scrollY = 0;
+    QScrollBar* m_laneBar;  // visible only if the lanes do not fit
     // What the frame was laid out for, kept between paints.
     Geometry m_geometry;
     Projection m_projection;
@@ -104,7 +107,7 @@ class TimelineCanvas : public QWidget {
     bool m_staticValid = false;
     QPointF m_pointer{-1, -1}, m_pressed{-1, -1};
     Window m_pressedWindow;
-    double m_pressedScrollY = 0;
+    int m_pressedScrollY = 0;
     bool m_dragging = false;
     int m_hover = -1;
 };

@@ -179,7 +179,7 @@ void FirstRun::begin() {
     m_key.clear();
     m_card->setAnswer(-1);
     m_card->setStep(1);
-    m_page->setBadges(false);
+    m_page->markVotes(false);
     m_page->showPayment({}, {});
     m_places->setCurrent(m_page->id());
     m_card->show();
@@ -197,7 +197,7 @@ void FirstRun::goOn(const Progress& progress) {
     m_crashing = progress.crashing;
     const bool late = !m_bad.empty();
     if (late || !m_good.empty()) m_page->showPayment(late ? m_bad : m_good, late ? QStringLiteral("INV-2042") : QStringLiteral("INV-2041"));
-    m_page->setBadges(progress.step == 2);
+    m_page->markVotes(progress.step == 2);
     if (const view::TransactionPtr t = late ? m_context.feed->newest().find(m_bad) : view::TransactionPtr()) m_card->setCustomerWords(feed::customerWords(m_context.feed->newest(), *t), t->decision_durable);
     m_card->setStep(progress.step);
     QSettings().setValue(storyKey, !unfinished());
@@ -220,7 +220,7 @@ void FirstRun::act() {
         case 1: pay(QStringLiteral("INV-2041"), false); break;
         case 2:
             m_context.feed->setLive();
-            m_page->setBadges(false);
+            m_page->markVotes(false);
             m_card->setStep(badDay);
             remember();
             break;
@@ -312,7 +312,7 @@ void FirstRun::follow() {
         const auto t = view.find(m_good);
         if (t && t->state == view::PaymentState::committed) {
             m_card->setStep(2);
-            m_page->setBadges(true);
+            m_page->markVotes(true);
             remember();
         }
     } else if (m_card->step() == badDay && m_crashing) {

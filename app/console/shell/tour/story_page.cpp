@@ -177,8 +177,8 @@ void StoryPage::showPayment(const base::Xid& xid, const QString& reference) {
     refresh();
 }
 
-void StoryPage::setBadges(bool on) {
-    m_badges = on;
+void StoryPage::markVotes(bool on) {
+    m_marksVotes = on;
     showStory();
 }
 
@@ -295,11 +295,11 @@ void StoryPage::showStory() {
     timeline::Story story;
     const auto& events = m_panel->payment()->model()->events;
     int lastYes = -1, firstCommit = -1, count = 0;
-    for (std::size_t i = 0; m_badges && i < events.size(); ++i) {
+    for (std::size_t i = 0; m_marksVotes && i < events.size(); ++i) {
         const auto& event = events[i];
         const auto* record = event.record();
         if (event.kind == events::EventKind::durable && record && record->kind == events::RecordKind::prepared) {
-            story.badges.push_back({static_cast<int>(i), QString::number(++count)});
+            ++count;
             lastYes = static_cast<int>(i);
         }
         if (firstCommit < 0 && event.kind == events::EventKind::send && event.message() && event.message()->kind == events::MessageKind::commit) firstCommit = static_cast<int>(i);

@@ -25,7 +25,7 @@ class StoryPage : public feed::Place {
     void deactivate() override;
     QList<QWidget*> regions() const override;
     void showPayment(const base::Xid& xid, const QString& reference);
-    void setBadges(bool on);          // 1, 2, 3 over the durable YES, and the stretch before the first word of commit
+    void markVotes(bool on);          // shades the time from the last durable YES vote to the first COMMIT message
     timeline::TimelinePanel* panel() const { return m_panel; }
 
   protected:
@@ -48,7 +48,7 @@ class StoryPage : public feed::Place {
     base::Xid m_xid;
     QString m_reference;
     std::size_t m_accountsSeen = 0;
-    bool m_badges = false, m_low = false, m_shared = false, m_slim = false;
+    bool m_marksVotes = false, m_low = false, m_shared = false, m_slim = false;
 };
 
 }  // namespace indoubt::console::shell

@@ -43,8 +43,9 @@ class TimelineAfterFaultTest : public QObject {
         return trace;
     }
 
-    static Layout layoutOf(const Scene& scene, AxisKind kind) {
-        const Geometry geometry = Geometry::fitting(QSize(850, 265), 4, false);
+    static Layout layoutOf(const Scene& scene, AxisKind kind, int scrolled = 0) {
+        Geometry geometry = Geometry::fitting(QSize(850, 265), 4, false);
+        geometry.scrollY = scrolled;
         const qint64 now = scene.events.back().hlcNs;
         const Axis axis = axisOf(scene, kind, now, geometry.foldPx(scene.stretches.size()));
         const Projection projection{.axis = &axis,
@@ -70,6 +71,13 @@ class TimelineAfterFaultTest : public QObject {
         const QString label = QStringLiteral("asks T ×%1").arg(inquiries / 3);
         QCOMPARE(std::ranges::count(folded.texts, label, &PlacedText::text), 3);
         QCOMPARE(layoutOf(scene, AxisKind::Order).messages.size(), scene.messages.size());
+    }
+
+    void scrolling_leaves_no_label_cut_by_the_ruler() {
+        const Scene scene = sceneOf(tests::blocked_trace());
+        for (int scrolled = 0; scrolled < 200; scrolled += 3)
+            for (const PlacedText& text : layoutOf(scene, AxisKind::Folded, scrolled).texts)
+                QVERIFY2(text.box.center().y() - 4 >= Geometry().ruler, qPrintable(text.text));
     }
 
     void the_retry_that_arrives_is_drawn() {

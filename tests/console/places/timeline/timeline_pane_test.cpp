@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -46,7 +47,7 @@ class TimelinePaneTest : public QObject {
     void pointer_reads_out_what_is_under_it();
     void clock_axis_shows_an_arrow_that_arrives_before_it_was_sent();
     void tour_points_at_votes_and_the_first_word();
-    void many_lanes_scroll_and_say_so();
+    void many_lanes_get_a_scroll_bar();
     void looks_data();
     void looks();
 
@@ -382,24 +383,24 @@ void TimelinePaneTest::tour_points_at_votes_and_the_first_word() {
     panel.showPayment(s.selection->xid());
     const auto& events = panel.payment()->model()->events;
     Story story;
-    int decided = -1;
+    int lastVote = -1, decided = -1;
     for (std::size_t i = 0; i < events.size(); ++i) {
         if (events[i].kind != events::EventKind::durable) continue;
         if (events[i].record()->kind == events::RecordKind::prepared)
-            story.badges.push_back({static_cast<int>(i), QString::number(story.badges.size() + 1)});
+            lastVote = static_cast<int>(i);
         else if (decided < 0)
             decided = static_cast<int>(i);
     }
-    QCOMPARE(story.badges.size(), std::size_t{3});
+    QVERIFY(lastVote >= 0 && decided > lastVote);
     story.regions.push_back(
-        {story.badges.back().event, decided, QStringLiteral("all three on disk"), QStringLiteral("first word of commit")});
+        {lastVote, decided, QStringLiteral("all three on disk"), QStringLiteral("first word of commit")});
     panel.canvas()->setStory(story);
     auto* theme = theme::Theme::installed();
     for (const bool dark : {false, true}) {
         theme->setChoice(dark ? theme::ThemeChoice::Dark : theme::ThemeChoice::Light);
         QTest::qWait(20);
         const QImage seen = panel.canvas()->grab().toImage();
-        const int from = static_cast<int>(panel.canvas()->x(story.badges.back().event)) + 2,
+        const int from = static_cast<int>(panel.canvas()->x(lastVote)) + 2,
                   to = static_cast<int>(panel.canvas()->x(decided)) - 2;
         int tinted = 0;
         for (int x = from; x < to; ++x) tinted += QColor(seen.pixel(x, seen.height() / 2)) == theme->tokens().selection;
@@ -409,7 +410,7 @@ void TimelinePaneTest::tour_points_at_votes_and_the_first_word() {
     theme->setChoice(theme::ThemeChoice::Light);
 }
 
-void TimelinePaneTest::many_lanes_scroll_and_say_so() {
+void TimelinePaneTest::many_lanes_get_a_scroll_bar() {
     tests::Surroundings s;
     s.show(tests::committed_trace());
     PaymentTimeline payment(s.context());
@@ -433,6 +434,12 @@ void TimelinePaneTest::many_lanes_scroll_and_say_so() {
     tests::shoot(canvas, QStringLiteral("timeline-lanes"));
     for (int i = 0; i < 60; ++i) QTest::keyClick(&canvas, Qt::Key_Up);
     QCOMPARE(canvas.pointOf(0).y(), before);
+    auto* bar = canvas.findChild<QScrollBar*>();
+    QVERIFY(bar->isVisible());
+    bar->setValue(100);
+    QCOMPARE(canvas.pointOf(0).y(), before - 100);
+    canvas.setScene(payment.scene(), QStringLiteral("four lanes"));
+    QVERIFY(!bar->isVisible());
 }
 
 void TimelinePaneTest::looks_data() { tests::trace_names(); }
