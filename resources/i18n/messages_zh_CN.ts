@@ -10392,10 +10392,6 @@
         <translation>%1 等待 %2</translation>
     </message>
     <message>
-        <source>%1 NO, %2</source>
-        <translation type="vanished">%1 NO，%2</translation>
-    </message>
-    <message>
         <source>%1 rejected the PREPARE: %2</source>
         <translation>%1 拒绝了 PREPARE：%2</translation>
     </message>
@@ -11770,6 +11766,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>%1 NO, %2</source>
+        <translation type="vanished">%1 NO，%2</translation>
     </message>
     <message>
         <source>the log of %1 is still being read</source>
