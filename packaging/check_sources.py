@@ -175,7 +175,8 @@ def check_tidy(build: str, record: bool = False) -> int:
     units: dict[str, list[str]] = {}
     for path in files:
         if lines[path] not in accepted and (entry := commands.find(path)):
-            units.setdefault(entry["file"], []).append(path)
+            is_program = path.startswith("tests/fuzz/")  # Each of these defines the fuzzer's entry point.
+            units.setdefault(path if is_program else entry["file"], []).append(path)
     folder = Path(build, "tidy").resolve()
     folder.mkdir(exist_ok=True)
 

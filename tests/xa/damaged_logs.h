@@ -34,7 +34,10 @@ struct CommittedLog {
         offset %= bytes.size();
         if (mask.empty()) return bytes.substr(0, offset);
         std::string result = bytes;
-        for (const char bits : mask.substr(0, std::min(burst_bytes_max, bytes.size() - offset))) result[offset++] ^= bits;
+        for (const char bits : mask.substr(0, std::min(burst_bytes_max, bytes.size() - offset))) {
+            result[offset] = static_cast<char>(result[offset] ^ bits);
+            ++offset;
+        }
         return result;
     }
     std::optional<databases::Resolution> advice(const std::string& content, const databases::XaId& id) const {

@@ -164,11 +164,12 @@ class MakerTest : public QObject {
     void an_id_from_a_managers_log_line_names_its_transaction() {
         const Maker maker =
             maker_of_gid("131077_AAAAAAAAAAAAAP//fwAAAe+Gq7FrL0noAAAAAG5vZGUx_AAAAAAAAAAAAAP//fwAAAe+Gq7FrL0noAAAAAQAAAAAAAAAA");
-        for (const char* typed :
-             {"0:ffff7f000001:-1079544f:6b2f49e8:0", "0_ffff7f000001_-1079544f_6b2f49e8_0", " 0:FFFF7F000001:EF86ABB1:6B2F49E8:0\r\n",
-              "0:ffff7f000001:-1079544f:6b2f49e8:1", "BasicAction: 0:ffff7f000001:-1079544f:6b2f49e8:0 status: ActionStatus.COMMITTING",
-              "< formatId=131077, gtrid_length=33, bqual_length=36, tx_uid=0:ffff7f000001:-1079544f:6b2f49e8:0, node_name=node1, "
-              "branch_uid=0:ffff7f000001:-1079544f:6b2f49e8:3, subordinatenodename=null, eis_name=0 >"})
+        const char* const printed_xid =
+            "< formatId=131077, gtrid_length=33, bqual_length=36, tx_uid=0:ffff7f000001:-1079544f:6b2f49e8:0, node_name=node1, "
+            "branch_uid=0:ffff7f000001:-1079544f:6b2f49e8:3, subordinatenodename=null, eis_name=0 >";
+        for (const char* typed : {"0:ffff7f000001:-1079544f:6b2f49e8:0", "0_ffff7f000001_-1079544f_6b2f49e8_0",
+                                  " 0:FFFF7F000001:EF86ABB1:6B2F49E8:0\r\n", "0:ffff7f000001:-1079544f:6b2f49e8:1",
+                                  "BasicAction: 0:ffff7f000001:-1079544f:6b2f49e8:0 status: ActionStatus.COMMITTING", printed_xid})
             QVERIFY2(is_named(maker, typed), typed);
         for (const char* typed : {"", "0", "node1", "0:ffff7f000001:-1079544f:6b2f49e8", "0:ffff7f000001:-1079544f:6b2f49e8:10",
                                   "0:ffff7f000001:1079544f:6b2f49e8:0"})

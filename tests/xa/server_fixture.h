@@ -13,7 +13,8 @@
 namespace indoubt::tests {
 
 template <class Value>
-Value must(base::Result<Value> result, const std::string& what = {}) {
+Value must(base::Result<Value> result,  // NOLINT(performance-unnecessary-value-param): every value but Ok is moved out
+           const std::string& what = {}) {
     if (!result) qFatal("%s: %s", what.c_str(), result.error().message.c_str());
     if constexpr (!std::is_same_v<Value, base::Ok>)
         return std::move(*result);
@@ -135,4 +136,4 @@ inline void server_rows(std::initializer_list<databases::Engine> engines = {data
 // Declares `name` as the fixture of the current data row, or skips that row.
 #define FETCH_SERVER(name, fixtures)                                                                          \
     if (!(fixtures).current()) QSKIP(indoubt::tests::server_kind(QTest::currentDataTag()).missing().c_str()); \
-    const indoubt::tests::ServerFixture& name = *(fixtures).current()
+    const auto& name = *(fixtures).current()  // NOLINT(bugprone-macro-parentheses): it is a declaration

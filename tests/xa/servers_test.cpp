@@ -19,7 +19,7 @@ using tests::SqlSession;
 
 #define VERIFY_END(result, expected)                             \
     do {                                                         \
-        const Settled actual = (result);                         \
+        const Settled& actual = (result);                        \
         QVERIFY2(actual.end == (expected), actual.text.c_str()); \
     } while (false)
 
@@ -63,7 +63,7 @@ class ServersTest : public QObject {
     // Runs the GRANT statement that a message names.
     static void follow_advice(const ServerFixture& db, const Text& advice) {
         QVERIFY2(says(advice, "GRANT "), advice.c_str());
-        const std::string said = advice.english(), grant = said.substr(said.find("GRANT "));
+        const std::string grant = advice.english().substr(advice.english().find("GRANT "));
         db.session().run({grant.substr(0, grant.find(" would "))});
     }
     // MySQL loses prepared branches in a crash if its current binary log holds XIDs of several formats.
@@ -188,10 +188,10 @@ class ServersTest : public QObject {
         // The first session holds account 2 while it waits for the branch, and the second one wants only account 2.
         SqlSession first = db.session();
         first.run({"BEGIN", db.debit(2)});
-        auto waits = std::async(std::launch::async, [&] {
+        [[maybe_unused]] auto waits = std::async(std::launch::async, [&] {
             first.run({"UPDATE shop.account SET cents = '4711' WHERE id = 1", "ROLLBACK"});
         });
-        auto queued = blocked(db, db.debit(2));
+        [[maybe_unused]] auto queued = blocked(db, db.debit(2));
         const Held held = with_waiters(*at, branch, 2);
         VERIFY_END(at->settle(branch, Resolution::rollback), End::done);
         QCOMPARE(held.waiters.size(), std::size_t{2});
@@ -213,9 +213,9 @@ class ServersTest : public QObject {
         const auto at = db.open();
         db.orphan("'holds'");
         const Branch branch = only(*at);
-        auto ddl = blocked(db, "ALTER TABLE shop.account ALTER cents SET DEFAULT 0");
+        [[maybe_unused]] auto ddl = blocked(db, "ALTER TABLE shop.account ALTER cents SET DEFAULT 0");
         with_waiters(*at, branch, 1);
-        auto reader = blocked(db, "SELECT * FROM shop.account");
+        [[maybe_unused]] auto reader = blocked(db, "SELECT * FROM shop.account");
         const Held held = with_waiters(*at, branch, 2);
         VERIFY_END(at->settle(branch, Resolution::rollback), End::done);
         QCOMPARE(held.waiters.size(), std::size_t{2});
@@ -231,7 +231,7 @@ class ServersTest : public QObject {
         db.orphan("'holds'", "SELECT pg_advisory_xact_lock(-5000000000), pg_advisory_xact_lock(1, -2)");
         db.orphan("'other'", "SELECT pg_advisory_xact_lock(7)");
         const Branch branch = named(*at, "holds"), other = named(*at, "other");
-        auto waits = blocked(db, "SELECT pg_advisory_xact_lock(1, -2)");
+        [[maybe_unused]] auto waits = blocked(db, "SELECT pg_advisory_xact_lock(1, -2)");
         const Held held = with_waiters(*at, branch, 1), unrelated = must(at->held(other));
         VERIFY_END(at->settle(branch, Resolution::rollback), End::done);
         QCOMPARE(held.waiters.size(), std::size_t{1});
@@ -260,7 +260,7 @@ class ServersTest : public QObject {
         SqlSession application = db.session();
         application.prepare("X'00ff','b'", "UPDATE shop.account SET cents = cents + 1 WHERE id = 2 OR id = 3");
         const Branch live = named(*at, "X'00ff',X'62'"), orphan = named(*at, "orphan");
-        auto waits = blocked(db, db.debit(2));
+        [[maybe_unused]] auto waits = blocked(db, db.debit(2));
         const Held held = with_waiters(*at, live, 1), other = must(at->held(orphan));
         VERIFY_END(at->settle(live, Resolution::rollback), End::done);  // xa_detach_on_prepare is on by default
         QCOMPARE(held.waiters.size(), std::size_t{1});
@@ -315,7 +315,7 @@ class ServersTest : public QObject {
         const auto at = db.open();
         SqlSession application = db.attached("'open'", 2);
         const Branch branch = only(*at);
-        auto waits = blocked(db, db.debit(2));
+        [[maybe_unused]] auto waits = blocked(db, db.debit(2));
         const Held held = with_waiters(*at, branch, 1);
         const Text refusal = at->refuses(branch).value_or(Text());
         const Settled settled = at->settle(branch, Resolution::commit);

@@ -15,7 +15,7 @@ namespace {
 std::string xa_branch_state(const view::Branch& branch) {
     if (branch.in_doubt()) return "prepared";
     const bool committed = branch.phase == view::BranchPhase::committed || branch.heuristic == events::Heuristic::commit;
-    const std::string ended = committed ? "committed" : "rolled back";
+    std::string ended = committed ? "committed" : "rolled back";
     if (!branch.damage) return ended;
     return ended + (branch.closed_by ? ", against the decision; corrected" : ", against the decision");
 }

@@ -180,7 +180,7 @@ Result<> Attached::write() {
         const std::int64_t copied = current->copied_ms(directory);
         logs.push_back(copied == 0 ? Json(directory) : Json{{"directory", directory}, {"copied_at_ms", copied}});
     }
-    const auto written = security::write_private_file(m_file, Json{{"databases", list}, {"decisions", logs}}.dump(2) + "\n");
+    auto written = security::write_private_file(m_file, Json{{"databases", list}, {"decisions", logs}}.dump(2) + "\n");
     if (!written) return written;
     *this = std::move(*current);
     m_changes.clear();

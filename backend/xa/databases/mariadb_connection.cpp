@@ -140,7 +140,8 @@ bool MariadbConnection::reset() { return mysql_reset_connection(m_connection.get
 
 std::string MariadbConnection::tls() const {
     const char* version = nullptr;
-    if (mysql_get_ssl_cipher(m_connection.get())) mariadb_get_infov(m_connection.get(), MARIADB_CONNECTION_TLS_VERSION, &version);
+    if (mysql_get_ssl_cipher(m_connection.get()))
+        mariadb_get_infov(m_connection.get(), MARIADB_CONNECTION_TLS_VERSION, static_cast<void*>(&version));
     return version ? version : "";
 }
 

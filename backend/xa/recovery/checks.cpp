@@ -72,7 +72,7 @@ class Checks {
 
     bool is_chosen(const Listing& holder) const {
         return std::ranges::any_of(m_evidence.listings, [&](const Listing& one) {
-            return one.attached.name == m_request.server && &first_name(m_evidence.listings, one) == &holder;
+            return one.attached.name == m_request.server && first_name(m_evidence.listings, one) == &holder;
         });
     }
 

@@ -46,9 +46,9 @@ bool is_other_server(const Branch& branch, const databases::About& about) {
     return !branch.identity.empty() && !about.identity.empty() && branch.identity != about.identity;
 }
 
-const Listing& first_name(const Listings& listings, const Listing& listing) {
+const Listing* first_name(const Listings& listings, const Listing& listing) {
     const Listing* const first = listing.primary() ? running_as(listings, listing.about->running) : nullptr;
-    return first ? *first : listing;
+    return first ? first : &listing;
 }
 
 const Listing* holder_of(const Listings& listings, const TrackedBranch& branch, const std::string& environment) {
@@ -58,12 +58,12 @@ const Listing* holder_of(const Listings& listings, const TrackedBranch& branch, 
     const Listing* named = listing_where(listings, [&](const Listing& one) { return is_still_named(one, branch, environment); });
     if (!named) named = listing_where(listings, [&](const Listing& one) { return is_renamed(one, branch, environment); });
     if (!named) return nullptr;
-    if (named->error || !named->look.replica || branch.engine != databases::Engine::postgresql) return &first_name(listings, *named);
+    if (named->error || !named->look.replica || branch.engine != databases::Engine::postgresql) return first_name(listings, *named);
     const Listing* primary = nullptr;
     for (const Listing& other : listings) {
         if (other.attached.environment != named->attached.environment || !may_replicate(*named, other)) continue;
-        if (primary && primary != &first_name(listings, other)) return named;  // copies: it is unknown which one it follows
-        primary = &first_name(listings, other);
+        if (primary && primary != first_name(listings, other)) return named;  // copies: it is unknown which one it follows
+        primary = first_name(listings, other);
     }
     return primary ? primary : named;
 }

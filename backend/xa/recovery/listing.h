@@ -28,7 +28,7 @@ std::string branch_key(const databases::Branch& branch);
 // Both identities are known, and they differ.
 bool is_other_server(const Branch& branch, const databases::About& about);
 // The first listing of the same running server, which can be attached under several names.
-const Listing& first_name(const Listings& listings, const Listing& listing);
+const Listing* first_name(const Listings& listings, const Listing& listing);
 // The server that would list this branch if it were still prepared. Null: it is no longer attached.
 const Listing* holder_of(const Listings& listings, const TrackedBranch& branch, const std::string& environment);
 // Its drill has ended. The next drill uses the same server names and XA ids, and has nothing to do with it.

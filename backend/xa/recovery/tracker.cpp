@@ -17,7 +17,7 @@ class Tracker {
   public:
     Tracker(TrackedSet& transactions, const Tracking& tracking) : m_transactions(transactions), m_tracking(tracking) {
         for (const Listing& listing : tracking.listings)
-            if (listing.primary() && &first_name(tracking.listings, listing) == &listing)
+            if (listing.primary() && first_name(tracking.listings, listing) == &listing)
                 for (const databases::Branch& branch : listing.look.branches) m_unclaimed.emplace(branch.listed, Listed{&listing, &branch});
     }
 
