@@ -53,6 +53,16 @@ std::string parties(const events::Payment& payment) {
     return name(payment.debtor) + " -> " + name(payment.creditor);
 }
 
+// The service's sentences call a database server with a long name by its short node name.
+std::string with_server_names(std::string text, const view::Transaction& tx) {
+    if (!view::is_xa(tx.xid)) return text;
+    for (const view::Branch& branch : tx.branches) {
+        const std::string handle = branch.node.name(), name = full_name(branch.node);
+        for (std::size_t at = text.find(handle); at != std::string::npos; at = text.find(handle, at + name.size())) text.replace(at, handle.size(), name);
+    }
+    return text;
+}
+
 void list(Context& context, const PaymentOptions& options) {
     auto at = time_given("--at", options.at);
     if (!context.take(at)) return;
@@ -67,7 +77,11 @@ void list(Context& context, const PaymentOptions& options) {
     const std::uint64_t matched = found->matched.value_or(found->transactions.size());
     const bool exact = found->complete_until.exact() && found->matched.has_value();  // an older service may not know the total
     if (context.json) {
-        const Json rows = list_of(found->transactions, [&](const auto& tx) { return to_json(*tx, found->now_hlc, broken); });
+        const Json rows = list_of(found->transactions, [&](const auto& tx) {
+            Json row = to_json(*tx, found->now_hlc, broken);
+            if (view::is_xa(tx->xid) && row["cause"].is_string()) row["cause"] = with_server_names(view::why(*tx, broken), *tx);
+            return row;
+        });
         warn_if_incomplete(context, found->complete_until);
         return context.print({{"transactions", rows},
                               {"matched", matched},
@@ -92,7 +106,7 @@ void list(Context& context, const PaymentOptions& options) {
                    money(payment.amount.minor, payment.amount.currency),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
                    base::duration_text(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
-                   tx->open() || tx->reason.empty() || tx->contradictory() ? view::why(*tx, broken) : view::why_aborted(*tx)});
+                   with_server_names(tx->open() || tx->reason.empty() || tx->contradictory() ? view::why(*tx, broken) : view::why_aborted(*tx), *tx)});
     }
     const std::size_t rows = found->transactions.size();
     if (table.empty() && !exact)
@@ -280,6 +294,11 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
         if (const auto before = client->show(*xid); before && (*before)->claimed_by != context.actor) taken_from = (*before)->claimed_by;
     auto reply = client->order(request);
     if (!reply && tell_asked(context, *xid, reply.error())) return;
+    if (view::is_xa(*xid))
+        if (const auto shown = client->show(*xid)) {
+            if (reply) reply->text = with_server_names(reply->text, **shown);
+            else reply = base::Error{reply.error().code, with_server_names(reply.error().message, **shown)};
+        }
     if (!context.take(reply)) {
         // The cluster is there and has understood: it says no.
         if (reply.error().code == base::ErrorCode::permission_denied) context.fail_expectation();
@@ -294,7 +313,9 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
         if (consequence) {
             document["known_decision"] = nullable(consequence->proof.outcome);
             document["contradicts"] = consequence->contradicts();
-            document["consequence"] = consequence->text();
+            document["consequence"] = view::is_xa(*xid) && consequence->proof.outcome == events::Outcome::none
+                                          ? "No decision was known before, so this outcome is now the recorded decision."
+                                          : consequence->text();
         }
         if (!taken_from.empty()) document["taken_over_from"] = taken_from;
         document["missed"] = names_of(reply->missed);

@@ -57,7 +57,8 @@ events::Record prepared_record(const recovery::Transaction& transaction, const s
     for (const recovery::Branch& branch : transaction.branches) {
         if (branch.server != server) continue;
         const databases::Branch& listed = branch.listed;
-        const std::int64_t since_ns = (listed.prepared_ms != 0 ? listed.prepared_ms : branch.first_seen_ms) * 1'000'000;
+        // MariaDB and MySQL keep no time, so their branches get the age that `branches list` shows.
+        const std::int64_t since_ns = (listed.prepared_ms != 0 ? listed.prepared_ms : transaction.since_ms) * 1'000'000;
         if (record.at_ns == 0 || since_ns < record.at_ns) record.at_ns = since_ns;
         record.bytes += bytes_of(
             events::ListedBranch{branch.identity, listed.database, listed.owner, std::to_string(listed.transaction), listed.listed});

@@ -27,6 +27,17 @@ recovery::Request request_for(const RecordedId& recorded, OrderKind kind) {
     return request;
 }
 
+// Not empty if `branches resolve` would ask for a confirmation. A preview asks all servers, so it is made only if there can be a conflict.
+Text namesake_warning(recovery::Recovery& recovery, recovery::Request request) {
+    const auto transaction = recovery.find(request.transactions.front().id, request.transactions.front().use);
+    if (!transaction || (transaction->namesakes.empty() && transaction->use == 1)) return {};
+    request.despite_namesakes = false;
+    const auto outcomes = recovery.preview(request);
+    if (!outcomes || !outcomes->front().namesake_conflict) return {};
+    const auto& conflict = outcomes->front().error;
+    return conflict ? msg("warning: %1", conflict->message) : Text();
+}
+
 runtime::OutAnswer answer_for(const base::Xid& xid, const base::Result<>& result) {
     runtime::OutAnswer answer;
     answer.xid = xid;
@@ -71,7 +82,16 @@ bool XaHost::was_warned(const RecordedId& recorded) {
 base::Result<> XaHost::order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) {
     if (const auto log = m_logs.find(node); !log) return log.error();
     const bool queued = m_actions.run([this, node, order = std::move(order), answer = std::move(answer)] {
-        answer(answer_for(order.xid, m_stopped ? operators::cluster_stopping() : carry_out(node, order)));
+        if (m_stopped) return answer(answer_for(order.xid, operators::cluster_stopping()));
+        Text warning;
+        if (const auto recorded = recorded_id_of(order.xid); recorded && resolves(order.kind)) {
+            recovery::Request request = request_for(*recorded, order.kind);
+            request.server = m_logs.server_of(node);
+            warning = namesake_warning(m_recovery, std::move(request));
+        }
+        runtime::OutAnswer result = answer_for(order.xid, carry_out(node, order));
+        if (result.code == base::ErrorCode::ok) result.text = std::move(warning);
+        answer(result);
     });
     return queued ? base::Result<>(base::Ok{}) : operators::cluster_stopping();
 }

@@ -5,6 +5,7 @@
 #include <future>
 
 #include "service/host/act_parts.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::operators {
 
@@ -64,13 +65,17 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
     for (const auto& step : plan.steps) sent.push_back(send(host, note, transaction, step, proofs));
     std::vector<OrderStep> done;
-    Text refused;
+    Text refused, warning;
     std::optional<base::Error> worst;
     std::vector<NodeId> missed = plan.missed;
     const auto until = host.clock().now() + order_answer_most;
     for (auto& one : sent) {
-        const auto outcome = one.delivery ? await_answer(one.answer, one.step.node, until - host.clock().now()) : one.delivery;
+        const base::Error late{
+            base::ErrorCode::deadline_exceeded,
+            msg("node %1 accepted the action but has not responded; check the result before retrying", one.step.node.name())};
+        const auto outcome = one.delivery ? await_answer(one.answer, until - host.clock().now(), late) : Result<Text>(one.delivery.error());
         if (outcome) {
+            if (view::is_xa(transaction.xid) && warning.empty()) warning = *outcome;
             done.push_back(one.step);
             continue;
         }
@@ -90,6 +95,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     host.hub().catch_up();
     ActionReply reply = executed_reply(action, done, missed);
     if (!refused.empty()) reply.text = msg("%1; %2", reply.text, refused);
+    if (!warning.empty()) reply.text = msg("%1; %2", reply.text, warning);
     return reply;
 }
 

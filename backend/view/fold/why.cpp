@@ -10,6 +10,7 @@
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
 #include "view/fold/node_names.h"
+#include "view/fold/xa.h"
 #include "view/fold/obstacles.h"
 
 namespace indoubt::view {
@@ -128,7 +129,8 @@ Text why(const Transaction& tx, const Broken& broken) {
     for (const Branch& branch : tx.branches)
         if (branch.in_doubt() && branch.asked_hlc != 0) return msg("%2 has no response from %1", coordinator, branch.node.name());
     if (tx.decision != Outcome::none) {
-        const auto missing = branches_where(tx, [&](const Branch& branch) { return tx.decision == Outcome::commit ? owes_an_ack(branch) : branch.in_doubt(); });
+        const bool acknowledges = tx.decision == Outcome::commit && !is_xa(tx.xid);  // a database server sends no ACK
+        const auto missing = branches_where(tx, [&](const Branch& branch) { return acknowledges ? owes_an_ack(branch) : branch.in_doubt(); });
         return missing.empty() ? msg("decided; not yet acknowledged by all branches") : msg("decided; not yet acknowledged by %1", base::join(names_of(missing)));
     }
     for (const Branch& branch : tx.branches)
@@ -163,7 +165,7 @@ Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
         }
         if (branch.vote == Vote::none) return msg("has not voted: %1", term(meaning::not_voted));
     }
-    if (branch.phase == BranchPhase::committed && owes_an_ack(branch)) return msg("committed; %1 has not received the ACK", tx.xid.coordinator.name());
+    if (branch.phase == BranchPhase::committed && owes_an_ack(branch) && !is_xa(tx.xid)) return msg("committed; %1 has not received the ACK", tx.xid.coordinator.name());
     return {};
 }
 
