@@ -2661,6 +2661,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 earlier entries are not shown.</source>
         <translation>未显示更早的 %1 条记录。</translation>
     </message>
+    <message>
+        <source>may block</source>
+        <translation>可能阻塞</translation>
+    </message>
 </context>
 <context>
     <name>XaOutcomes</name>

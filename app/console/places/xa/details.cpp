@@ -49,7 +49,7 @@ QString sessionText(const databases::Held::Session& session) {
     return feed::listed(parts);
 }
 
-void addHeld(QList<Line>& lines, const databases::Held& held) {
+void addHeld(QList<Line>& lines, const databases::Held& held, databases::Engine engine) {
     const auto rows = [](std::uint64_t count) { return counted(count, XaDetails::tr("1 row"), XaDetails::tr("%1 rows")); };
     QStringList locks, waiters, sessions, missing;
     for (const auto& table : held.tables) locks << (table.rows ? feed::listed({qs(table.name), rows(*table.rows)}) : qs(table.name));
@@ -60,7 +60,9 @@ void addHeld(QList<Line>& lines, const databases::Held& held) {
     if (waiters.isEmpty()) waiters << (held.known ? XaDetails::tr("none") : XaDetails::tr("unknown"));
     addItems(lines, XaDetails::tr("locks"), locks);
     if (held.changed_rows) lines << Line::fact(XaDetails::tr("changes"), rows(*held.changed_rows));
-    addItems(lines, XaDetails::tr("waiting sessions"), waiters);
+    // MariaDB and MySQL report the changed rows exactly when they can tell this branch from the other prepared ones.
+    const bool certain = engine == databases::Engine::postgresql || held.changed_rows || held.waiters.empty();
+    addItems(lines, certain ? XaDetails::tr("waiting sessions") : XaDetails::tr("may block"), waiters);
     addItems(lines, XaDetails::tr("still connected"), sessions);
     addItems(lines, XaDetails::tr("not reported"), missing);
 }
@@ -132,7 +134,7 @@ QList<Line> branchLines(const recovery::Transaction& transaction, const Locks& l
                                         XaDetails::tr("VACUUM cannot remove the dead rows of %1 later transactions")));
         const auto held = locks.find({branch.server, listed.listed});
         if (held != locks.end() && held->second)
-            addHeld(lines, *held->second);
+            addHeld(lines, *held->second, branch.engine);
         else
             lines << Line::fact(XaDetails::tr("locks"),
                                 held == locks.end() ? XaDetails::tr("reading...")

@@ -57,7 +57,7 @@ TransactionsModel::TransactionsModel(QObject* parent) : ColumnsModel(parent) {
                  {"global", tr("global id"), -1},
                  {"manager", tr("manager"), 168},
                  {"age", tr("age"), 88, Qt::AlignRight},
-                 {"servers", tr("servers"), 132},
+                 {.id = "servers", .title = tr("servers"), .width = 132, .whole = true},
                  {"advice", tr("advice"), 156},
                  {"claimed", tr("claimed by"), 84}};
 }
