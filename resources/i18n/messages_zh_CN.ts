@@ -11596,10 +11596,6 @@
         <translation>%1。请单独处置此事务</translation>
     </message>
     <message>
-        <source>%1 is not responding: %2. It may hold a branch of this transaction</source>
-        <translation>%1 没有响应：%2。它可能持有此事务的分支</translation>
-    </message>
-    <message>
         <source>%1 could not be checked, and may hold a branch of this transaction</source>
         <translation>无法检查 %1，它可能持有此事务的分支</translation>
     </message>
@@ -11805,7 +11801,7 @@
     </message>
     <message>
         <source>%1. It may hold a branch of this transaction</source>
-        <translation type="vanished">%1。该服务器上可能有此事务的分支</translation>
+        <translation>%1。它可能持有此事务的分支</translation>
     </message>
     <message>
         <source>the opposite decision is already logged: %1, in record %2 at %3</source>
@@ -11838,6 +11834,18 @@
     <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>%1: the server is stopped, or cannot be reached at this address and port</source>
+        <translation>%1：服务器已停止，或无法通过此地址和端口访问</translation>
+    </message>
+    <message>
+        <source>%1 is inaccessible: %2</source>
+        <translation>%1 拒绝访问：%2</translation>
     </message>
 </context>
 </TS>

@@ -11,6 +11,7 @@
 #include "cli/xa/daemon_link.h"
 #include "cli/xa/inspection.h"
 #include "cli/xa/resolving.h"
+#include "cli/xa/xa_text.h"
 
 namespace indoubt::cli {
 
@@ -52,6 +53,7 @@ void report_resolution(Context& context, const recovery::Outcome& outcome, const
     if (!is_resolved(outcome, request)) context.fail_expectation();
     const std::string resolution(word(*outcome.resolution));
     const std::string rest = outcome.error ? "; " + outcome.error->message.english() : std::string();
+    const bool mixed = is_mixed(outcome.transaction);
     if (context.json) {
         std::vector<Text> servers(outcome.resolved.begin(), outcome.resolved.end());
         return context.print({{"xid", daemon.xid(outcome.transaction).text()},
@@ -60,9 +62,11 @@ void report_resolution(Context& context, const recovery::Outcome& outcome, const
                               {"coverage", resolution_coverage(outcome, request)},
                               {"id", outcome.transaction.id},
                               {"resolution", resolution},
-                              {"resolved", outcome.resolved}});
+                              {"resolved", outcome.resolved},
+                              {"mixed", mixed}});
     }
     say("{}  done: {} at {}{}\n", outcome.transaction.id, resolution, join(outcome.resolved, ", "), rest);
+    if (mixed) say_mixed_outcome(outcome.transaction);
     if (!outcome.left.empty())
         context.message("Not resolved at " + join(outcome.left, ", ") + ". Repeat the command for the remaining branches.");
 }

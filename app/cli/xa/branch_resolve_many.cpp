@@ -153,6 +153,7 @@ Json xa_result_json(const XaResult& result) {
             {"resolution", outcome.resolution && result.word != "skipped" ? Json(word(*outcome.resolution)) : Json()},
             {"resolved", outcome.resolved},
             {"left", outcome.left},
+            {"mixed", is_mixed(outcome.transaction)},
             {"error", outcome.error ? error_json(*outcome.error) : Json()}};
 }
 
@@ -162,6 +163,7 @@ void say_xa_results(const std::vector<XaResult>& results) {
         if (result == "skipped" || result == "not tried") continue;
         std::vector<std::string> details;
         if (!outcome.resolved.empty()) details.push_back(std::string(word(*outcome.resolution)) + " at " + join(outcome.resolved, ", "));
+        if (is_mixed(outcome.transaction)) details.emplace_back("the outcome is mixed; see `indoubtctl branches list`");
         if (outcome.error) details.push_back(events::display_text(outcome.error->message));
         say("{}  {}: {}\n", outcome.transaction.id, result, join(details, "; "));
     }

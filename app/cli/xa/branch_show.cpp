@@ -15,14 +15,16 @@ namespace indoubt::cli {
 
 namespace {
 
-void say_held(const base::Result<databases::Held>& held) {
+void say_held(const base::Result<databases::Held>& held, databases::Engine engine) {
     if (!held) return say("  cannot read its locks: {}\n", held.error().message);
     for (const auto& table : held->tables)
         say("  locked: {}{}\n", table.name, table.rows ? ", " + counted(*table.rows, "row") : std::string());
     for (const auto& key : held->advisory_locks) say("  advisory lock: {}\n", key);
     if (held->changed_rows) say("  changed: {}\n", counted(*held->changed_rows, "row"));
+    // MariaDB and MySQL report the changed rows exactly when they can tell this branch from the other prepared ones.
+    const bool certain = engine == databases::Engine::postgresql || held->changed_rows;
     for (const auto& waiter : held->waiters)
-        say("  blocks session {} of {} for {}{}: {}\n", waiter.session, waiter.user,
+        say("  {} session {} of {} for {}{}: {}\n", certain ? "blocks" : "may block", waiter.session, waiter.user,
             waiter.waits_ms ? base::duration_text(*waiter.waits_ms * 1'000'000) : "an unknown time",
             waiter.behind.empty() ? std::string() : ", queued behind session " + waiter.behind, waiter.query);
     if (held->waiters.empty()) say("  {}\n", held->known ? "no session is waiting for it" : "waiting sessions are unknown");
@@ -41,7 +43,7 @@ void say_xa_branch(const recovery::Branch& branch, const databases::Judgement& a
         listed.database.empty() ? std::string() : ", database " + listed.database + ", owner " + listed.owner);
     if (listed.horizon_age > 0)
         say("  VACUUM cannot remove the dead rows of {} started since then\n", counted(listed.horizon_age, "transaction"));
-    say_held(inspection.recovery->held(branch));
+    say_held(inspection.recovery->held(branch), branch.engine);
     for (const Resolution resolution : {Resolution::commit, Resolution::rollback})
         if (advice.offers(resolution) && advice.resolution.value_or(resolution) == resolution)
             say("  {}\n", inspection.recovery->command(branch, resolution));

@@ -2,6 +2,7 @@
 // database add|list|remove|decisions|drill: the PostgreSQL, MySQL and MariaDB servers whose prepared transactions are watched.
 #include <signal.h>
 
+#include <algorithm>
 #include <memory>
 
 #include "cli/common/json.h"
@@ -90,11 +91,26 @@ void list_databases(Context& context) {
     table.print();
 }
 
+// One short look without a password prompt, because the server may be gone for good.
+void warn_of_prepared_branches(const Context& context, const AttachedServer& server) {
+    const auto opened = databases::open({.uri = server.uri, .timeout_ms = 2'000});
+    const auto look = opened ? (*opened)->look() : base::Result<databases::Look>(opened.error());
+    if (!look)
+        context.message("warning: " + server.name + " is " + failure_word(look.error()) + ", so it may still have prepared branches");
+    else if (const std::size_t count = look->branches.size(); count > 0 && !look->replica)
+        context.message("warning: " + server.name + " still has " + count_text(count) +
+                        (count == 1 ? " prepared branch" : " prepared branches") +
+                        ". Prepared branches keep their locks; attach the server again to resolve them");
+}
+
 void remove_database(Context& context, const std::string& name) {
     auto attached = Attached::read(Attached::file());
     if (!context.take(attached)) return;
+    const auto before = attached->servers();
     if (const auto removed = attached->remove(name); !removed) return context.fail(removed.error());
     if (const auto written = attached->write(); !written) return context.fail(written.error());
+    if (const auto server = std::ranges::find(before, name, &AttachedServer::name); server != before.end())
+        warn_of_prepared_branches(context, *server);
     if (context.json) return context.print({{"removed", name}});
     say("{} is detached. Nothing was changed on the server.\n", name);
 }

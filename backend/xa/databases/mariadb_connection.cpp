@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/mariadb_connection.h"
 
+#include <errmsg.h>
 #include <mysql.h>
 #include <mysqld_error.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <string_view>
+#include <system_error>
 
 #include "base/text.h"
 #include "xa/databases/address.h"
@@ -43,6 +48,17 @@ ErrorCode code_of(unsigned number) {
     }
 }
 
+// The library ends this message with a bare errno. For a TCP connection that was refused, it gives EINPROGRESS.
+Text connect_failure(std::string_view message) {
+    const std::size_t suffix = message.rfind(" (");
+    int number = 0;
+    if (suffix != std::string_view::npos) std::from_chars(message.data() + suffix + 2, message.data() + message.size(), number);
+    if (number <= 0) return base::verbatim(message);
+    const std::string_view head = message.substr(0, suffix);
+    if (number == EINPROGRESS) return msg("%1: the server is stopped, or cannot be reached at this address and port", head);
+    return msg("%1: %2", head, std::generic_category().message(number));
+}
+
 // What the address leaves out stands in an option file.
 std::string whose(const MariadbAddress& address) {
     std::string place = address.host.empty() ? address.option_file : address.host;
@@ -77,7 +93,9 @@ void MariadbConnection::End::operator()(st_mysql* connection) const { mysql_clos
 
 base::Error MariadbConnection::error() {
     m_error = mysql_errno(m_connection.get());
-    return {code_of(m_error), base::verbatim(mysql_error(m_connection.get()))};
+    const std::string_view message = mysql_error(m_connection.get());
+    const bool unconnected = m_error == CR_CONNECTION_ERROR || m_error == CR_CONN_HOST_ERROR;
+    return {code_of(m_error), unconnected ? connect_failure(message) : base::verbatim(message)};
 }
 
 Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::string& password) {
@@ -99,6 +117,7 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
         mysql_options(raw, MYSQL_READ_DEFAULT_FILE, others.path().c_str());
         if (const auto set = use_tls(raw, tls); !set) return set.error();
         mysql_options(raw, MYSQL_SET_CHARSET_NAME, "utf8mb4");
+        mysql_options4(raw, MYSQL_OPT_CONNECT_ATTR_ADD, "program_name", "indoubt");
         // The library would ignore the port of "localhost", and reach whichever server has the default socket.
         if (const unsigned tcp = MYSQL_PROTOCOL_TCP; address->port != 0 && address->socket.empty())
             mysql_options(raw, MYSQL_OPT_PROTOCOL, &tcp);

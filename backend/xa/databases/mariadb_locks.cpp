@@ -192,9 +192,17 @@ Result<Held> MariadbServer::held(const Branch& branch) {
     if (held.known && !own->exact)
         held.missing.push_back(
             msg("%1 does not report which locks belong to this branch, so this also covers other prepared branches", name(m_about.engine)));
+    // Only performance_schema can tell Indoubt's other connections from those of an application.
+    const auto ours =
+        ask("SELECT processlist_id FROM performance_schema.session_account_connect_attrs"
+            " WHERE attr_name = 'program_name' AND attr_value = 'indoubt'");
+    if (!ours && ours.error().code == ErrorCode::unavailable) return ours.error();
+    std::string excluded = "connection_id()";
+    if (ours)
+        for (const Row& row : *ours) excluded += ", " + std::to_string(number<std::uint64_t>(row, 0));
     const auto sessions =
-        ask("SELECT user, substring_index(host, ':', 1), count(*) FROM information_schema.processlist WHERE id <> connection_id() AND user"
-            " NOT IN ('system user', 'event_scheduler', 'unauthenticated user') GROUP BY 1, 2 ORDER BY 3 DESC, 1 LIMIT 5");
+        ask("SELECT user, substring_index(host, ':', 1), count(*) FROM information_schema.processlist WHERE id NOT IN (" + excluded +
+            ") AND user NOT IN ('system user', 'event_scheduler', 'unauthenticated user') GROUP BY 1, 2 ORDER BY 3 DESC, 1 LIMIT 5");
     if (!sessions) return sessions.error();
     for (const Row& row : *sessions) held.connected.push_back({text(row, 0), {}, text(row, 1), number<std::uint64_t>(row, 2)});
     return held;

@@ -13,6 +13,11 @@ namespace {
 
 using base::failed_precondition;
 
+Text server_failure(const std::string& server, const base::Error& error) {
+    const bool denied = error.code == base::ErrorCode::unauthenticated || error.code == base::ErrorCode::permission_denied;
+    return denied ? msg("%1 is inaccessible: %2", server, error.message) : msg("%1 is not responding: %2", server, error.message);
+}
+
 class Checks {
   public:
     Checks(const Tracked& tracked, const Request& request, const Evidence& evidence)
@@ -81,7 +86,7 @@ class Checks {
         const std::string& server = holder.attached.name;
         const bool first_here = m_holders.insert(&holder).second;
         if (!holder.primary()) {
-            const base::Error why = holder.error ? base::unavailable(msg("%1 is not responding: %2", server, holder.error->message))
+            const base::Error why = holder.error ? base::unavailable(server_failure(server, *holder.error))
                                                  : failed_precondition(msg("%1 is now a replica: the branches are on its primary", server));
             if (first_here) m_plan.object({why.code, msg("%1. No command was sent to it", why.message)});
         } else if (branch.state == BranchState::unchecked) {
@@ -136,8 +141,8 @@ class Checks {
             if (status.checked || status.attached.environment != m_tracked.environment || std::ranges::any_of(m_holders, is_holder))
                 continue;
             if (status.error && m_request.server.empty())
-                m_plan.object(base::unavailable(msg("%1 is not responding: %2. It may hold a branch of this transaction",
-                                                    status.attached.name, status.error->message)));
+                m_plan.object(base::unavailable(
+                    msg("%1. It may hold a branch of this transaction", server_failure(status.attached.name, *status.error))));
             else
                 m_plan.warnings.push_back(msg("%1 could not be checked, and may hold a branch of this transaction", status.attached.name));
         }

@@ -2,9 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What indoubtctl tells an administrator who attaches a server for the first time and makes the usual mistakes."""
 import contextlib
+import re
+import threading
+import time
 
 from programs import Indoubt, argument_parser, expect, reply_of
-from servers import start_servers
+from servers import free_port, start_servers, wait_for
 
 
 def localhost_with_a_port_is_reached_at_that_port(indoubt, server):
@@ -39,17 +42,110 @@ def a_server_that_rejects_the_account_is_not_called_unreachable(indoubt, server)
         expect("inaccessible" in text and "unreachable" not in text, True, f"the state of the server ({reply})")
 
 
+def expect_text(reply, text, present=True):
+    expect(text in reply.output + reply.messages, present, f"{text!r} in the reply ({reply})")
+
+
+def id_of(indoubt, global_id, server):
+    listed = indoubt.do("branches", "list", "--filter", f"server:{server.name} {global_id}")
+    return re.search(r"\b[0-9a-f]{10}\b", listed.output).group()
+
+
+def a_wrong_password_and_a_stopped_server_are_told_apart(indoubt, server):
+    indoubt.attach(server)
+    transaction = id_of(indoubt, "nightly-batch", server)
+    options = indoubt.home / "wrong.cnf"
+    options.write_text("[client]\npassword=wrong\n")
+    indoubt.do("database", "add", "denied", f"mysql://bank@127.0.0.1:{server.port}?defaults-file={options}")
+    indoubt.do("database", "add", "stopped", server.uri(free_port()))
+    reply = indoubt.rejects("branches", "resolve", transaction, "--rollback", "--reason", "a trial")
+    expect_text(reply, "denied is not responding", False)
+    expect_text(reply, "stopped is not responding")
+    expect_text(reply, "the server is stopped")
+    expect_text(reply, "(115)", False)
+    expect_text(indoubt.do("database", "remove", "stopped"), "may still have prepared branches")
+    expect_text(indoubt.do("database", "remove", server.name), "still has 1 prepared branch")
+
+
+def only_the_known_holder_of_a_lock_is_said_to_block(indoubt, server):
+    indoubt.attach(server)
+    with server.connect() as client:
+        waiter = threading.Thread(target=server.sql, args=["UPDATE account SET cents = cents WHERE id = 1"], kwargs={"client": client})
+        server.prepare("holder", 1, 5)
+        waiter.start()
+        wait_for("the lock wait", lambda: int(server.sql("SHOW GLOBAL STATUS LIKE 'Innodb_row_lock_current_waits'")[0][1]))
+        innocent = indoubt.do("branches", "show", id_of(indoubt, "nightly-batch", server))
+        server.sql(f"XA ROLLBACK 'holder', '{server.name}', 4711")
+        waiter.join()
+    expect_text(innocent, "may block session")
+    expect_text(innocent, "blocks session", False)
+
+
+def an_outcome_against_the_decision_is_called_mixed(indoubt, server, other):
+    for one in (server, other):
+        one.prepare("split", 1, 5)
+        indoubt.attach(one)
+    transaction = id_of(indoubt, "split", server)
+    resolve = ("branches", "resolve", transaction, "--reason", "a trial", "--yes", "--server")
+    expect_text(indoubt.do(*resolve, other.name, "--commit"), "Mixed outcome", False)
+    server.sql(f"XA ROLLBACK 'split', '{server.name}', 4711")
+    expect_text(indoubt.do(*resolve, server.name, "--rollback"), "Mixed outcome")
+
+
+def the_daemon_agrees_with_the_branches_commands(indoubt, server, other):
+    for one in (server, other):
+        one.prepare("halfway", 2, 5)
+    time.sleep(4)  # MariaDB's branch is older than Indoubt's first look at it
+    first_look = time.monotonic()
+    for one in (server, other):
+        indoubt.attach(one)
+    indoubt.do("branches", "resolve", id_of(indoubt, "halfway", server), "--commit", "--reason", "a trial", "--server", other.name)
+    indoubt.start_daemon()
+    wait_for("the decision", lambda: "decided;" in indoubt.do("tx", "list", "--filter", "halfway").output)
+    expect_text(indoubt.do("tx", "list", "--filter", "halfway"), f"not yet acknowledged by {server.name}\n")
+    row, = indoubt.do("tx", "list", "--filter", "nightly-batch", "--json").json["transactions"]
+    expect(row["age_ms"] > (time.monotonic() - first_look) * 1000, True, f"an age that began before the first look ({row})")
+    expect_text(indoubt.do("tx", "list", "--filter", "halfway", "--json"), f'not yet acknowledged by {server.name}"')
+    expect_text(indoubt.do("tx", "deliver", "halfway", "--reason", "a trial"), f"delivered to {server.name}")
+
+
+def the_daemon_warns_of_a_namesake_with_the_opposite_outcome(indoubt, server, other):
+    with server.connect() as client:
+        server.sql("XA START 'twin'", "UPDATE account SET cents = 0 WHERE id = 3", "XA END 'twin'", "XA PREPARE 'twin'", client=client)
+    other.sql("BEGIN; UPDATE account SET cents = 0 WHERE id = 3; PREPARE TRANSACTION 'twin'")
+    for one in (server, other):
+        indoubt.attach(one)
+    indoubt.start_daemon()
+    rows = wait_for("both", lambda: (rows := indoubt.do("tx", "list", "--filter", "twin", "--json").json["transactions"])[1:] and rows)
+    xids = {name: row["xid"] for row in rows for name in row["votes"]}
+    first = indoubt.do("tx", "resolve", xids[other.name], "--commit", "--reason", "a trial", "--branch", other.name, "--json")
+    expect_text(first, "No logged decision", False)
+    expect_text(first, "warning", False)
+    second = indoubt.do("tx", "resolve", xids[server.name], "--rollback", "--reason", "a trial", "--branch", server.name)
+    expect_text(second, f"done: forced ROLLBACK at {server.name}; warning: ")
+    expect_text(second, "the opposite outcome, COMMIT")
+    expect((other.change(3), server.change(3), server.is_prepared("twin")), (-1000, 0, False), "the outcomes")
+
+
 def main():
     arguments = argument_parser(__doc__).parse_args()
     with contextlib.ExitStack() as stack:
-        server, = start_servers(stack, {"my-prod-01": "mariadb"}, accounts=1)
+        server, other = start_servers(stack, {"my-prod-01": "mariadb", "pg-prod-01": "postgresql"}, accounts=4)
         server.prepare("nightly-batch", 0, 25)
         for test in (localhost_with_a_port_is_reached_at_that_port,
                      a_transaction_of_an_unknown_manager_is_listed_by_its_global_id,
                      a_check_counts_what_its_filter_leaves_out,
                      a_server_that_rejects_the_account_is_not_called_unreachable,
+                     a_wrong_password_and_a_stopped_server_are_told_apart,
+                     only_the_known_holder_of_a_lock_is_said_to_block,
                      ):
             test(Indoubt(stack, arguments.bin), server)
+        for test in (an_outcome_against_the_decision_is_called_mixed,
+                     the_daemon_agrees_with_the_branches_commands,
+                     the_daemon_warns_of_a_namesake_with_the_opposite_outcome,
+                     ):
+            with contextlib.ExitStack() as daemons:
+                test(Indoubt(daemons, arguments.bin), server, other)
         print("passed")
 
 
