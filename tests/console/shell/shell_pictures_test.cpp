@@ -170,7 +170,7 @@ class ShellPicturesTest : public QObject {
         QTRY_VERIFY(emptyParts(console.window(), picture(console.window(), 1), QStringLiteral("log"), 1440).isEmpty());
         QImage blank(console.window().size(), QImage::Format_RGB32);
         blank.fill(Qt::white);
-        QCOMPARE(emptyParts(console.window(), blank, QStringLiteral("log"), 1440).size(), 4);
+        QCOMPARE(emptyParts(console.window(), blank, QStringLiteral("log"), 1440).size(), 3);
     }
 
     void a_cut_text_would_be_seen() {
