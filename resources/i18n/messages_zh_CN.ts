@@ -2176,6 +2176,10 @@
         <translation>%1。请在该服务器上核对数据，然后记录实际结果</translation>
     </message>
     <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
         <source>transaction %1 is not in the decision record</source>
         <translation>事务 %1 不在决定记录中</translation>
     </message>
@@ -6772,6 +6776,10 @@
         <translation>%1；最近一次操作是 %3 的“%2”</translation>
     </message>
     <message>
+        <source>node %1 accepted the action but has not responded; check the result before retrying</source>
+        <translation>节点 %1 已受理操作但尚未响应；重试前请先查看结果</translation>
+    </message>
+    <message>
         <source>faults cannot be injected in the environment '%1'; use a sandbox or drill environment</source>
         <translation>在“%1”环境中不能注入故障；请使用沙箱或演练环境</translation>
     </message>
@@ -7358,10 +7366,6 @@
     <message>
         <source>accept loss</source>
         <translation>接受丢失</translation>
-    </message>
-    <message>
-        <source>node %1 accepted the action but has not responded; check the result before retrying</source>
-        <translation>节点 %1 已受理操作但尚未响应；重试前请先查看结果</translation>
     </message>
     <message>
         <source>have 32 digits</source>
@@ -11236,6 +11240,10 @@
         <translation>尚未读取事务管理器的日志</translation>
     </message>
     <message>
+        <source>%1: the server is stopped, or cannot be reached at this address and port</source>
+        <translation>%1：服务器已停止，或无法通过此地址和端口访问</translation>
+    </message>
+    <message>
         <source>cannot pass the option files to the client library through /proc/self/fd</source>
         <translation>无法通过 /proc/self/fd 将选项文件传给客户端库</translation>
     </message>
@@ -11532,6 +11540,14 @@
         <translation>%1 上的分支已不存在，其结果未知</translation>
     </message>
     <message>
+        <source>%1 is inaccessible: %2</source>
+        <translation>%1 拒绝访问：%2</translation>
+    </message>
+    <message>
+        <source>%1 is not responding: %2</source>
+        <translation>%1 无响应：%2</translation>
+    </message>
+    <message>
         <source>do not resolve this branch: its subscription resolves it automatically, and stops permanently if it is resolved manually</source>
         <translation>请勿处置此分支：其所属订阅会自动处置它，手动处置会导致订阅永久停止</translation>
     </message>
@@ -11558,10 +11574,6 @@
     <message>
         <source>none of its branches is at an attached server</source>
         <translation>其分支都不在已接入的服务器上</translation>
-    </message>
-    <message>
-        <source>%1 is not responding: %2</source>
-        <translation>%1 无响应：%2</translation>
     </message>
     <message>
         <source>%1 is now a replica: the branches are on its primary</source>
@@ -11594,6 +11606,10 @@
     <message>
         <source>%1. Use a separate request for this transaction</source>
         <translation>%1。请单独处置此事务</translation>
+    </message>
+    <message>
+        <source>%1. It may hold a branch of this transaction</source>
+        <translation>%1。它可能持有此事务的分支</translation>
     </message>
     <message>
         <source>%1 could not be checked, and may hold a branch of this transaction</source>
@@ -11800,10 +11816,6 @@
         <translation type="vanished">写入日志超时</translation>
     </message>
     <message>
-        <source>%1. It may hold a branch of this transaction</source>
-        <translation>%1。它可能持有此事务的分支</translation>
-    </message>
-    <message>
         <source>the opposite decision is already logged: %1, in record %2 at %3</source>
         <translation type="vanished">已有相反的决定：%1，见 %3 的记录 %2</translation>
     </message>
@@ -11834,18 +11846,6 @@
     <message>
         <source>a missing record means that it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
         <translation type="vanished">没有记录表示尚未决定提交：待其停止或放弃后即可 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>warning: %1</source>
-        <translation>警告：%1</translation>
-    </message>
-    <message>
-        <source>%1: the server is stopped, or cannot be reached at this address and port</source>
-        <translation>%1：服务器已停止，或无法通过此地址和端口访问</translation>
-    </message>
-    <message>
-        <source>%1 is inaccessible: %2</source>
-        <translation>%1 拒绝访问：%2</translation>
     </message>
 </context>
 </TS>
