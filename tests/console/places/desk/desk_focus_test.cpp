@@ -46,6 +46,11 @@ class DeskFocusTest : public QObject {
         QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
         const auto paid = console.client().submit(tests::story_payment("FOCUS-2"), std::nullopt, client::Wait::decided);
         QVERIFY(paid.ok());
+        // The suggested message changes until the payer's bank has committed.
+        QVERIFY(console.until(paid->xid, [](const view::Transaction& t) {
+            const auto* payer = t.branch(base::NodeId::of("A"));
+            return t.decision == events::Outcome::commit && payer && payer->phase == view::BranchPhase::committed && !payer->locked;
+        }));
         console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
         const auto reported = [&] { return console.find<QPushButton>(QStringLiteral("markCustomerInformed")); };
         QTRY_VERIFY_WITH_TIMEOUT(reported() && reported()->isEnabled(), 10'000);
