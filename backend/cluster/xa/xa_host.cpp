@@ -169,7 +169,7 @@ base::Result<operators::Host::Records> XaHost::records(base::NodeId node, std::u
     return log ? (*log)->read(from_lsn, most) : log.error();
 }
 
-// Whoever appends records also commits them before releasing the mutex.
+// A caller that appends records also commits them before releasing the mutex.
 base::Result<std::int64_t> XaHost::cut_logs() {
     std::unique_lock lock(m_mutex);
     const std::int64_t moment = m_clock.host_ns();

@@ -262,7 +262,7 @@ void MariadbServer::verify(const std::vector<Order>& orders, const std::vector<s
 }
 
 // InnoDB says OK to a rollback, and under some settings to a commit, before its log is on disk: a crash would prepare the branch again. The
-// log is written every second in any case, and at once for whoever may ask for it.
+// log is written every second in any case, and at once if the account has the privilege to flush it.
 std::optional<Text> MariadbServer::not_durable() {
     const auto place = [this](const char* variable) -> Result<std::optional<std::uint64_t>> {
         const auto rows = ask(std::string("SHOW GLOBAL STATUS LIKE '") + variable + "'");
