@@ -40,7 +40,7 @@ base::Result<std::filesystem::path> ServiceHost::prepare_service(const MemorySha
 base::Result<> ServiceHost::serve() {
     int port = 0;
     grpc::ServerBuilder builder;
-    m_hub.catch_up();  // whoever pays is told of accounts by the view
+    m_hub.catch_up();  // The view must know all accounts before the first request.
     if (auto listening = transport::listen_on(builder, m_facts.address, &port); !listening) return listening.error();
     auto server = operators::OperatorServer::start(*this, builder, m_facts.address, m_token);
     if (!server) return server.error();
