@@ -12,7 +12,8 @@ indoubt_library(engine/ledger  RUN_FAST ARROWS events base)
 indoubt_library(engine/ports   ARROWS events base)
 indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base LIBRARIES Threads::Threads OpenSSL::Crypto absl::flat_hash_map)
 
-indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto)
+indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto PRIVATE_LIBRARIES OpenSSL::SSL)
+indoubt_library(net/hosts     COMPILE_SOON ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
 
 # What the events say about payments, accounts and nodes.

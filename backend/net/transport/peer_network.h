@@ -6,17 +6,22 @@
 //
 // A link shows the cluster's token before the other side has shown anything. So nodes meet on unix sockets, in a directory that only
 // their owner may enter, and nowhere else: a TCP port is anybody's while its node is down.
+// Nodes on several hosts use mutual TLS instead of the token: each end must have the certificate of the host that owns its node.
 //
 // Threads: send() and flush() on the node's loop thread; Receiver is called on library threads and must only enqueue;
 // start and connect before that thread runs, hurry on any thread, stop when it has ended. After stop() returned no Receiver call runs or will run.
 #pragma once
 #include <map>
 #include <memory>
+#include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "base/periodic_task.h"
 #include "base/result.h"
 #include "engine/ports/ports.h"
+#include "net/security/tls.h"
 
 namespace indoubt::transport {
 
@@ -33,7 +38,15 @@ struct PeerSettings {
     base::Incarnation incarnation = 0;
     std::string cluster;  // nodes of another cluster are refused
     std::string token;
-    std::string listen;   // "unix:PATH"
+    std::string listen;   // "unix:PATH", or "HOST:PORT" with TLS
+    std::optional<security::TlsFiles> tls = {};
+    std::map<base::NodeId, std::string> host_names = {};  // with TLS: the certificate name of each node's host
+};
+
+struct BrokenLink {
+    base::NodeId peer;
+    std::int64_t since_ns = 0;  // UTC
+    Text why;
 };
 
 class Link;
@@ -41,16 +54,19 @@ class PeerServer;
 
 class PeerNetwork : public ports::Network {
   public:
-    // Listens. Errors: as transport::listen_on, invalid_argument for anything but a unix socket, unavailable when the server does not start.
+    // Listens. Errors: as transport::listen_on, invalid_argument for TCP without TLS, unavailable when the server does not start.
     static base::Result<std::unique_ptr<PeerNetwork>> start(PeerSettings settings, Receiver& receiver);
     ~PeerNetwork() override;
 
     const std::string& address() const { return m_address; }
 
-    // Where a peer listens; any other place than a unix socket is rejected and never dialled. `eager`: dial now; else with the first message to it.
+    // Where a peer listens; a TCP address without TLS is rejected and never dialled. `eager`: dial now; else with the first message to it.
     void connect(base::NodeId node, const std::string& address, bool eager);
     // It is known to be up (again): dial now instead of after the back-off.
     void hurry(base::NodeId node);
+
+    // The outgoing TLS links that have been dialled and are down. Any thread.
+    std::vector<BrokenLink> broken_links() const;
 
     void send(const events::Envelope& envelope) override;
     // Writes what was sent since the last flush: called once after each batch of inputs, so that a batch makes one frame.
@@ -67,6 +83,7 @@ class PeerNetwork : public ports::Network {
 
   private:
     PeerNetwork(PeerSettings settings, Receiver& receiver);
+    void monitor_links();
     PeerSettings m_settings;
     Receiver& m_receiver;
     std::string m_address;
@@ -74,6 +91,8 @@ class PeerNetwork : public ports::Network {
     std::map<base::NodeId, std::shared_ptr<Link>> m_links;
     std::vector<Link*> m_touched;  // links with something queued since the last flush
     bool m_stopped = false;
+    mutable std::mutex m_links_mutex;               // lets other threads read m_links during connect()
+    std::unique_ptr<base::PeriodicTask> m_monitor;  // with TLS only
 };
 
 }  // namespace indoubt::transport
