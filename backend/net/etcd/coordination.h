@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A host's use of etcd: the registry of live hosts, the election of the primary gateway, and the shared settings. Thread-safe.
+#pragma once
+#include <map>
+#include <memory>
+
+#include "base/result.h"
+#include "net/etcd/settings.h"
+
+namespace indoubt::etcd {
+
+class Keyspace;
+
+struct Member {
+    std::string host = {}, address = {};
+    bool gateway = false;
+};
+
+// While etcd is not available, the other fields keep their last values, also across a restart.
+struct State {
+    bool available = false;
+    Text problem = {};
+    std::map<std::string, std::string> hosts = {};  // the addresses of the hosts with a live lease, by name
+    std::string primary = {};                       // the host that holds `term`; empty if it is not known
+    std::uint64_t term = 0;
+    std::uint64_t settings_version = 0;  // changes whenever settings() does
+};
+
+class Coordination {
+  public:
+    // Does not wait for etcd. `each_second` runs on a thread of this object, possibly before the constructor has returned. It may call
+    // the methods below. The lease is renewed by another thread, so a slow callback does not endanger it.
+    Coordination(Settings settings, Member member, std::function<void(const State&)> each_second);
+    // Revokes the lease, so that another gateway takes over without waiting for it to expire.
+    ~Coordination();
+
+    State state() const;
+    // Reports a term that was heard of elsewhere. It deposes the primary of a lower term, and later terms exceed it.
+    void observe_term(std::uint64_t term);
+
+    // Stores up to 1 MiB, and blocks for a few seconds at most. The error is failed_precondition if this host is not the primary. After
+    // any other error the value may still be stored, but it never replaces that of a later successful call.
+    base::Result<> put_setting(const std::string& name, const std::string& bytes);
+    // A gateway's copy, which is complete before State names it as the primary of a new term. It does not block. A missing name is
+    // unknown, not deleted: an empty etcd starts a new term, whose primary should store its own files again.
+    std::map<std::string, std::string> settings() const;
+
+    Keyspace& keyspace();
+
+  private:
+    class Impl;
+    std::unique_ptr<Impl> m_impl;
+};
+
+// Why etcd is unusable for this cluster, or nothing if it is usable. It blocks, changes nothing and needs no state directory.
+Text check(const Settings& settings);
+
+}  // namespace indoubt::etcd
