@@ -30,7 +30,7 @@ class Context {
   public:
     // Set by the global options.
     std::vector<std::string> connect;
-    std::string token_file, actor;
+    std::string cluster_file, token_file, actor;
     bool json = false;
     std::vector<std::string> words;  // the whole command line, to be repeated in advice
 

@@ -104,6 +104,7 @@ Result<T> read_as(const Message& message, const char* what) {
 }  // namespace
 
 Result<view::Posting> from_message(const v1::Posting& message) { return read_as<view::Posting>(message, "posting"); }
+Result<view::HostFacts> from_message(const v1::HostStatus& message) { return read_as<view::HostFacts>(message, "host"); }
 Result<NodeStatus> from_message(const v1::NodeStatus& message) { return read_as<NodeStatus>(message, "node"); }
 Result<Fault> from_message(const v1::Fault& message) { return read_as<Fault>(message, "fault"); }
 Result<ParkedPayment> from_message(const v1::ParkedPayment& message) { return read_as<ParkedPayment>(message, "scheduled payment"); }
@@ -140,6 +141,7 @@ Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
     ClusterInfo info;
     if (auto read = by_fields<view::ClusterFacts>(message, info, "cluster"); !read) return read.error();
     if (auto read = read_all(message.nodes(), info.nodes); !read) return read.error();
+    if (auto read = read_all(message.hosts(), info.hosts); !read) return read.error();
     info.coverage = from_message(message.coverage());
     info.compares_files = message.compares_files();
     info.keeps_dated = message.keeps_dated();
@@ -180,7 +182,7 @@ Coverages from_message(const google::protobuf::RepeatedPtrField<v1::Coverage>& c
     Coverages result;
     for (const auto& entry : coverage) {
         auto node = node_of(entry.node());
-        if (node) result.push_back({*node, entry.reached(), entry.as_of_ns()});
+        if (node) result.push_back({*node, entry.reached(), entry.as_of_ns(), entry.unreachable_host()});
     }
     return result;
 }

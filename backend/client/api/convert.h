@@ -21,6 +21,7 @@ void to_message(const Xid& xid, v1::Xid& out);
 Result<view::TransactionPtr> from_message(const v1::Transaction& message);
 Result<view::AccountRow> from_message(const v1::AccountRow& message);
 Result<view::Posting> from_message(const v1::Posting& message);
+Result<view::HostFacts> from_message(const v1::HostStatus& message);
 Result<NodeStatus> from_message(const v1::NodeStatus& message);
 Result<ClusterInfo> from_message(const v1::ClusterInfo& message);
 Result<Fault> from_message(const v1::Fault& message);

@@ -39,7 +39,7 @@ inline void add_clause(Text& text, const Text& clause) {
 }
 
 // Per node: reached or not, as of when. Every answer carries it, or puts it where a call's `coverage` points.
-struct Coverage { NodeId node; bool reached = false; std::int64_t as_of_ns = 0; };
+struct Coverage { NodeId node; bool reached = false; std::int64_t as_of_ns = 0; std::string unreachable_host = {}; };
 using Coverages = std::vector<Coverage>;
 
 using NodeStatus = view::NodeFacts;
@@ -52,6 +52,7 @@ struct ClusterInfo : view::ClusterFacts {
     bool compares_files = false;        // its sessions answer compare(); older services cannot tell what other files have paid
     bool keeps_dated = false;           // a payment with a date ahead waits for its day; older services pay it at once
     bool reminds = false;               // a note may say when to look at a payment again; to older services order() sends no such time
+    std::vector<view::HostFacts> hosts = {};  // empty if the cluster runs in one process
 };
 
 enum class Wait : std::uint8_t { none, decided, applied };
@@ -207,6 +208,9 @@ class EventSink {
     // `all`: everything that was so when the stream began has been told. false comes first, before the stream's first events, and says that
     // true will come. An older service says neither.
     virtual void whole(bool all) { static_cast<void>(all); }
+    // The stream continues from another gateway, which may reach other hosts than the previous one. Return true after discarding all
+    // state, to receive the new stream in full. Otherwise the events that were already delivered are left out.
+    virtual bool start_over() { return false; }
 };
 
 // Lives as long as the subscription; its destructor returns only when no sink call is running.
@@ -313,6 +317,9 @@ class OperatorClient {
 struct Connection {
     std::string target;      // "unix:PATH" or "HOST:PORT"
     std::string token_file;  // readable by its owner only; empty: as the registry says, for a cluster of this user
+    // For a cluster on several hosts. The client uses TLS with this file's CA. Without a target it uses the file's gateways, and without a
+    // token file it uses owner.token beside this file.
+    std::string cluster_file = {};
 };
 // Connects lazily; errors come with the calls. Empty list: the one running local cluster (found through its
 // registry file); an error if there are several. One connection without a target: the same, with a token of one's own.

@@ -157,6 +157,8 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
                 return base::unavailable(msg("node %1 went down before it could be resumed", name));
             life->wait_until_published();
             break;
+        case NodeAction::kill_host:
+            return base::failed_precondition(msg("this cluster runs in one process, so it has no host to kill; crash the node instead"));
     }
     return node.facts();
 }

@@ -23,10 +23,12 @@ Result<NodeFacts> control_node(Host& host, const Requester& by, const std::strin
     if (!note) return note.error();
     if (action == NodeAction::accept_loss && note->reason.empty())
         return base::invalid_argument(msg("reason: required, because %1 cannot recover the lost records afterwards", node->name()));
-    const bool injects_fault = action == NodeAction::crash || action == NodeAction::pause;
+    const bool injects_fault = action == NodeAction::crash || action == NodeAction::pause || action == NodeAction::kill_host;
     if (injects_fault && !host.facts().faults_allowed) return no_faults(host);
+    if (action == NodeAction::kill_host && host.hosts().empty())
+        return base::failed_precondition(msg("this cluster runs in one process, so it has no host to kill; crash the node instead"));
     auto facts = host.control(*node, action, *note, seen);
-    if (facts) host.hub().catch_up();
+    if (facts && action != NodeAction::kill_host) host.hub().catch_up();
     return facts;
 }
 

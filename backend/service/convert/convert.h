@@ -49,6 +49,7 @@ void to_message(const view::CompleteUntil& bound, v1::CompleteUntil& out);
 void to_message(const view::AccountRow& row, v1::AccountRow& out);
 void to_message(const view::Posting& posting, v1::Posting& out);
 void to_message(const NodeFacts& facts, v1::NodeStatus& out);
+void to_message(const HostFacts& facts, v1::HostStatus& out);
 void to_message(const ClusterFacts& facts, v1::ClusterInfo& out);
 void to_message(const FaultFacts& facts, v1::Fault& out);
 void to_message(const view::ParkedPayment& payment, v1::ParkedPayment& out);

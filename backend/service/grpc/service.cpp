@@ -115,6 +115,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             reply->set_keeps_dated(true);
             reply->set_reminds(true);
             for (const auto& node : m_host.nodes()) to_message(node, *reply->add_nodes());
+            for (const auto& host : m_host.hosts()) to_message(host, *reply->add_hosts());
             return covered(m_host, *reply);
         });
     }

@@ -27,6 +27,7 @@ using base::Xid;
 
 using view::ClusterFacts;
 using view::FaultFacts;
+using view::HostFacts;
 using view::NodeAction;
 using view::NodeFacts;
 
@@ -61,6 +62,7 @@ class Host {
     virtual const ClusterFacts& facts() const = 0;                        // quick
     virtual std::vector<NodeFacts> nodes() const = 0;                     // quick
     virtual std::vector<NodeFacts> logs() const { return nodes(); }       // quick; also former nodes, whose logs are still history
+    virtual std::vector<HostFacts> hosts() const { return {}; }           // quick; empty if the cluster runs in one process
     virtual Hub& hub() = 0;
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;

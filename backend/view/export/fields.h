@@ -206,6 +206,36 @@ constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.text(17, "problem", x.problem);
     v.number(18, "leads_term", x.leads_term);
     v.ids(19, "problem_ids", x.problem);
+    v.name(20, "host", x.host);
+    v.fixed(21, "unreachable_since_ns", x.unreachable_since_ns);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, BrokenLink>& x) {
+    v.node(1, "from_node", x.from);
+    v.node(2, "to_node", x.to);
+    v.fixed(3, "since_ns", x.since_ns);
+    v.text(4, "why", x.why);
+    v.ids(5, "why_ids", x.why);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, HostFacts>& x) {
+    v.name(1, "name", x.name);
+    v.text(2, "address", x.address);
+    v.flag(3, "gateway", x.gateway);
+    v.flag(4, "primary", x.primary);
+    v.flag(5, "serving", x.serving);
+    v.flag(6, "reachable", x.reachable);
+    v.fixed(7, "unreachable_since_ns", x.unreachable_since_ns);
+    v.zigzag(8, "clock_offset_ns", x.clock_offset_ns);
+    v.fixed(9, "certificate_expires_ns", x.certificate_expires_ns);
+    v.number(10, "mirror_lag_records", x.mirror_lag_records);
+    v.text(11, "problem", x.problem);
+    v.ids(12, "problem_ids", x.problem);
+    v.text(13, "etcd_problem", x.etcd_problem);
+    v.ids(14, "etcd_problem_ids", x.etcd_problem);
+    v.list(15, "broken_links", x.broken_links, events::entries_most);
 }
 
 template <class V>

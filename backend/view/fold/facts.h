@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "base/text.h"
 #include "events/record.h"
@@ -11,7 +12,7 @@ namespace indoubt::view {
 
 struct NodeFacts {
     base::NodeId node;
-    std::string title, bic, state;  // "up", "down", "suspended"
+    std::string title, bic, state;  // "up", "down", "suspended", "unreachable"
     bool coordinator = false;
     base::Incarnation incarnation = 0;
     std::string address, database;
@@ -19,6 +20,31 @@ struct NodeFacts {
     std::uint64_t in_doubt = 0, instances = 0;
     std::uint64_t leads_term = 0;  // Raft: the term in which it leads; 0: it does not
     Text problem;                  // why it is down, if not by order: "disk full", "database damaged at record 812"
+
+    std::string host = {};                  // empty if the cluster runs in one process
+    std::int64_t unreachable_since_ns = 0;  // if not 0, the other members are as of this time, and the node may still be running
+};
+
+// A link between two nodes that its sender cannot establish.
+struct BrokenLink {
+    base::NodeId from = {}, to = {};
+    std::int64_t since_ns = 0;
+    Text why = {};
+};
+
+// One host of a cluster on several hosts, as the answering gateway sees it.
+struct HostFacts {
+    std::string name = {}, address = {};
+    bool gateway = false, primary = false;
+    bool serving = false;  // it answers this call
+    bool reachable = false;
+    std::int64_t unreachable_since_ns = 0;
+    std::int64_t clock_offset_ns = 0;         // positive: its clock is ahead of the gateway's
+    std::int64_t certificate_expires_ns = 0;  // 0: unknown
+    std::uint64_t mirror_lag_records = 0;
+    Text problem = {};       // why it is unreachable, or why its nodes do not run
+    Text etcd_problem = {};  // why it cannot use etcd
+    std::vector<BrokenLink> broken_links = {};
 };
 
 struct ClusterFacts {
@@ -48,6 +74,7 @@ struct ParkedPayment {
 };
 
 // What a person orders for a node, numbered as v1::NodeAction. accept_loss: a restart, although records are gone.
-enum class NodeAction : std::uint8_t { start = 1, stop, crash, restart, pause, resume, accept_loss };
+// kill_host: a fault, in which the process that hosts the node kills itself.
+enum class NodeAction : std::uint8_t { start = 1, stop, crash, restart, pause, resume, accept_loss, kill_host };
 
 }  // namespace indoubt::view

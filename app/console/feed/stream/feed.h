@@ -146,6 +146,8 @@ class Feed : public QObject {
     std::int64_t lagNs() const;                                 // how far that is behind the cluster
     bool behind() const;                                        // further than anybody overlooks: the window says so
 
+    const std::vector<view::HostFacts>& hosts() const { return m_hosts; }  // as last reported; empty if the cluster runs in one process
+    QString hostOf(base::NodeId node) const;                    // empty if the cluster runs in one process
     QString connection() const { return m_connection; }         // empty: connected; else why not
     bool connected() const { return m_attached && m_connection.isEmpty(); }
     // The cluster does not answer: everything shown is as of liveHlc(), what has happened since is not known, and nothing can be
@@ -195,6 +197,7 @@ class Feed : public QObject {
     std::int64_t runningHlc() const;
     void heard(const Publication& news, bool past);
     void askClock();
+    void askHosts();
     void clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs);
     void contact(const QString& trouble);
     bool inWindow(std::int64_t hlc) const;                      // the one that is shown has that moment
@@ -226,6 +229,7 @@ class Feed : public QObject {
     std::int64_t m_wholeHlc = 0;                                // from here on the stream told every event, and not only the state
     Stretch m_stretch;
     client::HistorySpan m_span;
+    std::vector<view::HostFacts> m_hosts;
     bool m_far = false, m_loading = false;
     std::optional<std::int64_t> m_backTo;                       // out of a stretch to this moment of the live window
     events::Position m_cut;                                     // the last event shown, while paused

@@ -18,7 +18,7 @@ class ClusterConnection : public QObject {
 
     ClusterHost* host() const { return m_host; }
     const Options& options() const { return m_options; }
-    bool bundled() const { return m_options.connectTarget.isEmpty(); }  // the cluster runs in this process
+    bool bundled() const { return m_options.remote().isEmpty(); }       // the cluster runs in this process
     bool choosing() const { return !m_running.empty() && !m_closing; }  // the start page lists running clusters
     bool live() const { return m_live; }
     bool closing() const { return m_closing; }

@@ -14,6 +14,7 @@ struct Options {
     QString dataDirectory;            // empty: the person's own data directory
     QString connectTarget;            // "unix:PATH" or "HOST:PORT"; empty: the bundled cluster
     QString tokenFile;
+    QString clusterFile;              // of a cluster on several hosts
     bool ownCluster = true;           // asked for by an option, so that no running one is offered instead
     int participants = 3;             // 1..16; without --participants: as in the data directory
     bool participantsGiven = false;
@@ -35,6 +36,7 @@ struct Options {
     bool environmentGiven = false;
     bool help = false, version = false;
     QString helpText;
+    QString remote() const { return connectTarget.isEmpty() ? clusterFile : connectTarget; }  // empty: the bundled cluster
 };
 base::Result<Options> parseOptions(const QStringList& arguments);
 QString defaultDataDirectory();
