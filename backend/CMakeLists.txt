@@ -46,7 +46,7 @@ indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
-                ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model security LIBRARIES gRPC::grpc++_reflection)
+                ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS recovery databases service transport storage runtime)
 
 # What the console and the command line share.

@@ -37,6 +37,7 @@ unsigned right_for(const Attempt& attempt) {
         case Operation::unknown:
         case Operation::change_users:
         case Operation::load_types:
+        case Operation::download_backup:
             return Right::administer;
         case Operation::control_node:
             return attempt.node_action == NodeAction::accept_loss ? Right::administer : Right::act;
@@ -85,6 +86,8 @@ Text audit_name(const Attempt& attempt) {
             return msg("settlement");
         case Operation::load_types:
             return msg("load types");
+        case Operation::download_backup:
+            return msg("download backup");
         case Operation::set_account:
             return object.empty() ? msg("set account") : msg("set account: %1", object);
         case Operation::withdraw_scheduled:

@@ -28,6 +28,7 @@ enum class Operation : std::uint8_t {
     settle,
     change_users,
     load_types,
+    download_backup,
 };
 
 // What a caller asks for. The values have not been validated.

@@ -3,6 +3,7 @@
 
 #include <unordered_map>
 
+#include "indoubt/v1/backup.pb.h"
 #include "indoubt/v1/causes.pb.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
@@ -45,6 +46,7 @@ OperationTable make_operation_table() {
     map_requests<v1::SettleRequest>(table, Operation::settle);
     map_requests<v1::ChangePeopleRequest>(table, Operation::change_users);
     map_requests<v1::LoadTypesRequest>(table, Operation::load_types);
+    map_requests<v1::DownloadBackupRequest>(table, Operation::download_backup);
     return table;
 }
 

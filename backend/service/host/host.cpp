@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/host/host.h"
 
+#include "net/security/files.h"
 namespace indoubt::operators {
+
+Result<> Host::save_setting(std::string_view name, const std::string& content) {
+    const std::string path = data_file(name);
+    return path.empty() ? Result<>(base::Ok{}) : security::write_private_file(path, content);
+}
 
 base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here) {
     const Text own =

@@ -76,6 +76,10 @@ class Host {
 
     // The path of a file in the data directory; empty if the host has none.
     std::string data_file(std::string_view name) const { return facts().data_directory.empty() ? "" : facts().data_directory + "/" + std::string(name); }
+    // Fails if settings cannot be changed now. Call it before logging a change, so that the audit log does not list a rejected one.
+    virtual Result<> check_settings() { return base::Ok{}; }
+    // Durably replaces a settings file of the data directory. A gateway also shares it with the other gateways.
+    virtual Result<> save_setting(std::string_view name, const std::string& content);
 
     // Quick. An error: turned away, no callback will come. UNAVAILABLE names the node, RESOURCE_EXHAUSTED says when to try again.
     virtual Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) = 0;
