@@ -23,7 +23,6 @@ struct State {
     std::map<std::string, std::string> hosts = {};  // the addresses of the hosts with a live lease, by name
     std::string primary = {};                       // the host that holds `term`; empty if it is not known
     std::uint64_t term = 0;
-    std::uint64_t settings_version = 0;  // changes whenever settings() does
 };
 
 class Coordination {
@@ -41,9 +40,9 @@ class Coordination {
     // Stores up to 1 MiB, and blocks for a few seconds at most. The error is failed_precondition if this host is not the primary. After
     // any other error the value may still be stored, but it never replaces that of a later successful call.
     base::Result<> put_setting(const std::string& name, const std::string& bytes);
-    // A gateway's copy, which is complete before State names it as the primary of a new term. It does not block. A missing name is
-    // unknown, not deleted: an empty etcd starts a new term, whose primary should store its own files again.
-    std::map<std::string, std::string> settings() const;
+    // A linearizable read that blocks, and transfers only the values that have changed. A missing name is unknown, not deleted: an empty
+    // etcd starts a new term, whose primary should store its own files again.
+    base::Result<std::map<std::string, std::string>> settings();
 
     Keyspace& keyspace();
 
@@ -51,8 +50,5 @@ class Coordination {
     class Impl;
     std::unique_ptr<Impl> m_impl;
 };
-
-// Why etcd is unusable for this cluster, or nothing if it is usable. It blocks, changes nothing and needs no state directory.
-Text check(const Settings& settings);
 
 }  // namespace indoubt::etcd
