@@ -15,7 +15,7 @@ indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base L
 indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto PRIVATE_LIBRARIES OpenSSL::SSL)
 indoubt_library(net/hosts     COMPILE_SOON ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
-indoubt_library(net/etcd      ARROWS transport commit)
+indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
 # What the events say about payments, accounts and nodes.
 indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS commit events ledger base)

@@ -24,6 +24,8 @@ indoubt_precompile(messages ${protobuf_headers})
 # Only the lessons' library reads these, so a change to the format rebuilds nothing else.
 indoubt_messages(lesson_messages ${lesson_proto})
 target_link_libraries(lesson_messages PUBLIC messages)
+# Only net/etcd reads these.
+indoubt_messages(etcd_messages ${CMAKE_CURRENT_SOURCE_DIR}/etcd/etcd.proto)
 # What reflection tells of the services. They hold no message, so nothing calls for these files, and a linker would leave them out.
 indoubt_messages(service_descriptors ${service_protos})
 target_link_libraries(service_descriptors PUBLIC messages)
