@@ -67,6 +67,8 @@ enum class NoteTopic : std::uint8_t {
     day_began = 8,       // note: `count` is the current day
     applied = 9,         // answer: every branch has applied the outcome
     unrecorded = 10,     // note: the state of the node is unknown until its next recorded start
+    store_unavailable = 20,  // note: this coordinator cannot write to etcd; the text says why
+    store_available = 21,    // note: it can write to etcd again
     shutdown = 11,       // crash: the node was stopped with the whole cluster
     daemon_stopped = 12,  // note: the daemon was stopped, and was down for `duration_ns`
     daemon_failed = 13,   // note: the daemon ended without a clean stop, and was down for `duration_ns`

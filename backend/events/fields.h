@@ -211,7 +211,7 @@ constexpr void visit_fields(V& v, In<V, ClusterShape::Member>& x) {
     v.node(1, "node", x.node);
     v.name(2, "title", x.title);
     v.name(3, "bic", x.bic);
-    v.word(4, "role", x.role, 3);
+    v.word(4, "role", x.role, 4);
 }
 
 template <class V>

@@ -25,7 +25,7 @@ bool for_coordinator(MessageKind kind) {
         case MessageKind::raft_append_reply:
         case MessageKind::raft_snapshot:
         case MessageKind::raft_snapshot_reply: return true;
-        default: return false;
+        default: return is_etcd(kind);
     }
 }
 

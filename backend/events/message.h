@@ -46,8 +46,16 @@ enum class MessageKind : std::uint8_t {
     raft_snapshot = 28,      // agreement->ballot = term, ->index and ->attempt covered, ->entries: what is still open. Before it, with
                              // ->granted, pages of idempotency keys that were used; ->everywhere numbers what leaves
     raft_snapshot_reply = 29,  // agreement->ballot = term, ->everywhere: of what; ->attempt = 2: a page is kept; else ->index as above
+    // Requests to the decision store and its reply, with an empty XID. engine/commit/etcd/store.h writes and reads their fields.
+    etcd_open = 30,
+    etcd_append = 31,
+    etcd_read = 32,
+    etcd_close = 33,
+    etcd_delete = 34,
+    etcd_reply = 35,
 };
-inline constexpr int message_kinds = 29;
+inline constexpr int message_kinds = 35;
+constexpr bool is_etcd(MessageKind kind) { return kind >= MessageKind::etcd_open && kind <= MessageKind::etcd_reply; }
 // For the coordinator's half at the addressee, by its kind alone. Else see Message::to_manager.
 bool for_coordinator(MessageKind kind);
 std::string_view word(MessageKind kind);  // "PREPARE", "YES", "NO", "READ-ONLY", "COMMIT", ...

@@ -50,8 +50,10 @@ enum class RecordKind : std::uint8_t {
                          // log that each replica writes down when it is committed: proof_lsn = its place there, not forced
     scheduled_over = 27,    // its waiting is over: idempotency_key, low_water and proof_lsn as above, `parking` how, refusal and text why, `order`
                          // who withdrew it. Forced, unless it has started: then its key tells it too
+    etcd_checkpoint = 28,  // etcd-2pc coordinator, forced, XID empty. `enrolled` lists its incarnations that may still have batches in etcd.
+    etcd_write = 29,       // The simulated etcd, forced, XID empty: the request that changed it. `low_water` is the kind of its message.
 };
-inline constexpr int record_kinds = 27;
+inline constexpr int record_kinds = 29;
 std::string_view word(RecordKind kind);  // "PREPARED", "COMMIT"... are made by word(const Record&)
 
 enum class AccountKind : std::uint8_t {
@@ -93,7 +95,8 @@ struct ClusterShape {
     std::string name = "Local sandbox";
     std::string environment = "sandbox";  // sandbox, drill, test, production
     NodeId coordinator;
-    enum Role : std::uint8_t { by_place = 0, manager = 1, participant = 2, both = 3 };  // by_place: the coordinator manages, the others participate
+    // Only a simulated cluster has a `store`, which stands for etcd.
+    enum Role : std::uint8_t { by_place = 0, manager = 1, participant = 2, both = 3, store = 4 };  // by_place: the coordinator manages, the others participate
     struct Member {
         NodeId node;
         std::string title, bic;

@@ -46,6 +46,12 @@ constexpr Kind about(MessageKind kind) {
         case MessageKind::raft_append_reply: return {"RAFT-APPEND-REPLY", translatable("a replica reports its log position")};
         case MessageKind::raft_snapshot: return {"RAFT-SNAPSHOT", translatable("a snapshot of the replicated log")};
         case MessageKind::raft_snapshot_reply: return {"RAFT-SNAPSHOT-REPLY", translatable("a replica acknowledges a snapshot")};
+        case MessageKind::etcd_open: return {"ETCD-OPEN", translatable("a coordinator registers in etcd")};
+        case MessageKind::etcd_append: return {"ETCD-APPEND", translatable("a batch of decisions for etcd")};
+        case MessageKind::etcd_read: return {"ETCD-READ", translatable("a coordinator reads decisions")};
+        case MessageKind::etcd_close: return {"ETCD-CLOSE", translatable("a coordinator is fenced")};
+        case MessageKind::etcd_delete: return {"ETCD-DELETE", translatable("finished decisions are deleted")};
+        case MessageKind::etcd_reply: return {"ETCD-REPLY", translatable("etcd answers a request")};
     }
     return {"UNKNOWN"};
 }
@@ -79,6 +85,8 @@ constexpr Kind about(RecordKind kind) {
         case RecordKind::lost: return {"LOST", translatable("earlier records were lost")};
         case RecordKind::scheduled: return {"PARKED", translatable("a payment was scheduled")};
         case RecordKind::scheduled_over: return {"PARKED-OVER", translatable("a payment left the schedule")};
+        case RecordKind::etcd_checkpoint: return {"ETCD-CHECKPOINT", translatable("incarnations with data in etcd")};
+        case RecordKind::etcd_write: return {"ETCD-WRITE", translatable("a change in the simulated etcd")};
     }
     return {"UNKNOWN"};
 }
@@ -277,6 +285,7 @@ std::string_view word(ClusterShape::Role role) {
         case ClusterShape::manager: return "manager";
         case ClusterShape::participant: return "participant";
         case ClusterShape::both: return "both";
+        case ClusterShape::store: return "store";
     }
     return "unknown";
 }

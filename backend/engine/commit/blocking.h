@@ -31,7 +31,8 @@ struct BlockingFacts {
         bool has_payment = false;  // Otherwise it answers by presumption.
         events::Outcome decision = events::Outcome::none;
         bool pre_committed = false;
-        bool leads = false;  // Raft: it is an established leader, in the payment's term or a later one.
+        bool leads = false;     // Raft: it is an established leader, in the payment's term or a later one.
+        bool proposed = false;  // etcd-2pc: it may have sent COMMIT to etcd, so it can no longer abort alone.
     };
 
     events::ProtocolChoice protocol;

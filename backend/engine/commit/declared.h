@@ -45,6 +45,7 @@ struct Declared {
     bool acceptors = false;         // Paxos: any majority of the managers can choose
     bool decides_elsewhere = false; // acceptors or replicas hold the decision; the coordinator's own record of it is lazy
     bool replicates = false;        // the decision is an entry of a Raft log; that must be on a majority of disks first
+    bool uses_store = false;        // COMMIT decisions are kept in etcd, and every manager is an active coordinator
     // Three-phase commit: whose word ends a transaction that the coordinator does not end.
     enum Termination : std::uint8_t { none, sites, quorum, elected } termination = none;
     std::uint32_t delays = 3;       // from initiation until the last participant learns, fault-free commit

@@ -68,6 +68,9 @@ enum class ToldKind : std::uint8_t {
     adopt = 6,    // from the group: a new leader takes over a decision that is not ended; makes the instance
     known = 7,    // from the group to the node itself, at every replica: `entry` is committed, its key is used; or its record is to be written
     leads = 8,    // from the group to the node itself: it is the established leader now
+    undecided = 9,  // to the group (etcd-2pc): `entry.xid` has begun, or was recovered without a decision
+    ended = 10,     // to the group (etcd-2pc): `entry.xid` has finished, and its records have been appended
+    fenced = 11,    // from the group (etcd-2pc): the incarnation was closed without this COMMIT, so it can never be stored
 };
 struct Told { ToldKind kind; events::LogEntry entry; std::uint64_t term = 0; std::uint64_t index = 0;  friend bool operator==(const Told&, const Told&) = default; };
 using Input = std::variant<Begin, Message, Timeout, LocalVote, Order, Restart, Suspect, Told>;
@@ -158,6 +161,8 @@ struct Leadership {
     bool established = false;  // here
     std::uint64_t term = 0;
     NodeId leader;             // empty: not known
+    Text problem = {};         // etcd-2pc: why no payment can begin here
+    bool fenced = false;       // etcd-2pc: this incarnation can never commit again, so the shell must restart the node
 };
 
 // One row of the registry: adding a protocol is one folder and one such row (engine/commit/registry.cpp).

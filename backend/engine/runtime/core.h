@@ -172,6 +172,8 @@ class Core {
     const std::vector<events::RecordPtr>* records(const Xid& xid, bool coordinator) const;
     // What the Raft group at this node says of itself; none: nobody leads.
     commit::Leadership leadership() const;
+    // etcd-2pc: the shell must restart this node. leadership().problem says why.
+    bool fenced() const { return m_uses_store && leadership().fenced; }
     bool finished(const Xid& xid) const { return m_finished.contains(xid); }
     // Every XID with something left to do here, sorted; also those just recovered, which resume once the incarnation is durable.
     std::vector<Xid> open() const;
@@ -327,6 +329,7 @@ class Core {
     FinishedXids m_finished;                          // branches
     FinishedXids m_ended;                             // coordinator's halves of transactions that another manager began
     bool m_several_managers = false;                  // of the shape
+    bool m_uses_store = false;                        // the cluster's protocol keeps its decisions in etcd
     std::set<Xid> m_foreign;                          // of those, the open ones
     KeyTable m_keys;
     std::map<std::uint64_t, Xid> m_lazy_refusals;     // unsynced lsn -> whose: until then nobody may build on it

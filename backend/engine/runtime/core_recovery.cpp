@@ -32,6 +32,7 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     core.m_start_token = token;
     core.m_several_managers = core.m_config.shape && core.m_config.shape->managers().size() > 1;
     core.m_guards_keys = core.m_config.guards_keys();
+    core.m_uses_store = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).uses_store;
     core.m_keys.make_room(log.snapshot);
     for (const auto& record : log.snapshot) {
         // Its balances are what the records behind it lead back to the truth from, not openings: no rule for openings binds them.
@@ -206,6 +207,8 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             break;
         case RecordKind::pre_committed:
         case RecordKind::pre_aborted: m_instances[key].records.push_back(record); break;  // only E3PC's name an election
+        case RecordKind::etcd_checkpoint: m_instances[key].records.assign(1, record); break;
+        case RecordKind::etcd_write:
         case RecordKind::elected:
         case RecordKind::promised:
         case RecordKind::raft_term:

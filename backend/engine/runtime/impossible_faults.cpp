@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "engine/commit/etcd/store.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/faults.h"
 
@@ -59,6 +60,14 @@ bool may_send(const events::ClusterShape& shape, const commit::Declared& protoco
         case Kind::raft_snapshot:
         case Kind::raft_snapshot_reply:
             return protocol.replicates && among_managers;
+        case Kind::etcd_open:
+        case Kind::etcd_append:
+        case Kind::etcd_read:
+        case Kind::etcd_close:
+        case Kind::etcd_delete:
+            return protocol.uses_store && shape.manages(from) && to == commit::etcd::store_node();
+        case Kind::etcd_reply:
+            return protocol.uses_store && from == commit::etcd::store_node() && shape.manages(to);
     }
     return true;
 }

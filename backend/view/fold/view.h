@@ -37,6 +37,7 @@ struct NodeRow {
     std::uint64_t events = 0, syncs = 0, forced = 0, sends = 0;
     std::vector<std::int64_t> recent_sync_ns; // up to 256 last sync durations, for its p99
     std::uint32_t locks = 0, in_doubt = 0;
+    Text store_problem = {};                  // etcd-2pc: why this coordinator cannot write to etcd; empty if it can
 };
 
 struct LockRow {
