@@ -1,0 +1,110 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The faults of the Jepsen-style test. Each is a context manager that injects the fault around one host and heals it on exit."""
+from contextlib import contextmanager
+
+from process import eventually
+
+ETCD_QUOTA_BYTES = 32 << 20
+
+
+def others(cluster, host):
+    return [other for other in cluster.hosts.values() if other is not host]
+
+
+@contextmanager
+def kill_host(cluster, host):
+    host.kill()
+    yield
+    host.start()
+
+
+@contextmanager
+def freeze_host(cluster, host):
+    host.daemon.freeze()
+    yield
+    host.daemon.thaw()
+
+
+@contextmanager
+def kill_all_hosts(cluster, host):
+    second, third = others(cluster, host)
+    with kill_host(cluster, host), kill_host(cluster, second), kill_host(cluster, third):
+        yield
+
+
+@contextmanager
+def kill_host_and_etcd(cluster, host):
+    with kill_host(cluster, host):
+        host.etcd.kill()
+        yield
+        host.start_etcd()
+
+
+@contextmanager
+def lose_etcd_majority(cluster, host):
+    killed, frozen = others(cluster, host)
+    killed.etcd.kill()
+    frozen.etcd.freeze()
+    yield
+    killed.start_etcd()
+    frozen.etcd.thaw()
+
+
+def limit_etcd(cluster):
+    """Call this before the cluster starts, so that fill_etcd has little to write."""
+    for host in cluster.hosts.values():
+        with open(host.folder / "etcd.yaml", "a", encoding="utf-8") as configuration:
+            configuration.write(f"quota-backend-bytes: {ETCD_QUOTA_BYTES}\n")
+
+
+@contextmanager
+def fill_etcd(cluster, host):
+    def recovered():
+        deleted = host.etcdctl("del", "filler")
+        assert deleted.exit_code == 0, deleted
+        host.etcdctl("compact", "--physical", deleted.json["header"]["revision"])
+        host.etcdctl("defrag", "--cluster")
+        host.etcdctl("alarm", "disarm")
+        return all(member.etcdctl("put", "filler", "x").exit_code == 0 for member in cluster.hosts.values())
+
+    eventually(lambda: "space exceeded" in host.etcdctl("put", "filler", stdin="x" * 1_400_000).messages)
+    yield
+    eventually(recovered)
+
+
+@contextmanager
+def dropped(cluster, links, **options):
+    for sender, receiver in links:
+        cluster.network.drop(sender, receiver, **options)
+    yield
+    cluster.network.heal()
+
+
+def isolate_host(cluster, host):
+    """Clients still reach the host, so two gateways may both act as the primary."""
+    return dropped(cluster, [link for other in others(cluster, host) for link in ((host, other), (other, host))])
+
+
+def cut_one_link(cluster, host):
+    first, second = others(cluster, host)
+    return dropped(cluster, [(first, second), (second, first)])
+
+
+def block_incoming_connections(cluster, host):
+    return dropped(cluster, [(other, host) for other in others(cluster, host)], ports=f"{host.port}-{host.port + 9}")
+
+
+def cut_from_etcd(cluster, host):
+    """The host's coordinator is fenced while it still reaches its branches."""
+    return dropped(cluster, [(host, member) for member in cluster.hosts.values()], ports=host.port + 2)
+
+
+def available(etcd, namespaces):
+    faults = [kill_host, freeze_host, kill_all_hosts]
+    if etcd:
+        faults += [kill_host_and_etcd, lose_etcd_majority, fill_etcd]
+    if namespaces:
+        faults += [isolate_host, cut_one_link, block_incoming_connections]
+    if etcd and namespaces:
+        faults += [cut_from_etcd]
+    return {fault.__name__: fault for fault in faults}

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The networks that test hosts run on: a reserved range of loopback ports, or one network namespace per host."""
+import os
+import random
+import socket
+import subprocess
+import sys
+from pathlib import Path
+
+from process import PATH, Process, eventually
+
+SKIPPED = 77
+
+
+class Loopback:
+    """Reserves 100 ports below the ephemeral range. The lock is an abstract socket, which disappears with the process."""
+
+    def __init__(self):
+        blocks = range(20000, 32000, 100)
+        for self.first_port in random.SystemRandom().sample(blocks, len(blocks)):
+            self.lock = socket.socket(socket.AF_UNIX)
+            try:
+                self.lock.bind(f"\0indoubt-test-ports-{self.first_port}")
+                for port in range(self.first_port, self.first_port + 100):
+                    socket.create_server(("127.0.0.1", port)).close()
+                break
+            except OSError:
+                self.lock.close()
+        else:
+            raise RuntimeError("no range of ports is free")
+        self.spare_ports = iter(range(self.first_port + 60, self.first_port + 100))
+
+    def endpoint(self, index):
+        return "127.0.0.1", self.first_port + 20 * index
+
+    def launcher(self, index):
+        return []
+
+    def close(self):
+        self.lock.close()
+
+
+def isolate():
+    """Restarts this script in a new network namespace, or skips the test if that is not permitted."""
+    if os.environ.get("INDOUBT_ISOLATED_PID") == str(os.getpid()):
+        return
+    unshare = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
+    if subprocess.run([*unshare, "nft", "add", "table", "inet", "probe"], env={"PATH": PATH}, check=False).returncode != 0:
+        print("Skipped: this test needs network namespaces and nftables.")
+        sys.exit(SKIPPED)
+    os.execvpe("unshare", [*unshare, sys.executable, "-B", *sys.argv], os.environ | {"INDOUBT_ISOLATED_PID": str(os.getpid())})
+
+
+class Namespaces:
+    """Joins three namespaces with a bridge in the test's own. They have no names, so they disappear with their processes."""
+
+    def __init__(self):
+        isolate()
+        self.holders = [Process(["unshare", "--net", "sleep", "infinity"], os.devnull) for _ in range(3)]
+        self._ip([], "link set lo up", "link add name hosts type bridge", "address add 192.0.2.100/24 dev hosts", "link set hosts up")
+        for index, holder in enumerate(self.holders):
+            eventually(lambda: Path(f"/proc/{holder.pid}/ns/net").readlink() != Path("/proc/self/ns/net").readlink())
+            self._ip([], f"link add name port{index} type veth peer name eth0 netns {holder.pid}", f"link set port{index} master hosts up")
+            self._ip(self.launcher(index), "link set lo up", f"address add {self.endpoint(index)[0]}/24 dev eth0", "link set eth0 up")
+            self._nft(index, "table inet faults { chain input { type filter hook input priority 0; }; }")
+
+    @staticmethod
+    def _ip(launcher, *commands):
+        subprocess.run([*launcher, "ip", "-batch", "-"], input="\n".join(commands) + "\n", text=True, env={"PATH": PATH}, check=True)
+
+    def _nft(self, index, command):
+        subprocess.run([*self.launcher(index), "nft", command], env={"PATH": PATH}, check=True)
+
+    def endpoint(self, index):
+        return f"192.0.2.{index + 1}", 7400
+
+    def launcher(self, index):
+        return ["nsenter", f"--net=/proc/{self.holders[index].pid}/ns/net"]
+
+    def drop(self, sender, receiver, ports="1-65535"):
+        """Silently drops the packets from one host to some ports of another."""
+        self._nft(receiver.index, f"add rule inet faults input ip saddr {sender.address} tcp dport {ports} drop")
+
+    def heal(self):
+        for index in range(len(self.holders)):
+            self._nft(index, "flush chain inet faults input")
+
+    def close(self):
+        for holder in self.holders:
+            holder.kill()
