@@ -6,8 +6,6 @@
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
 #include <grpcpp/security/server_credentials.h>
-#include <netdb.h>
-#include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -20,6 +18,8 @@
 #include "base/reason_code.h"
 #include "base/text.h"
 #include "net/security/address.h"
+#include "net/security/host_port.h"
+#include "net/transport/channel_options.h"
 
 namespace indoubt::transport {
 namespace {
@@ -42,30 +42,6 @@ bool answers(const std::string& path) {
     return connected;
 }
 
-// gRPC reports a port in use only as "no port": ask the kernel, so that the message can name it.
-bool port_free(int port, bool v6) {
-    const int fd = ::socket(v6 ? AF_INET6 : AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (fd < 0) return true;
-    const int on = 1;
-    ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-    int result = 0;
-    if (v6) {
-        sockaddr_in6 address{};
-        address.sin6_family = AF_INET6;
-        address.sin6_addr = in6addr_loopback;
-        address.sin6_port = htons(static_cast<std::uint16_t>(port));
-        result = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address);
-    } else {
-        sockaddr_in address{};
-        address.sin_family = AF_INET;
-        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-        address.sin_port = htons(static_cast<std::uint16_t>(port));
-        result = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address);
-    }
-    ::close(fd);
-    return result == 0;
-}
-
 // Debian builds abseil without NDEBUG, so that every lock inside gRPC feeds a deadlock detector: 4 % of a busy cluster. And what
 // protobuf has to say of a broken message goes to stderr by itself, past whoever answers for it in words.
 void quieten_library() {
@@ -75,7 +51,7 @@ void quieten_library() {
 
 }  // namespace
 
-std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use) {
+grpc::ChannelArguments channel_arguments(Use use) {
     quieten_library();
     const Reconnect reconnect = use == Use::link ? link_reconnect : calls_reconnect;
     grpc::ChannelArguments arguments;
@@ -87,10 +63,15 @@ std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use)
     arguments.SetInt(GRPC_ARG_ENABLE_CHANNELZ, 0);  // statistics that nobody reads
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, reconnect.first_ms);
-    arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, reconnect.most_ms);
     arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, reconnect.most_ms);
     arguments.SetInt(GRPC_ARG_HTTP2_BDP_PROBE, 0);
     arguments.SetInt(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, window_bytes);
+    return arguments;
+}
+
+std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use) {
+    grpc::ChannelArguments arguments = channel_arguments(use);
+    arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, (use == Use::link ? link_reconnect : calls_reconnect).most_ms);
     if (security::socket_of(address)) arguments.SetString(GRPC_ARG_DEFAULT_AUTHORITY, "localhost");
     return grpc::CreateCustomChannel(security::uri_of(address), grpc::InsecureChannelCredentials(), arguments);
 }
@@ -100,12 +81,16 @@ void hurry(grpc::Channel& channel) {
     channel.GetState(true);
 }
 
-base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& address, int* port) {
+void add_server_arguments(grpc::ServerBuilder& builder) {
     quieten_library();
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
     builder.AddChannelArgument(GRPC_ARG_ENABLE_CHANNELZ, 0);
     builder.AddChannelArgument(GRPC_ARG_HTTP2_BDP_PROBE, 0);
     builder.AddChannelArgument(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, window_bytes);
+}
+
+base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& address, int* port) {
+    add_server_arguments(builder);
     if (const auto socket = security::socket_of(address)) {
         const std::string& path = *socket;
         if (path.empty() || path[0] != '/') return base::invalid_argument(msg("address '%1': a socket needs an absolute path", address));
@@ -131,7 +116,7 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
     const char* last = address.data() + address.size();
     if (colon == std::string::npos || std::from_chars(first, last, number).ptr != last || number < 0 || number > 65535)
         return base::invalid_argument(msg("address '%1': a port from 0 to 65535 is required", address));
-    if (number != 0 && !port_free(number, host == "[::1]"))
+    if (number != 0 && security::bind_error(host == "[::1]" ? "::1" : "127.0.0.1", number) != 0)
         return base::failed_precondition(msg("port %1 is in use by another program; choose another port, or 0 for any free port", number), base::ReasonCode::port_in_use);
     builder.AddListeningPort((host == "localhost" ? "127.0.0.1" : host) + ":" + std::to_string(number), grpc::InsecureServerCredentials(), port);
     return base::Ok{};

@@ -2,8 +2,11 @@
 #include "net/transport/link.h"
 
 #include <chrono>
+#include <utility>
 
 #include "indoubt/v1/peer_service.grpc.pb.h"
+#include "net/security/certificates.h"
+#include "net/security/tls_probe.h"
 #include "net/transport/channel.h"
 #include "wire/checksum.h"
 
@@ -11,6 +14,8 @@ namespace indoubt::transport {
 namespace {
 constexpr auto redial_after = std::chrono::milliseconds(20);
 constexpr auto redial_after_refusal = std::chrono::milliseconds(500);
+constexpr auto first_probe_after = std::chrono::seconds(1), probe_interval = std::chrono::seconds(5), probe_timeout = std::chrono::seconds(2);
+constexpr std::int64_t unexplained_after_ns = 5'000'000'000;
 }  // namespace
 
 // One stream. Lives until gRPC says it is done. The hold keeps OnDone away while the loop thread may still start a write.
@@ -23,7 +28,7 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
         auto* hello = m_out.mutable_hello();
         hello->set_node(settings.self.name());
         hello->set_incarnation(settings.incarnation);
-        hello->set_token(settings.token);
+        if (!settings.tls) hello->set_token(settings.token);
         hello->set_cluster(settings.cluster);
         hello->set_version(1);
         hello->set_to(m_link->peer().name());
@@ -50,7 +55,8 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
             m_context.TryCancel();
             return m_link->failing(*this);
         }
-        if (!m_link->greeted(*this, m_in.hello().incarnation())) return m_link->failing(*this);  // cancelled meanwhile: let go, or it never ends
+        const std::int64_t expires_ns = m_link->settings().tls ? peer_of(m_context.auth_context().get()).expires_ns : 0;
+        if (!m_link->greeted(*this, m_in.hello().incarnation(), expires_ns)) return m_link->failing(*this);  // cancelled meanwhile: let go, or it never ends
         StartRead(&m_in);  // nothing more comes: its end tells that the peer is gone
     }
     void OnWriteDone(bool ok) override {
@@ -75,15 +81,24 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
 };
 
 Link::Link(const PeerSettings& settings, Receiver& receiver, base::NodeId peer, const std::string& address)
-    : m_settings(settings), m_receiver(receiver), m_peer(peer), m_channel(open_channel(address, Use::link)) {}
+    : m_settings(settings), m_receiver(receiver), m_peer(peer), m_address(address), m_channel(settings.tls ? nullptr : open_channel(address, Use::link)) {}
 
 Link::~Link() = default;
 
 void Link::dial() {
     LinkCall* call = nullptr;
+    std::shared_ptr<grpc::Channel> previous;  // kept until the new channel shares gRPC's callback queue, which this thread may be serving
     {
         std::lock_guard lock(m_mutex);
         if (m_cancelled || m_call) return;
+        if (m_settings.tls) {
+            // A connection keeps the certificates of its handshake, so each stream gets a new one.
+            previous = std::exchange(m_channel, open_channel(m_address, Use::link, tls_target()));
+            if (m_down_since_ns == 0) {
+                m_down_since_ns = security::system_time_ns();
+                m_next_probe = std::chrono::steady_clock::now() + first_probe_after;
+            }
+        }
         m_call = call = new LinkCall(shared_from_this());
         m_writing = true;  // the handshake
     }
@@ -94,7 +109,7 @@ void Link::dial() {
 
 void Link::hurry() {
     std::lock_guard lock(m_mutex);
-    if (m_cancelled) return;
+    if (m_cancelled || !m_channel) return;
     transport::hurry(*m_channel);
     if (m_waiting) m_alarm.Cancel();
 }
@@ -127,10 +142,13 @@ void Link::write_next(std::unique_lock<std::mutex> lock) {
     if (last) call.RemoveHold();
 }
 
-bool Link::greeted(LinkCall& call, base::Incarnation incarnation) {
+bool Link::greeted(LinkCall& call, base::Incarnation incarnation, std::int64_t expires_ns) {
     std::unique_lock lock(m_mutex);
     if (m_cancelled || m_call != &call || call.m_released) return false;
     m_up = true;
+    m_peer_expires_ns = expires_ns;
+    m_down_since_ns = 0;
+    m_problem.clear();
     m_first = false;
     write_next(std::move(lock));
     m_receiver.connected(m_peer, incarnation);
@@ -157,17 +175,23 @@ void Link::failing(LinkCall& call) {
 }
 
 void Link::done(LinkCall& call, const std::string& why, bool refused) {
-    bool again = false;
+    bool again = false, repeated = false;
+    const Text rejection = msg("node %1 rejected the connection: %2", m_peer.name(), why);
     {
         std::lock_guard lock(m_mutex);
         if (m_call == &call) m_call = nullptr;
         m_up = m_writing = m_first = false;
         m_outbox.clear();
         again = !m_cancelled;
+        if (refused && m_settings.tls) {
+            repeated = std::exchange(m_problem, rejection) == rejection;
+            m_next_probe = std::chrono::steady_clock::now() + probe_interval;
+        }
+        const bool never_greeted = m_down_since_ns != 0;  // TLS handshakes are too expensive to repeat quickly
         if (again) {
             m_waiting = true;
             // The alarm keeps its callback after it ran: the link that owns the alarm must not be kept alive by it.
-            m_alarm.Set(std::chrono::system_clock::now() + (refused ? redial_after_refusal : redial_after), [self = shared_from_this()](bool) mutable {
+            m_alarm.Set(std::chrono::system_clock::now() + (refused || never_greeted ? redial_after_refusal : redial_after), [self = shared_from_this()](bool) mutable {
                 const std::shared_ptr<Link> link = std::move(self);
                 {
                     std::lock_guard guard(link->m_mutex);
@@ -178,7 +202,37 @@ void Link::done(LinkCall& call, const std::string& why, bool refused) {
         }
         m_idle.notify_all();
     }
-    if (refused && again) m_receiver.rejected("node " + m_peer.name() + " rejected the connection: " + why);
+    if (refused && again && !repeated) m_receiver.rejected(rejection.english());
+}
+
+security::TlsTarget Link::tls_target() const { return {*m_settings.tls, m_settings.host_names.at(m_peer)}; }
+
+void Link::close_if_expired(std::int64_t now_ns) {
+    std::lock_guard lock(m_mutex);
+    if (m_up && now_ns >= m_peer_expires_ns) m_call->cancel();
+}
+
+std::optional<BrokenLink> Link::broken() const {
+    std::lock_guard lock(m_mutex);
+    if (m_down_since_ns == 0) return {};
+    if (!m_problem.empty()) return BrokenLink{m_peer, m_down_since_ns, m_problem};
+    if (security::system_time_ns() - m_down_since_ns < unexplained_after_ns) return {};
+    return BrokenLink{m_peer, m_down_since_ns, msg("there is no connection to %1", m_address)};
+}
+
+bool Link::diagnose(const std::function<bool()>& cancelled) {
+    std::unique_lock lock(m_mutex);
+    const std::int64_t outage = m_down_since_ns;
+    if (outage == 0 || std::chrono::steady_clock::now() < m_next_probe) return false;
+    lock.unlock();
+    const Text problem = security::probe_tls(m_address, tls_target(), probe_timeout, cancelled).problem;
+    lock.lock();
+    if (m_down_since_ns != outage || cancelled()) return true;
+    m_next_probe = std::chrono::steady_clock::now() + probe_interval;
+    const bool changed = std::exchange(m_problem, problem) != problem;
+    lock.unlock();
+    if (changed && !problem.empty()) m_receiver.rejected("the link to node " + m_peer.name() + " is down: " + problem.english());
+    return true;
 }
 
 void Link::cancel() {

@@ -28,21 +28,29 @@ class Link : public std::enable_shared_from_this<Link> {
     void cancel();                                  // no stream after this
     bool wait_idle(std::chrono::steady_clock::time_point until);
 
+    // With TLS only; any thread.
+    void close_if_expired(std::int64_t now_ns);
+    std::optional<BrokenLink> broken() const;
+    // Probes the peer if the link is down and has not been probed recently, and then returns true. Blocks for a few seconds at most.
+    bool diagnose(const std::function<bool()>& cancelled);
+
     base::NodeId peer() const { return m_peer; }
     const PeerSettings& settings() const { return m_settings; }
 
   private:
     friend class LinkCall;
-    bool greeted(LinkCall& call, base::Incarnation incarnation);
+    bool greeted(LinkCall& call, base::Incarnation incarnation, std::int64_t expires_ns);
     void wrote(LinkCall& call);
     void failing(LinkCall& call);  // no more writes on this stream
     void done(LinkCall& call, const std::string& why, bool refused);
     void write_next(std::unique_lock<std::mutex> lock);  // of m_mutex
+    security::TlsTarget tls_target() const;
 
     const PeerSettings m_settings;
     Receiver& m_receiver;
     const base::NodeId m_peer;
-    std::mutex m_mutex;
+    const std::string m_address;
+    mutable std::mutex m_mutex;
     std::condition_variable m_idle;
     std::shared_ptr<grpc::Channel> m_channel;
     grpc::Alarm m_alarm;
@@ -53,6 +61,10 @@ class Link : public std::enable_shared_from_this<Link> {
     bool m_cancelled = false;
     bool m_waiting = false;      // the alarm is set
     Outbox m_outbox;
+    std::int64_t m_peer_expires_ns = 0;
+    std::int64_t m_down_since_ns = 0;  // 0 while the link is up, and before it is first dialled
+    std::chrono::steady_clock::time_point m_next_probe;
+    Text m_problem;
 };
 
 }  // namespace indoubt::transport

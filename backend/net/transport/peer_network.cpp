@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "net/security/address.h"
+#include "net/security/certificates.h"
 #include "net/transport/link.h"
 #include "net/transport/peer_server.h"
 
@@ -13,13 +14,18 @@ namespace indoubt::transport {
 PeerNetwork::PeerNetwork(PeerSettings settings, Receiver& receiver) : m_settings(std::move(settings)), m_receiver(receiver) {}
 
 base::Result<std::unique_ptr<PeerNetwork>> PeerNetwork::start(PeerSettings settings, Receiver& receiver) {
-    if (!security::socket_of(settings.listen))
+    if (!settings.tls && !security::socket_of(settings.listen))
         return base::invalid_argument(msg("node %1 cannot listen on %2: nodes communicate over Unix sockets only", settings.self.name(), settings.listen));
     std::unique_ptr<PeerNetwork> self(new PeerNetwork(std::move(settings), receiver));
     auto server = PeerServer::start(self->m_settings, receiver);
     if (!server) return server.error();
     self->m_server = std::move(server).value();
     self->m_address = self->m_server->address();
+    if (self->m_settings.tls) {
+        self->m_monitor = std::make_unique<base::PeriodicTask>(base::real_clock(), "link-monitor", std::chrono::milliseconds(500),
+                                                               [network = self.get()] { network->monitor_links(); });
+        self->m_monitor->start();
+    }
     return self;
 }
 
@@ -30,14 +36,38 @@ PeerNetwork::~PeerNetwork() {
 }
 
 void PeerNetwork::connect(base::NodeId node, const std::string& address, bool eager) {
-    if (!security::socket_of(address)) return m_receiver.rejected("node " + node.name() + " cannot be reached at " + address + ": nodes communicate over Unix sockets only");
+    if (m_settings.tls && !m_settings.host_names.contains(node)) return m_receiver.rejected("node " + node.name() + " has no host");
+    if (!m_settings.tls && !security::socket_of(address)) return m_receiver.rejected("node " + node.name() + " cannot be reached at " + address + ": nodes communicate over Unix sockets only");
     auto link = std::make_shared<Link>(m_settings, m_receiver, node, address);
+    std::lock_guard lock(m_links_mutex);
     m_links[node] = link;
     if (eager) link->dial();
 }
 
 void PeerNetwork::hurry(base::NodeId node) {
     if (auto found = m_links.find(node); found != m_links.end()) found->second->hurry();
+}
+
+std::vector<BrokenLink> PeerNetwork::broken_links() const {
+    std::vector<BrokenLink> found;
+    std::lock_guard lock(m_links_mutex);
+    for (const auto& [node, link] : m_links)
+        if (auto broken = link->broken()) found.push_back(std::move(*broken));
+    return found;
+}
+
+void PeerNetwork::monitor_links() {
+    std::unique_lock lock(m_links_mutex);
+    const auto links = m_links;
+    lock.unlock();
+    const auto close_expired = [&] {
+        const std::int64_t now_ns = security::system_time_ns();
+        m_server->close_expired(now_ns);
+        for (const auto& [node, link] : links) link->close_if_expired(now_ns);
+    };
+    close_expired();
+    for (const auto& [node, link] : links)
+        if (!m_monitor->stopping() && link->diagnose([this] { return m_monitor->stopping(); })) close_expired();
 }
 
 void PeerNetwork::send(const events::Envelope& envelope) {
@@ -62,6 +92,7 @@ bool PeerNetwork::stop(int deadline_ms) {
     if (!m_stopped) {
         m_stopped = true;
         for (auto& [node, link] : m_links) link->cancel();
+        if (m_monitor) m_monitor->stop();
         if (m_server) m_server->stop(0);  // none: it could not listen
     }
     for (auto& [node, link] : m_links) link->wait_idle(until);

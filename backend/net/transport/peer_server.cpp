@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "indoubt/v1/peer_service.grpc.pb.h"
+#include "net/security/certificates.h"
 #include "net/security/token.h"
 #include "net/transport/channel.h"
 #include "wire/checksum.h"
@@ -21,7 +22,7 @@ namespace indoubt::transport {
 class PeerServer::Service : public v1::Peer::CallbackService {
   public:
     Service(const PeerSettings& settings, Receiver& receiver) : m_settings(settings), m_receiver(receiver) {}
-    grpc::ServerBidiReactor<v1::Frame, v1::Frame>* Link(grpc::CallbackServerContext*) override { return new Accepted(*this); }
+    grpc::ServerBidiReactor<v1::Frame, v1::Frame>* Link(grpc::CallbackServerContext* context) override { return new Accepted(*this, *context); }
 
     void count(base::NodeId peer, int change) {
         std::lock_guard lock(m_mutex);
@@ -32,15 +33,50 @@ class PeerServer::Service : public v1::Peer::CallbackService {
         std::unique_lock lock(m_mutex);
         return m_changed.wait_for(lock, std::chrono::milliseconds(deadline_ms), [&] { return m_streams[peer] == 0; });
     }
+    void close_expired(std::int64_t now_ns) {
+        std::lock_guard lock(m_mutex);
+        std::erase_if(m_authenticated, [&](const auto& entry) {
+            const auto& [context, peer] = entry;
+            if (now_ns < peer.expires_ns) return false;
+            m_receiver.rejected(peer.expiry());
+            context->TryCancel();
+            return true;
+        });
+    }
 
     const PeerSettings m_settings;
     Receiver& m_receiver;
 
   private:
+    struct Authenticated {
+        base::NodeId node;
+        std::int64_t expires_ns = 0;
+        std::string expiry() const { return "node " + node.name() + " connected with a certificate that expired on " + security::validity_text(expires_ns); }
+    };
+
+    // gRPC has verified the chain. This checks that the certificate belongs to the host that owns the node.
+    grpc::Status authenticate(grpc::CallbackServerContext& context, base::NodeId node) {
+        const auto owner = m_settings.host_names.find(node);
+        if (owner == m_settings.host_names.end()) return {grpc::StatusCode::UNAUTHENTICATED, "node " + node.name() + " is not in the cluster file"};
+        const Caller caller = caller_of(context);
+        if (!caller.has_name(owner->second))
+            return {grpc::StatusCode::UNAUTHENTICATED, "node " + node.name() + " belongs to the host " + owner->second + ", but connected from " +
+                                                           (caller.names.empty() ? context.peer() : caller.names.front())};
+        const Authenticated peer{node, caller.expires_ns};
+        if (security::system_time_ns() >= peer.expires_ns) return {grpc::StatusCode::UNAUTHENTICATED, peer.expiry()};
+        std::lock_guard lock(m_mutex);
+        m_authenticated[&context] = peer;
+        return grpc::Status::OK;
+    }
+    void forget(grpc::CallbackServerContext& context) {
+        std::lock_guard lock(m_mutex);
+        m_authenticated.erase(&context);
+    }
+
     // One stream of one peer. Finish is called once, by whoever sees the end first.
     class Accepted : public grpc::ServerBidiReactor<v1::Frame, v1::Frame> {
       public:
-        explicit Accepted(Service& service) : m_service(service) { StartRead(&m_in); }
+        Accepted(Service& service, grpc::CallbackServerContext& context) : m_service(service), m_context(context) { StartRead(&m_in); }
 
         void OnReadDone(bool ok) override {
             if (!ok) return end(grpc::Status::OK);
@@ -54,6 +90,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
         void OnWriteDone(bool) override {}
         void OnCancel() override { end({grpc::StatusCode::CANCELLED, "the link was closed"}); }
         void OnDone() override {  // no reaction runs any more: all that came was handed on
+            m_service.forget(m_context);
             if (m_greeted) m_service.count(m_peer, -1);
             delete this;
         }
@@ -63,7 +100,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
             const PeerSettings& own = m_service.m_settings;
             if (!m_in.has_hello()) return {grpc::StatusCode::FAILED_PRECONDITION, "the first frame of a link must be a hello"};
             const auto& given = m_in.hello();
-            if (!security::same_token(given.token(), own.token)) return {grpc::StatusCode::UNAUTHENTICATED, "the peer did not present this cluster's token"};
+            if (!own.tls && !security::same_token(given.token(), own.token)) return {grpc::StatusCode::UNAUTHENTICATED, "the peer did not present this cluster's token"};
             if (given.cluster() != own.cluster)
                 return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " belongs to the cluster '" + given.cluster() + "'"};
             if (given.version() != 1) return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " uses an incompatible protocol version"};
@@ -71,6 +108,8 @@ class PeerServer::Service : public v1::Peer::CallbackService {
                 return {grpc::StatusCode::FAILED_PRECONDITION, "this is node " + own.self.name() + ", not " + given.to()};
             auto peer = base::NodeId::parse(given.node());
             if (!peer) return {grpc::StatusCode::FAILED_PRECONDITION, peer.error().message.english()};
+            if (own.tls)
+                if (grpc::Status status = m_service.authenticate(m_context, *peer); !status.ok()) return status;
             m_peer = *peer;
             m_greeted = true;
             m_service.count(m_peer, 1);
@@ -101,6 +140,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
         }
 
         Service& m_service;
+        grpc::CallbackServerContext& m_context;
         base::NodeId m_peer;
         bool m_greeted = false;
         std::atomic<bool> m_ended{false};
@@ -110,6 +150,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
     std::mutex m_mutex;
     std::condition_variable m_changed;
     std::map<base::NodeId, int> m_streams;  // open ones, by peer
+    std::map<grpc::CallbackServerContext*, Authenticated> m_authenticated;  // open TLS streams
 };
 
 namespace {
@@ -128,7 +169,8 @@ base::Result<std::unique_ptr<PeerServer>> PeerServer::start(const PeerSettings& 
     self->m_service = std::make_unique<Service>(settings, receiver);
     grpc::ServerBuilder builder;
     int port = 0;
-    if (auto listening = listen_on(builder, settings.listen, &port); !listening) return listening.error();
+    const auto listening = settings.tls ? listen_on(builder, settings.listen, &port, *settings.tls, true) : listen_on(builder, settings.listen, &port);
+    if (!listening) return listening.error();
     builder.SetOption(std::make_unique<NoPlugins>());
     builder.RegisterService(self->m_service.get());
     self->m_server = builder.BuildAndStart();
@@ -145,6 +187,8 @@ void PeerServer::stop(int deadline_ms) {
 }
 
 bool PeerServer::wait_silent(base::NodeId peer, int deadline_ms) { return m_service->wait_silent(peer, deadline_ms); }
+
+void PeerServer::close_expired(std::int64_t now_ns) { m_service->close_expired(now_ns); }
 
 PeerServer::~PeerServer() { stop(0); }
 
