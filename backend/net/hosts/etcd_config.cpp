@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "net/hosts/etcd_config.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "net/security/host_port.h"
+
+namespace indoubt::hosts {
+
+bool runs_etcd(const ClusterFile& cluster, const HostEntry& host) {
+    return cluster.etcd_security == EtcdSecurity::cluster && std::ranges::count(cluster.etcd_endpoints, host.etcd_client_address()) > 0;
+}
+
+std::string etcd_config(const ClusterFile& cluster, const HostEntry& host) {
+    std::string members;
+    for (const HostEntry& member : cluster.hosts)
+        if (runs_etcd(cluster, member))
+            members += fmt::format("{}{}=https://{}", members.empty() ? "" : ",", member.name, member.etcd_peer_address());
+    HostEntry local = host;
+    local.address = security::listening_interface(host.address);
+    constexpr const char* pattern = R"(# Start this member in the parent of this folder: etcd --config-file {name}/etcd.yaml
+# Never restore a snapshot of it, because a snapshot lacks later commit decisions.
+name: "{name}"
+data-dir: {name}/etcd
+listen-client-urls: https://{listen_client}
+advertise-client-urls: https://{client}
+listen-peer-urls: https://{listen_peer}
+initial-advertise-peer-urls: https://{peer}
+initial-cluster: {members}
+initial-cluster-token: indoubt-{identity}
+initial-cluster-state: new
+# Without compaction, etcd keeps every deleted decision until it is full.
+auto-compaction-mode: periodic
+auto-compaction-retention: 5m
+logger: zap
+log-level: warn
+client-transport-security:
+  cert-file: {name}/host.pem
+  key-file: {name}/host.pem
+  trusted-ca-file: {name}/ca.pem
+  client-cert-auth: true
+peer-transport-security:
+  cert-file: {name}/host.pem
+  key-file: {name}/host.pem
+  trusted-ca-file: {name}/ca.pem
+  client-cert-auth: true
+)";
+    return fmt::format(pattern, fmt::arg("name", host.name), fmt::arg("listen_client", local.etcd_client_address()),
+                       fmt::arg("client", host.etcd_client_address()), fmt::arg("listen_peer", local.etcd_peer_address()),
+                       fmt::arg("peer", host.etcd_peer_address()), fmt::arg("members", members),
+                       fmt::arg("identity", cluster.identity_text()));
+}
+
+}  // namespace indoubt::hosts
