@@ -6,6 +6,7 @@
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "net/transport/channel.h"
+#include "service/grpc/gateway_server.h"
 #include "service/grpc/service.h"
 
 namespace indoubt::cluster {
@@ -69,7 +70,32 @@ base::Result<> ServiceHost::serve() {
     return base::Ok{};
 }
 
+base::Result<> ServiceHost::serve(const GatewayRole& role) {
+    if (!m_gateway_server) {
+        operators::GatewayServer::Options options{.listen = {m_facts.address, m_options.metrics},
+                                                  .metrics_token = m_token,
+                                                  .settings = m_settings ? &*m_settings : nullptr,
+                                                  .warn = [this](const Text& what) { m_log(Remark::trouble, what.english()); }};
+        m_gateway_server = std::make_unique<operators::GatewayServer>(*this, std::move(options));
+    }
+    const auto bound = m_gateway_server->serve(role);
+    if (!bound) return bound.error();
+    // Other threads read these, and only the first call can change them.
+    if (m_facts.address != bound->service) m_facts.address = bound->service;
+    if (m_metrics_address != bound->metrics) m_metrics_address = bound->metrics;
+    return base::Ok{};
+}
+
+void ServiceHost::share_settings(operators::SettingsStore store) { m_settings.emplace(m_directory.path(), std::move(store)); }
+
+base::Result<> ServiceHost::check_settings() { return m_settings ? m_settings->check() : Host::check_settings(); }
+
+base::Result<> ServiceHost::save_setting(std::string_view name, const std::string& content) {
+    return m_settings ? m_settings->save(std::string(name), content) : Host::save_setting(name, content);
+}
+
 void ServiceHost::stop_serving() {
+    m_gateway_server.reset();
     m_registration.reset();
     if (m_server) m_server->stop();
 }

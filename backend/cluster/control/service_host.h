@@ -15,12 +15,16 @@
 #include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "service/host/host.h"
+#include "service/host/shared_settings.h"
 
 namespace indoubt::operators {
+class GatewayServer;
 class OperatorServer;
-}
+}  // namespace indoubt::operators
 
 namespace indoubt::cluster {
+
+using operators::GatewayRole;
 
 class ServiceHost : public operators::Host {
   public:
@@ -38,11 +42,17 @@ class ServiceHost : public operators::Host {
     std::int64_t now_ns() const override { return m_clock.host_ns(); }
     events::Day today() const override { return m_clock.today(); }
     base::Clock& clock() const override { return *m_options.service_clock; }
+    base::Result<> check_settings() override;
+    base::Result<> save_setting(std::string_view name, const std::string& content) override;
 
   protected:
     // Makes the token, chooses the address and limits the hub's memory. Returns the directory for sockets.
     base::Result<std::filesystem::path> prepare_service(const MemoryShares& shares);
     base::Result<> serve();
+    // Serves as a gateway instead. Call it again when the role may have changed, or after an error, but not during or after stop_serving().
+    // A promotion or demotion restarts the service, which waits for the calls in progress.
+    base::Result<> serve(const GatewayRole& role);
+    void share_settings(operators::SettingsStore store);  // before the first serve(); the store is used until stop_serving() returns
     void stop_serving();
     void close_history();              // after the last event
     virtual void publish_pending() {}  // gives the hub the events that the journal must not miss
@@ -70,6 +80,8 @@ class ServiceHost : public operators::Host {
     std::optional<MemoryKeeper> m_memory;
     operators::PaymentHistory m_history{*this};
     std::unique_ptr<operators::OperatorServer> m_server;
+    std::optional<operators::SharedSettings> m_settings;
+    std::unique_ptr<operators::GatewayServer> m_gateway_server;
     std::optional<security::Registration> m_registration;
 };
 

@@ -37,6 +37,7 @@ Result<std::string> change_users(Host& host, Users& users, const Requester& by, 
     if (auto valid = users.check(change); !valid) return valid.error();
     auto note = note_of(by, cut_to(action_of(change), base::limits::text_bytes_max));
     if (!note) return note.error();
+    if (auto possible = host.check_settings(); !possible) return possible.error();
     if (auto written = write_down(host, {}, nullptr, std::move(*note)); !written) return written.error();
     return users.change(change);
 }

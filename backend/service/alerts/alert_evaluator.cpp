@@ -107,8 +107,7 @@ Result<> AlertEvaluator::load() {
 }
 
 Result<> AlertEvaluator::keep(rules::Book book) {
-    if (!m_path.empty())
-        if (auto kept = security::write_private_file(m_path, rules::written(book)); !kept) return kept;
+    if (auto kept = m_host.save_setting(rules::book_file, rules::written(book)); !kept) return kept;
     m_book = std::move(book);
     m_alert_notifier.use(m_book.channels);
     return base::Ok{};
@@ -154,7 +153,12 @@ void AlertEvaluator::judge() {
     Hub& hub = m_host.hub();
     hub.catch_up();
     const std::int64_t notified = hub.watermark();  // before the payments are taken: those that ended by then are among them
-    const auto changed = hub.take_changed_payments();
+    auto changed = hub.take_changed_payments();
+    if (m_watermark_ns == 0) {  // On a gateway that was primary before, an earlier evaluator has taken some of the changes.
+        const view::View view = hub.snapshot();
+        changed.clear();
+        for (std::size_t i = 0; i < view.size(); ++i) changed.push_back(view.find(view.at(i).xid));
+    }
     const auto turned_away = hub.take_rejected();
     const auto at_the_door = hub.take_payments_rejected();
     m_expirer.look(changed, notified);
@@ -307,7 +311,7 @@ void AlertEvaluator::arrived(const events::Alert& alert, rules::ChannelKind chan
         std::unique_lock lock(m_mutex);
         const std::string text = m_notified.written();
         lock.unlock();
-        (void)security::write_private_file(m_notified_path, text);  // without it people hear it twice
+        (void)m_host.save_setting(rules::notified_file, text);  // without it people hear it twice
     });
 }
 
@@ -384,6 +388,11 @@ Result<> AlertEvaluator::record(const events::OperatorNote& by, Text action) {
     return base::Ok{};
 }
 
+Result<> AlertEvaluator::record_change(const events::OperatorNote& by, Text action) {
+    if (auto possible = m_host.check_settings(); !possible) return possible;
+    return record(by, std::move(action));
+}
+
 Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::OperatorNote& by) {
     auto rule = rules::valid(std::move(given));
     if (!rule) return rule.error();
@@ -395,7 +404,7 @@ Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::Operato
         rules::Book tried = m_book;
         if (auto fits = rules::set(tried, *rule); !fits) return fits.error();
     }
-    if (auto written = record(by, written_rule(*rule)); !written) return written.error();
+    if (auto written = record_change(by, written_rule(*rule)); !written) return written.error();
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;
     if (auto added = rules::set(book, *rule); !added) return added.error();
@@ -415,7 +424,7 @@ Result<rules::ChannelSettings> AlertEvaluator::set(const rules::ChannelsChange& 
     rules::ChannelsChange exact = change;
     if (exact.webhook) exact.webhook = settings->webhook;
     if (exact.mail) exact.mail = settings->mail;
-    if (auto written = record(by, written_change(exact)); !written) return written.error();
+    if (auto written = record_change(by, written_change(exact)); !written) return written.error();
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;
     rules::change(book.channels, exact);
@@ -430,7 +439,7 @@ Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorN
     const auto named = [&name](const auto& one) { return one.name == name; };
     if (std::ranges::none_of(known->rules, [&](const Standing& one) { return named(one.rule); }))
         return base::not_found(msg("alert rule \"%1\" does not exist; `indoubtctl alert-rule list` shows all rules", name));
-    if (auto written = record(by, msg("remove rule \"%1\"", name)); !written) return written;
+    if (auto written = record_change(by, msg("remove rule \"%1\"", name)); !written) return written;
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;
     std::erase_if(book.rules, named);

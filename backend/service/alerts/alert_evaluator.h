@@ -85,6 +85,7 @@ class AlertEvaluator {
     void add_gauge(const rules::Rule& rule, std::int64_t since_ns);                   // m_mutex
     void end_alert(const std::string& rule, std::int64_t since_ns, const Text& why);  // m_mutex
     Result<> record(const events::OperatorNote& by, Text action);
+    Result<> record_change(const events::OperatorNote& by, Text action);  // only if the settings can be saved
 
     Host& m_host;
     const std::string m_path, m_notified_path;  // empty: no file

@@ -58,8 +58,7 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     return state;
 }
 
-base::Result<> write_users_file(const std::filesystem::path& directory, const Users::State& state) {
-    if (directory.empty()) return base::Ok{};
+base::Result<> write_users_file(Host& host, const Users::State& state) {
     v1::PeopleFile file;
     file.set_version(file_version);
     for (const auto& known : state.people) {
@@ -73,7 +72,7 @@ base::Result<> write_users_file(const std::filesystem::path& directory, const Us
     options.add_whitespace = true;
     const auto printed = google::protobuf::util::MessageToJsonString(file, &text, options);
     if (!printed.ok()) return base::invalid_argument(base::verbatim("person.name: " + std::string(printed.message())));
-    return security::write_private_file(directory / storage::users_file, text);
+    return host.save_setting(storage::users_file, text);
 }
 
 }  // namespace indoubt::operators

@@ -23,8 +23,9 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
     if (!given.starts_with(security::token_scheme))
         return turn_away(msg("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file"));
     const std::string_view token = given.substr(security::token_scheme.size());
-    if (security::same_token(token, m_token)) return {grpc::Status::OK, Users::owner()};
+    if (m_hashed ? security::same_token(security::hash_of_token(token), m_token) : security::same_token(token, m_token)) return {grpc::Status::OK, Users::owner()};
     if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
+    if (m_hashed) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
     return turn_away(msg("the token is not valid for this cluster. The owner token changes at each start, so read the token file again. "
                          "A user's token may have been revoked or rotated"));
 }
@@ -70,23 +71,25 @@ class Guard : public grpc::experimental::Interceptor {
 
 class GuardFactory : public grpc::experimental::ServerInterceptorFactoryInterface {
   public:
-    GuardFactory(const Gate& gate, LastingCalls& calls) : m_gate(gate), m_calls(calls) {}
+    GuardFactory(const Gate& gate, LastingCalls& calls, ExemptMethods exempt) : m_gate(gate), m_calls(calls), m_exempt(std::move(exempt)) {}
     grpc::experimental::Interceptor* CreateServerInterceptor(grpc::experimental::ServerRpcInfo* info) override {
         // Our own check for themselves, and those with one answer are soon over: they pass at no cost.
         const char* own = "/indoubt.v1.";
         if (std::strncmp(info->method(), own, std::strlen(own)) == 0 && info->type() == grpc::experimental::ServerRpcInfo::Type::UNARY) return nullptr;
+        if (m_exempt(info->method())) return nullptr;
         return new Guard(info, m_gate, m_calls);
     }
 
   private:
     const Gate& m_gate;
     LastingCalls& m_calls;
+    const ExemptMethods m_exempt;
 };
 
 }  // namespace
 
-std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls) {
-    return std::make_unique<GuardFactory>(gate, calls);
+std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls, ExemptMethods exempt) {
+    return std::make_unique<GuardFactory>(gate, calls, std::move(exempt));
 }
 
 }  // namespace indoubt::operators

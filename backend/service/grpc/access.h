@@ -7,6 +7,7 @@
 #include <grpcpp/support/server_interceptor.h>
 #include <grpcpp/support/status.h>
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -24,7 +25,8 @@ struct Admission {
 class Gate {
   public:
     // `token`: the cluster's own.
-    Gate(Users& people, Refusals& refusals, std::string token) : m_users(people), m_refusals(refusals), m_token(std::move(token)) {}
+    // A gateway has only the hash of that token, and passes it with `hashed`.
+    Gate(Users& people, Refusals& refusals, std::string token, bool hashed = false) : m_users(people), m_refusals(refusals), m_token(std::move(token)), m_hashed(hashed) {}
     Admission admit(const grpc::ServerContextBase& context) const;  // with any token
     // With the right that this request needs. Who lacks it is told who has it, and that is written down.
     Admission admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const;
@@ -33,9 +35,11 @@ class Gate {
     Users& m_users;
     Refusals& m_refusals;
     const std::string m_token;
+    const bool m_hashed;
 };
 
+using ExemptMethods = std::function<bool(std::string_view path)>;
 // Both outlive the server.
-std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls);
+std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls, ExemptMethods exempt);
 
 }  // namespace indoubt::operators

@@ -2,12 +2,14 @@
 // The handlers of OperatorService beside those in queries.h, acts.h and reactors.h. They block, so they run on a worker. A stream queues
 // its own work on the worker that it is given.
 #pragma once
+#include <grpcpp/server_context.h>
 #include <grpcpp/support/server_callback.h>
 
 #include <functional>
 #include <string>
 #include <vector>
 
+#include "indoubt/v1/backup.pb.h"
 #include "indoubt/v1/causes.pb.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/rules.pb.h"
@@ -38,10 +40,15 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
 
 // A webhook's address may hold a secret: who may only look sees its server.
 grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& caller, v1::ListRulesReply& reply);
+// A gateway sends webhook requests from inside its network, so only administrators may choose their URL.
+Result<> authorise_webhook(AlertEvaluator& evaluator, const Caller& caller, const v1::SetRuleRequest& request);
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply);
 grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply);
 grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply);
 grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, Worker& worker, const v1::TryRuleRequest& request);
+
+// `worker` must run one job at a time, because all backups use the same directory.
+grpc::ServerWriteReactor<v1::DownloadBackupReply>* make_backup_stream(Host& host, Worker& worker, grpc::CallbackServerContext& context);
 
 // The causes come from the view. Their evidence is only the events of their payments and of the nodes.
 grpc::ServerWriteReactor<v1::ListCausesReply>* make_causes_stream(Host& host, Worker& worker, const v1::ListCausesRequest& request);

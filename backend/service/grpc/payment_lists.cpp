@@ -3,14 +3,13 @@
 #include <grpcpp/server_context.h>
 
 #include <chrono>
-#include <condition_variable>
-#include <mutex>
 #include <optional>
 #include <utility>
 
 #include "base/text.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/paced_stream.h"
 #include "service/grpc/queries.h"
 #include "service/history/payment_list.h"
 #include "service/host/page_token.h"
@@ -20,8 +19,6 @@ namespace indoubt::operators {
 namespace {
 
 constexpr int export_part_rows = 500;
-// An export holds a read transaction, during which the write-ahead log of the read model cannot be reused.
-constexpr auto export_stall_max = std::chrono::minutes(5);
 
 template <class Request>
 Result<ListQuery> list_query_of(const Request& request) {
@@ -61,69 +58,33 @@ std::size_t add_payment_row(const view::Transaction& payment, Reply& reply) {
     return row->ByteSizeLong();
 }
 
-// The worker waits for each part to be sent, so only one part is in memory.
-class ExportStream final : public grpc::ServerWriteReactor<v1::ExportTransactionsReply> {
-  public:
-    ExportStream(Host& host, Worker& worker, grpc::CallbackServerContext& context, const v1::ExportTransactionsRequest& request)
-        : m_context(context) {
-        const bool queued = worker.run([this, &host, &request] {
-            const auto done = run(host, request);
-            Finish(done ? grpc::Status::OK : to_status(done.error()));
-        });
-        if (!queued) Finish(to_status(cluster_stopping()));
-    }
+using ExportStream = PacedStream<v1::ExportTransactionsReply>;
 
-    void OnWriteDone(bool ok) override {
-        const std::lock_guard lock(m_mutex);
-        m_written = ok;
-        m_write_done.notify_one();
-    }
-    void OnDone() override { delete this; }
-
-  private:
-    Result<> run(Host& host, const v1::ExportTransactionsRequest& request) {
-        auto query = list_query_of(request);
-        if (!query) return query.error();
-        host.hub().catch_up();
-        auto list = PaymentList::open(host, std::move(query).value(), [this] { return m_context.IsCancelled(); });
-        if (!list) return list.error();
-        m_part.set_now_hlc(list->now_hlc());
-        to_message(list->complete_until(), *m_part.mutable_complete_until());
-        cover(host, *m_part.mutable_coverage());
-        bool sent = true;
-        std::size_t bytes = 0;
-        auto scanned = list->scan(request.limit() == 0 ? read_model::no_limit : request.limit(), [&](const view::TransactionPtr& payment) {
-            bytes += add_payment_row(*payment, m_part);
-            if (m_part.transactions_size() < export_part_rows && bytes < page_bytes_max) return true;
-            bytes = 0;
-            sent = send_part();
-            return sent;
-        });
-        if (!scanned) return scanned;
-        if (!sent || !send_part()) return base::unavailable(msg("the export was interrupted"));
-        return base::Ok{};
-    }
-
-    bool send_part() {
-        StartWrite(&m_part);
-        std::unique_lock lock(m_mutex);
-        const auto done = [this] { return m_written.has_value(); };
-        if (!m_write_done.wait_for(lock, export_stall_max, done)) {
-            lock.unlock();
-            m_context.TryCancel();
-            lock.lock();
-            m_write_done.wait(lock, done);
-        }
-        m_part.clear_transactions();
-        return std::exchange(m_written, std::nullopt).value_or(false);
-    }
-
-    grpc::CallbackServerContext& m_context;
-    v1::ExportTransactionsReply m_part;
-    std::mutex m_mutex;
-    std::condition_variable m_write_done;
-    std::optional<bool> m_written;  // guarded by m_mutex; the result of the last write
-};
+Result<> send_export(Host& host, const grpc::CallbackServerContext& context, const v1::ExportTransactionsRequest& request,
+                     const ExportStream::Send& send) {
+    auto query = list_query_of(request);
+    if (!query) return query.error();
+    host.hub().catch_up();
+    auto list = PaymentList::open(host, std::move(query).value(), [&context] { return context.IsCancelled(); });
+    if (!list) return list.error();
+    v1::ExportTransactionsReply part;
+    part.set_now_hlc(list->now_hlc());
+    to_message(list->complete_until(), *part.mutable_complete_until());
+    cover(host, *part.mutable_coverage());
+    bool sent = true;
+    std::size_t bytes = 0;
+    auto scanned = list->scan(request.limit() == 0 ? read_model::no_limit : request.limit(), [&](const view::TransactionPtr& payment) {
+        bytes += add_payment_row(*payment, part);
+        if (part.transactions_size() < export_part_rows && bytes < page_bytes_max) return true;
+        bytes = 0;
+        sent = send(part);
+        part.clear_transactions();
+        return sent;
+    });
+    if (!scanned) return scanned;
+    if (!sent || !send(part)) return base::unavailable(msg("the export was interrupted"));
+    return base::Ok{};
+}
 
 }  // namespace
 
@@ -170,7 +131,7 @@ grpc::Status list_transactions(Host& host, const v1::ListTransactionsRequest& re
 
 grpc::ServerWriteReactor<v1::ExportTransactionsReply>* make_export_stream(Host& host, Worker& worker, grpc::CallbackServerContext& context,
                                                                           const v1::ExportTransactionsRequest& request) {
-    return new ExportStream(host, worker, context, request);
+    return new ExportStream(worker, context, [&](const ExportStream::Send& send) { return send_export(host, context, request, send); });
 }
 
 }  // namespace indoubt::operators

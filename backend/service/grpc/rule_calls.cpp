@@ -122,6 +122,17 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
     return covered(host, reply);
 }
 
+Result<> authorise_webhook(AlertEvaluator& evaluator, const Caller& caller, const v1::SetRuleRequest& request) {
+    if (!request.has_ways() || has(caller.person, Right::administer)) return base::Ok{};
+    const auto change = rules::channels_change(request);
+    if (!change) return change.error();
+    const auto current = evaluator.list();
+    if (!current) return current.error();
+    if (!change->webhook || *change->webhook == current->channels.webhook) return base::Ok{};
+    return base::Error{base::ErrorCode::permission_denied,
+                       msg("permission denied: changing the webhook of a cluster on several hosts requires the administer permission")};
+}
+
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());

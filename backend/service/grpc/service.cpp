@@ -12,6 +12,7 @@
 #include "service/convert/convert.h"
 #include "service/convert/users_file.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/forwarder.h"
 #include "service/grpc/handlers.h"
 #include "service/history/keyframes.h"
 #include "service/history/last_fold.h"
@@ -47,37 +48,55 @@ class WorkerCall : public ServerUnaryReactor {
 
 class OperatorService final : public v1::OperatorService::CallbackService {
   public:
-    OperatorService(Host& host, std::string token)
-        : m_host(host), m_token(std::move(token)),
-          m_users(host.facts().shape.environment, [&host](const Users::State& state) { return write_users_file(host.facts().data_directory, state); }),
-          m_gate(m_users, m_refusals, m_token) {}
+    OperatorService(Host& host, std::string token, const std::optional<OperatorServer::Gateway>& gateway)
+        : m_host(host), m_token(std::move(token)), m_gateway(gateway),
+          m_users(host.facts().shape.environment, [&host](const Users::State& state) { return write_users_file(host, state); }),
+          m_gate(m_users, m_refusals, gateway ? gateway->role.owner_token_hash : m_token, gateway.has_value()) {
+        if (!gateway) m_following.emplace(host.history());
+        if (!gateway || gateway->role.primary) {
+            m_admission.emplace(host);
+            m_settlement.emplace(host, *m_admission);
+            m_rules.emplace(host);
+            return;
+        }
+        m_forwarder.emplace(m_gate).follow(gateway->role);
+        const auto& methods = operator_service_descriptor();
+        for (int i = 0; i < methods.method_count(); ++i)
+            if (needs_primary(*methods.method(i))) MarkMethodGeneric(i);  // the forwarder replaces its handler
+    }
+
+    Forwarder* forwarder() { return m_forwarder ? &*m_forwarder : nullptr; }
 
     Result<> load() {
         auto users = read_users_file(m_host.facts().data_directory);
         if (!users) return users.error();
         m_users.restore(std::move(users).value());
+        m_lasting.end_of_who_is_gone();
         return base::Ok{};
     }
-    std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> guard() { return make_guard(m_gate, m_lasting); }
+    std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> guard() {
+        // Load balancers check health without a token. The token of a forwarded call is checked by the primary.
+        return make_guard(m_gate, m_lasting, [this](std::string_view path) { return (m_gateway && path.starts_with("/grpc.health.v1.Health/")) || (m_forwarder && needs_primary(path)); });
+    }
 
     Result<std::string> serve_metrics(const std::string& listen) {
-        auto server = channels::MetricsServer::start(listen, m_token, [this] { return metrics_text(m_host, m_rules.totals()); });
+        auto server = channels::MetricsServer::start(listen, m_token, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals()); });
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return m_metrics->address();
     }
-    Text rules_unreadable() { return m_rules.unreadable(); }
+    Text rules_unreadable() { return m_rules ? m_rules->unreadable() : Text(); }
 
     void stop() {
         m_metrics.reset();
-        m_rules.stop();
-        m_settlement.stop();
-        m_admission.stop();
+        if (m_rules) m_rules->stop();
+        if (m_settlement) m_settlement->stop();
+        if (m_admission) m_admission->stop();
         for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials,
-                               &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
+                               &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control, &m_backups})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
-        m_host.history().stop();
+        m_following.reset();
     }
 
     // ---- streams and payments: no worker, they only enqueue ----
@@ -99,12 +118,12 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
         const auto admit = [this, context] { return m_gate.admit(*context, v1::PayRequest::default_instance()); };
         if (auto admitted = admit(); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
-        return make_pay_stream(m_admission, admit);
+        return make_pay_stream(*m_admission, admit);
     }
     ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
-        return make_submit(m_admission, *request, admitted.caller, *reply);
+        return make_submit(*m_admission, *request, admitted.caller, *reply);
     }
 
     // ---- questions ----
@@ -166,6 +185,12 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             return covered(m_host, *reply);
         });
     }
+    grpc::ServerWriteReactor<v1::DownloadBackupReply>* DownloadBackup(CallbackServerContext* context, const v1::DownloadBackupRequest* request) override {
+        using Rejected = Refused<grpc::ServerWriteReactor<v1::DownloadBackupReply>>;
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Rejected(admitted.status);
+        if (!m_gateway) return new Rejected(to_status(base::failed_precondition(msg("only a gateway sends backups; run `indoubtctl backup` on this cluster's machine"))));
+        return make_backup_stream(m_host, m_backups, *context);
+    }
     grpc::ServerWriteReactor<v1::ReadMomentReply>* ReadMoment(CallbackServerContext* context, const v1::ReadMomentRequest* request) override {
         if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ReadMomentReply>>(admitted.status);
         return make_point_in_time_stream(m_host, m_host.history().keyframes(), m_last_fold, m_past, *request);
@@ -201,7 +226,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return make_causes_stream(m_host, m_causes, *request);
     }
     ServerUnaryReactor* ListRules(CallbackServerContext* context, const v1::ListRulesRequest* request, v1::ListRulesReply* reply) override {
-        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_rules(m_host, m_rules, caller, *reply); });
+        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_rules(m_host, *m_rules, caller, *reply); });
     }
     grpc::ServerWriteReactor<v1::TryRuleReply>* TryRule(CallbackServerContext* context, const v1::TryRuleRequest* request) override {
         if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::TryRuleReply>>(admitted.status);
@@ -212,33 +237,37 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return on(m_queries, context, request, [this, request, reply] { return get_positions(m_host, *request, *reply); });
     }
     ServerUnaryReactor* ListTypes(CallbackServerContext* context, const v1::ListTypesRequest* request, v1::ListTypesReply* reply) override {
-        return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_admission.types(), *request, *reply); });
+        return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_admission->types(), *request, *reply); });
     }
     ServerUnaryReactor* GetFollowUps(CallbackServerContext* context, const v1::GetFollowUpsRequest* request, v1::GetFollowUpsReply* reply) override {
-        return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_admission.types(), *request, *reply); });
+        return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_admission->types(), *request, *reply); });
     }
 
     // ---- acts ----
     ServerUnaryReactor* Settle(CallbackServerContext* context, const v1::SettleRequest* request, v1::SettleReply* reply) override {
-        return once(m_settling, "settle", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return order_settlement(host, m_settlement, asked, answer); });
+        return once(m_settling, "settle", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return order_settlement(host, *m_settlement, asked, answer); });
     }
     ServerUnaryReactor* LoadTypes(CallbackServerContext* context, const v1::LoadTypesRequest* request, v1::LoadTypesReply* reply) override {
-        return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_admission.types(), asked, answer); });
+        return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_admission->types(), asked, answer); });
     }
     ServerUnaryReactor* SetRule(CallbackServerContext* context, const v1::SetRuleRequest* request, v1::SetRuleReply* reply) override {
-        return once(m_rule_calls, "rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_rule(host, m_rules, asked, answer); });
+        return once(m_rule_calls, "rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) -> Result<> {
+            if (m_gateway)
+                if (auto allowed = authorise_webhook(*m_rules, caller, asked); !allowed) return allowed;
+            return as_result(set_rule(host, *m_rules, asked, answer));
+        });
     }
     ServerUnaryReactor* RemoveRule(CallbackServerContext* context, const v1::RemoveRuleRequest* request, v1::RemoveRuleReply* reply) override {
-        return once(m_rule_calls, "remove-rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return remove_rule(host, m_rules, asked, answer); });
+        return once(m_rule_calls, "remove-rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return remove_rule(host, *m_rules, asked, answer); });
     }
     ServerUnaryReactor* TestWay(CallbackServerContext* context, const v1::TestWayRequest* request, v1::TestWayReply* reply) override {
-        return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_channel(host, m_rules, asked, answer); });
+        return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_channel(host, *m_rules, asked, answer); });
     }
     ServerUnaryReactor* OpenAccounts(CallbackServerContext* context, const v1::OpenAccountsRequest* request, v1::OpenAccountsReply* reply) override {
         return once(m_accounts, "accounts", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return open_accounts(host, asked, answer); });
     }
     ServerUnaryReactor* SetAccount(CallbackServerContext* context, const v1::SetAccountRequest* request, v1::SetAccountReply* reply) override {
-        return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_admission.types().started_ns()); });
+        return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_admission->types().started_ns()); });
     }
     ServerUnaryReactor* Order(CallbackServerContext* context, const v1::OrderRequest* request, v1::OrderReply* reply) override {
         return once(m_orders, "order", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) { return order(host, m_actions, caller, asked, answer); });
@@ -267,6 +296,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_orders, "people", context, request, reply, [this](Host& host, const auto& asked, auto& answer) {
             auto changed = change_users(host, m_users, asked, answer);
             m_lasting.end_of_who_is_gone();
+            // The caller's next request may go to another gateway.
+            if (m_gateway && changed.ok()) host.clock().sleep_for(m_gateway->settings_delay);
             return changed;
         });
     }
@@ -321,16 +352,19 @@ class OperatorService final : public v1::OperatorService::CallbackService {
 
     Host& m_host;
     const std::string m_token;  // the cluster's own
+    const std::optional<OperatorServer::Gateway> m_gateway;
     Users m_users;
     Refusals m_refusals{m_host};
     const Gate m_gate;
     LastingCalls m_lasting{m_users};
     ActionPipeline m_actions{m_host, m_users};
     OnceTable m_once;
-    const PaymentHistory::Running m_following{m_host.history()};
+    std::optional<PaymentHistory::Running> m_following;
     LastFold m_last_fold;  // used only by jobs of m_past
-    PaymentAdmission m_admission{m_host};
-    SettlementScheduler m_settlement{m_host, m_admission};
+    // A standby has the forwarder instead of m_admission, m_settlement and m_rules, so it writes nothing in the background.
+    std::optional<Forwarder> m_forwarder;
+    std::optional<PaymentAdmission> m_admission;
+    std::optional<SettlementScheduler> m_settlement;
     // Each kind of call has its own queue, so that a blocked node or a long scan does not delay unrelated calls.
     Worker m_clock{"operator-clock"};                  // never queues behind another kind of call
     Worker m_queries{"operator-query"};                // answers from memory
@@ -348,23 +382,26 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_accounts{"operator-open"};                // waits for a node to open a whole file of accounts
     Worker m_orders{"operator-order", order_threads};  // waits for the answers of nodes
     Worker m_control{"operator-node"};                 // restarts the nodes that the others may be waiting for
-    AlertEvaluator m_rules{m_host};
+    Worker m_backups{"operator-backup"};               // copies all logs, and waits for the client to read them
+    std::optional<AlertEvaluator> m_rules;
     std::unique_ptr<channels::MetricsServer> m_metrics;
 };
 
 struct OperatorServer::Parts {
-    Parts(Host& host, std::string token) : service(host, std::move(token)) {}
+    Parts(Host& host, std::string token, const std::optional<Gateway>& gateway) : service(host, std::move(token), gateway) {}
     OperatorService service;
     std::unique_ptr<grpc::Server> server;
 };
 
 OperatorServer::OperatorServer() = default;
 
-Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::ServerBuilder& builder, const std::string& where, const std::string& token) {
+Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::ServerBuilder& builder, const std::string& where, const std::string& token,
+                                                              const std::optional<Gateway>& gateway) {
     std::unique_ptr<OperatorServer> self(new OperatorServer);
-    self->m_parts = std::make_unique<Parts>(host, token);
+    self->m_parts = std::make_unique<Parts>(host, token, gateway);
     if (auto loaded = self->m_parts->service.load(); !loaded) return loaded.error();
     builder.RegisterService(&self->m_parts->service);
+    if (Forwarder* forwarder = self->m_parts->service.forwarder()) builder.RegisterCallbackGenericService(forwarder);
     std::vector<std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface>> guards;
     guards.push_back(self->m_parts->service.guard());
     builder.experimental().SetInterceptorCreators(std::move(guards));
@@ -377,11 +414,17 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
     grpc::EnableDefaultHealthCheckService(false);
     if (!self->m_parts->server) return base::unavailable(msg("the operator service cannot listen on %1", where));
     self->m_parts->server->GetHealthCheckService()->SetServingStatus(v1::OperatorService::service_full_name(), true);
+    if (gateway) self->m_parts->server->GetHealthCheckService()->SetServingStatus("primary", gateway->role.primary);
     return self;
 }
 
 Result<std::string> OperatorServer::serve_metrics(const std::string& listen) { return m_parts->service.serve_metrics(listen); }
 Text OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
+Result<> OperatorServer::load_users() { return m_parts->service.load(); }
+
+void OperatorServer::follow(const GatewayRole& role) {
+    if (Forwarder* forwarder = m_parts->service.forwarder()) forwarder->follow(role);
+}
 
 void OperatorServer::stop(int deadline_ms) {
     if (!m_parts || !m_parts->server) return;

@@ -3,18 +3,28 @@
 #pragma once
 #include <grpcpp/server_builder.h>
 
+#include <chrono>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "base/text.h"
+#include "service/host/gateway_role.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {
 
 class OperatorServer {
   public:
+    // A gateway accepts `token` only for metrics, and its owner runs the host's history (gateway_server.h).
+    struct Gateway {
+        GatewayRole role;
+        std::chrono::milliseconds settings_delay;  // the time that the other gateways normally need to load a change
+    };
+
     // `builder` has been told where to listen (net/transport/channel.h). `where` names that place in errors.
-    static Result<std::unique_ptr<OperatorServer>> start(Host& host, grpc::ServerBuilder& builder, const std::string& where, const std::string& token);
+    static Result<std::unique_ptr<OperatorServer>> start(Host& host, grpc::ServerBuilder& builder, const std::string& where, const std::string& token,
+                                                         const std::optional<Gateway>& gateway = std::nullopt);
     ~OperatorServer();
     OperatorServer(const OperatorServer&) = delete;
     OperatorServer& operator=(const OperatorServer&) = delete;
@@ -23,6 +33,9 @@ class OperatorServer {
     Result<std::string> serve_metrics(const std::string& listen);
     // Why no alert rule is watched: their file is damaged. Empty: they are.
     Text rules_unreadable();
+
+    void follow(const GatewayRole& role);  // tells a standby where the primary is
+    Result<> load_users();                 // reads the users file again, and ends the streams of revoked tokens
 
     // Ends every stream, lets running calls answer for `deadline_ms`, then cuts them off. Callbacks that still arrive are ignored.
     void stop(int deadline_ms = 300);

@@ -2,6 +2,7 @@
 #include "service/host/host.h"
 
 #include "net/security/files.h"
+
 namespace indoubt::operators {
 
 Result<> Host::save_setting(std::string_view name, const std::string& content) {

@@ -62,6 +62,11 @@ struct DuplicateDetector::Flight {
     bool over = false;
 };
 
+DuplicateDetector::~DuplicateDetector() {
+    const std::lock_guard lock(m_lifetime->mutex);
+    m_lifetime->ended = true;
+}
+
 std::shared_ptr<DuplicateDetector::Import> DuplicateDetector::begin() {
     auto import = std::make_shared<Import>();
     std::lock_guard lock(m_mutex);
@@ -217,13 +222,16 @@ void DuplicateDetector::leave_group(const Import& import, const std::string& mon
 
 void DuplicateDetector::submit(const std::shared_ptr<Import>& import, FileRow row) {
     auto flight = std::make_shared<Flight>(Flight{import, std::move(row.like), row.payment->refs.file, std::move(row.progress)});
-    const ProgressCallback on_progress = [this, flight](const Progress& progress) {
+    const ProgressCallback on_progress = [this, flight, lifetime = m_lifetime](const Progress& progress) {
+        std::unique_lock alive(lifetime->mutex);
+        if (lifetime->ended) return;
         if (progress.stage == Progress::Stage::accepted) {
             std::lock_guard lock(m_mutex);
             m_under_way.insert(progress.xid);
         } else if (!std::exchange(flight->over, true)) {
             ended(*flight, progress);
         }
+        alive.unlock();
         flight->progress(progress);
     };
     if (auto accepted = m_next(std::move(row.payment), std::move(row.protocol), on_progress); !accepted)

@@ -35,6 +35,7 @@ class DuplicateDetector {
     // Tells a preview whether the next steps would reject a row that is not a duplicate.
     using PreviewCheck = std::function<Result<>(const view::View&, const events::Payment&)>;
     DuplicateDetector(Host& host, NextStep next, PreviewCheck check) : m_host(host), m_next(std::move(next)), m_check(std::move(check)) {}
+    ~DuplicateDetector();
 
     std::shared_ptr<Import> begin();
     // Judges a whole file and answers each row; nothing is paid. At most once an import, and first.
@@ -57,6 +58,11 @@ class DuplicateDetector {
         std::map<base::NodeId, base::Error> unknown;  // participants that cannot tell what their accounts have paid
     };
     struct Flight;
+    // The host may report on a payment after the detector is gone, because a gateway restarts its service while the nodes keep running.
+    struct Lifetime {
+        std::mutex mutex;
+        bool ended = false;
+    };
 
     void add_job(const std::shared_ptr<Import>& import, bool whole_file, std::vector<FileRow> rows);  // m_mutex
     void work(const std::shared_ptr<Import>& import);
@@ -74,6 +80,7 @@ class DuplicateDetector {
     Host& m_host;
     const NextStep m_next;
     const PreviewCheck m_check;
+    const std::shared_ptr<Lifetime> m_lifetime = std::make_shared<Lifetime>();
     ScheduledLookalikes m_scheduled;
     std::mutex m_mutex;
     std::vector<std::weak_ptr<Import>> m_imports;

@@ -192,10 +192,10 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
     std::string names;
     for (const types::Type& type : loaded->types) names += (names.empty() ? "" : ", ") + type.name;
     by.action = msg("load types: %1", base::beginning(names, base::limits::text_bytes_max));
+    if (auto possible = m_host.check_settings(); !possible) return possible;
     if (const auto written = write_down(m_host, {}, nullptr, std::move(by)); !written) return written.error();
     std::lock_guard lock(m_mutex);
-    if (!m_path.empty())
-        if (auto kept = security::write_private_file(m_path, text); !kept) return kept;
+    if (auto kept = m_host.save_setting(storage::types_file, text); !kept) return kept;
     m_loaded = std::move(loaded).value();
     return base::Ok{};
 }
