@@ -82,8 +82,20 @@ Text transfer_words(const Event& event, const Message& message) {
     }
 }
 
+// The fields are those of engine/commit/etcd/store.cpp.
+Text etcd_words(const Message& message) {
+    if (!message.text.empty() || message.enrolled.empty() || !message.agreement) return message.text;
+    const Agreement& body = *message.agreement;
+    const std::string head = message.enrolled.front().node.name() + "." + std::to_string(message.enrolled.front().incarnation);
+    if (message.kind == MessageKind::etcd_append) return msg("%1, batch %2", head, body.index);
+    if (message.kind != MessageKind::etcd_reply || body.attempt == static_cast<std::uint64_t>(MessageKind::etcd_delete)) return base::verbatim(head);
+    if (message.knowledge == Knowledge::unknown) return msg("%1 is missing", head);
+    return body.granted ? msg("%1 is open at batch %2", head, body.everywhere) : msg("%1 is closed at batch %2", head, body.everywhere);
+}
+
 Text message_head(const Event& event, const Message& message) {
     const Text line = transfer_words(event, message);
+    if (is_etcd(message.kind)) return with_detail(line, etcd_words(message));
     if (message.kind == MessageKind::peer_answer) return with_detail(line, base::term(word(message.knowledge)));
     const Agreement* says = message.agreement.get();
     return says && message.kind == MessageKind::raft_request_vote && !says->granted ? msg("%1 in term %2", line, says->ballot) : line;
@@ -170,7 +182,7 @@ Text raft_detail(const Event& event) {
 
 Text stored_name(const std::string& name) {
     const std::string last = name.substr(name.rfind(' ') + 1);
-    for (const Text& own : {msg("Coordinator"), msg("this program"), msg("Manager %1", last), msg("Participant %1", last), msg("Local sandbox"), msg("Local %1", base::term(last))})
+    for (const Text& own : {msg("Coordinator"), msg("Decision store"), msg("this program"), msg("Manager %1", last), msg("Participant %1", last), msg("Local sandbox"), msg("Local %1", base::term(last))})
         if (own == name) return own;
     return base::verbatim(name);
 }

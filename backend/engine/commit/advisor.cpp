@@ -27,7 +27,7 @@ Advice with(Verdict verdict, Ground ground, Chosen&& chosen, Advice advice) {
 
 // Its records are gone, and nobody keeps the decision beside it.
 bool lost_alone(const Reading* coordinator, const Quorum& quorum) {
-    if (!coordinator || !coordinator->lost) return false;
+    if (!coordinator || !coordinator->lost || quorum.in_store) return false;
     return quorum.size == 0 || (quorum.keepers.size() == 1 && quorum.keepers.front().node == coordinator->node);
 }
 
@@ -127,6 +127,7 @@ Advice by_facts(const std::vector<Reading>& readings, const Quorum& quorum) {
         if (!reading.coordinator && reading.updater && ((!reading.reached && reading.fact == Fact::unknown) || reading.fact == Fact::refusing)) advice.would_settle.push_back(reading.node);
     const bool alone = quorum.size == 0 || (coordinator && !coordinator->reached && quorum.keepers.size() == 1 && quorum.keepers.front().node == coordinator->node);
     if (absent && (lost || alone)) return refusal;
+    if (quorum.in_store) advice.ground = Ground::only_store_knows;
     if (lost) return with(Verdict::undetermined, Ground::records_lost, *coordinator, std::move(advice));
     if (alone) return advice;
     Advice found = by_quorum(quorum, std::move(advice));

@@ -67,6 +67,7 @@ enum class Ground : std::uint8_t {
     forced_for_good,         // settled: so it is, and every branch was forced; nobody will ever know more
     forced_apart,            // undetermined: the same, and not all the same way. Somebody has to say which stands
     ended_apart,             // undetermined: some have committed and others aborted, unforced: the protocol did not hold (rests_on: who committed)
+    only_store_knows,        // undetermined: no log in reach has the decision, but etcd may
 };
 
 struct Advice {

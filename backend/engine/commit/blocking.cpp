@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "engine/commit/etcd/store.h"
+
 namespace indoubt::commit {
 
 using base::NodeId;
@@ -39,7 +41,8 @@ bool BlockingRule::exchanges(NodeId asker, NodeId asked, MessageKind question, M
 // A manager that has not decided may still give either answer.
 bool BlockingRule::hears_manager(const BlockingFacts::Manager& manager) const {
     Outcome answer = manager.decision;
-    if (!manager.has_payment && !m_protocol.acceptors) answer = m_protocol.presumes_commit ? Outcome::commit : Outcome::abort;
+    if (!manager.has_payment && !m_protocol.acceptors && !m_protocol.uses_store)
+        answer = m_protocol.presumes_commit ? Outcome::commit : Outcome::abort;
     return (answer != Outcome::abort && exchanges(m_branch, manager.node, MessageKind::inquiry, MessageKind::commit)) ||
            (answer != Outcome::commit && exchanges(m_branch, manager.node, MessageKind::inquiry, MessageKind::abort));
 }
@@ -51,6 +54,11 @@ bool BlockingRule::hears_peer(NodeId peer) const {
 
 bool BlockingRule::can_lead(NodeId leader, NodeId other) const {
     const auto round = [&](MessageKind question, MessageKind answer) { return exchanges(leader, other, question, answer); };
+    if (m_protocol.uses_store) {
+        if (other != etcd::store_node()) return false;
+        if (leader == m_facts.coordinator && !m_facts.coordinator_failed) return round(MessageKind::etcd_append, MessageKind::etcd_reply);
+        return round(MessageKind::etcd_read, MessageKind::etcd_reply) && round(MessageKind::etcd_close, MessageKind::etcd_reply);
+    }
     if (m_protocol.acceptors)
         return round(MessageKind::phase_1a, MessageKind::phase_1b) && round(MessageKind::phase_2a, MessageKind::phase_2b);
     if (m_protocol.termination == Declared::none) return false;
@@ -84,6 +92,8 @@ bool BlockingRule::manager_decides(const BlockingFacts::Manager& manager) const 
     if (m_protocol.replicates) return manager.leads;
     if (manager.decision != Outcome::none) return true;
     const bool coordinates = manager.node == m_facts.coordinator;
+    if (m_protocol.uses_store)
+        return (coordinates && !m_facts.coordinator_failed && !manager.proposed) || can_lead(manager.node, etcd::store_node());
     if (m_protocol.acceptors && m_facts.managers.size() > 1) {
         if (coordinates && !manager.has_payment && !m_facts.coordinator_failed) return true;  // It has finished the payment.
         const auto acceptors = std::ranges::count_if(

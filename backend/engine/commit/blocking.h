@@ -55,6 +55,7 @@ class BlockingRule {
     bool hears_manager(const BlockingFacts::Manager& manager) const;  // The branch would get this manager's answer.
     bool hears_peer(base::NodeId peer) const;
     // Whether `leader` can run both phases with `other`: as a Paxos leader, a 3PC coordinator or the leader of a 3PC termination.
+    // In etcd-2pc: whether `other` is etcd and `leader` can use it.
     bool can_lead(base::NodeId leader, base::NodeId other) const;
 
   private:

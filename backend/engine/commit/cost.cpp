@@ -28,7 +28,7 @@ std::optional<CostFigures> cost_in(const events::ClusterShape& cluster, const st
 }
 
 std::optional<CostFigures> cost_seen(const std::string& protocol, std::uint32_t n, std::size_t managers, std::uint32_t noes, std::uint32_t readers) {
-    if (declared_of(protocol).replicates) return std::nullopt;
+    if (declared_of(protocol).replicates || declared_of(protocol).uses_store) return std::nullopt;
     return cost_due(protocol, n, static_cast<std::uint32_t>(managers / 2), noes, readers);
 }
 

@@ -33,6 +33,7 @@ struct Quorum {
     std::vector<NodeId> instances;  // whose values must all be YES for a COMMIT; none: there is a single one
     std::vector<Keeper> keepers;
     std::vector<std::pair<NodeId, NodeId>> cut = {};  // what the first sends the second is known to be lost
+    bool in_store = false;          // etcd keeps the decision, and an operator cannot read it
     friend bool operator==(const Quorum&, const Quorum&) = default;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "base/text.h"
 #include "engine/commit/counterexample/counterexample.h"
+#include "engine/commit/etcd/etcd.h"
 #include "engine/commit/machine.h"
 #include "engine/commit/paxos/paxos.h"
 #include "engine/commit/raft/raft.h"
@@ -17,6 +18,7 @@ const std::vector<Protocol>& protocols() {
         paxos::paxos_commit(),
         paxos::faster_paxos_commit(),
         raft::raft_two_phase(),
+        etcd::etcd_two_phase(),
         three_phase::classic_protocol(),
         three_phase::quorum_protocol(),
         three_phase::e3pc_protocol(),

@@ -78,11 +78,14 @@ base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& prot
     protocol = *found;
     if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counterexample for teaching and cannot be used for payments", protocol->name));
     const bool replicated = protocol->make_group != nullptr;
-    if (replicated && !m_instances.contains({Xid{}, true}))
+    if (protocol->declared.uses_store && !m_uses_store)
+        return base::failed_precondition(msg("protocol: \"%1\" keeps its decisions in etcd, so the cluster must be created with this protocol", protocol->name));
+    if (replicated && (!m_instances.contains({Xid{}, true}) || protocol->declared.uses_store != m_uses_store))
         return base::failed_precondition(msg("protocol: \"%1\" keeps its decision log in a Raft group, so the cluster must be started "
                                              "with this protocol", protocol->name));
     if (replicated && !leadership().established) {
         const commit::Leadership known = leadership();
+        if (m_uses_store) return base::unavailable(msg("coordinator %1 cannot start payments: %2", m_config.self.name(), known.problem));
         return base::Error{base::ErrorCode::unavailable, known.leader.empty() || known.leader == m_config.self
                                                              ? msg("not leader: node %1 does not know the leader yet; retry, or try "
                                                                    "another replica", m_config.self.name())
@@ -140,6 +143,12 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     };
     const commit::Protocol* protocol = nullptr;
     if (auto accepted = accepts(submit, protocol); !accepted) {
+        // While etcd is unavailable, the retry of a payment that has begun here must not be rejected as if it were new.
+        if (m_uses_store && accepted.error().code == base::ErrorCode::unavailable) {
+            const KeyState earlier = look_up(submit, digest, answer);
+            if (earlier == KeyState::answered) return tell(std::move(answer));
+            if (earlier == KeyState::under_way) return;
+        }
         answer.reject(accepted.error());
         const bool wonders = protocol && protocol->make_group && answer.code == base::ErrorCode::unavailable;
         if (wonders) answer.refusal = Refusal::not_leader;

@@ -138,7 +138,7 @@ void Core::release(const Key& key, Outputs& outputs) {
                     if (known->kind == RecordKind::prepared) open_unknown(*known->payment, front.token, outputs);
             if (record->kind == RecordKind::order) chain(*record);
             else {
-                if (record->kind == RecordKind::raft_snapshot) instance.records.clear();
+                if (record->kind == RecordKind::raft_snapshot || record->kind == RecordKind::etcd_checkpoint) instance.records.clear();
                 instance.records.push_back(record);
             }
             const std::uint64_t lsn = append(std::move(record), std::move(out->quorum), front.token, instance.released_by, outputs);

@@ -21,7 +21,7 @@ using events::Outcome;
 using events::RecordKind;
 
 bool CoreConfig::guards_keys() const {
-    return shape && shape->managers().size() > 1 && participates();
+    return shape && (shape->managers().size() > 1 || commit::declared_of(shape->protocol.name).uses_store) && participates();
 }
 
 // False: another transaction has the key, and this branch votes NO.

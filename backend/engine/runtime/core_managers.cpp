@@ -3,6 +3,7 @@
 // detectors report. Nothing here concerns a cluster with a single coordinator and presumed abort.
 #include <algorithm>
 
+#include "engine/commit/etcd/store.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
 
@@ -25,7 +26,7 @@ bool Core::open_manager(const Key& key, const events::Message& message) {
 
 // Where several managers can decide, each remembers what is over: another one may ask for it again.
 void Core::over(const Xid& xid, events::Outcome outcome) {
-    if (xid.coordinator == m_config.self && !m_several_managers) return;
+    if (xid.coordinator == m_config.self && !m_several_managers && !m_uses_store) return;
     m_ended.finish(xid, outcome == events::Outcome::commit ? events::Knowledge::committed : outcome == events::Outcome::abort ? events::Knowledge::aborted : events::Knowledge::unknown);
 }
 
@@ -63,6 +64,10 @@ void Core::tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs)
         not_agreed(nullptr, token, outputs);
         return;
     }
+    if (tell.told.kind == ToldKind::adopt && m_uses_store) {  // etcd keeps a COMMIT for some time after its END.
+        if (const auto open = m_instances.find(key); open != m_instances.end()) open->second.outcome = entry.outcome;
+        else if (m_ended.contains(tell.xid)) return run({Xid{}, true}, commit::Told{ToldKind::ended, entry}, token, outputs);
+    }
     if (tell.told.kind == ToldKind::adopt && !m_instances.contains(key)) {
         const auto protocol = commit::find_protocol(m_config.shape->protocol.name);
         Instance& instance = m_instances[key];
@@ -72,7 +77,7 @@ void Core::tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs)
         if (instance.key) m_open_keys.emplace(*instance.key, key);
         if (tell.xid.coordinator != m_config.self) m_foreign.insert(tell.xid);
     }
-    if (tell.told.kind != ToldKind::propose) return run(key, tell.told, token, outputs);
+    if (tell.told.kind != ToldKind::propose || m_uses_store) return run(key, tell.told, token, outputs);
     // A machine knows no digests: what its key paid for goes into the log here.
     commit::Told told = tell.told;
     const auto began = m_instances.find({entry.xid, true});
@@ -109,7 +114,8 @@ commit::Leadership Core::leadership() const {
 // The Raft group of a cluster that has one is there from the start of every life, with or without records.
 void Core::make_group() {
     const auto protocol = commit::find_protocol(m_config.shape->protocol.name);
-    if (!protocol || !(*protocol)->make_group || !m_config.manages()) return;
+    const bool is_store = m_uses_store && m_config.self == commit::etcd::store_node();
+    if (!protocol || !(*protocol)->make_group || !(m_config.manages() || is_store)) return;
     m_instances[{Xid{}, true}].machine = (*protocol)->make_group(context(m_config.shape->coordinator), m_config.shape->protocol);
 }
 

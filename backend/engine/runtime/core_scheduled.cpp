@@ -224,6 +224,9 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     if (!may_begin_payments()) {
         answer.refusal = events::Refusal::not_leader;
         want_leader(token, outputs);
+        if (m_uses_store)
+            return turn_away(
+                base::unavailable(msg("coordinator %1 cannot cancel scheduled payments: %2", m_config.self.name(), leadership().problem)));
         return turn_away(
             base::unavailable(msg("node %1 is not the leader and does not manage scheduled payments; try again", m_config.self.name())));
     }
@@ -285,7 +288,7 @@ void Core::write_scheduled(std::shared_ptr<events::Record> record, std::optional
     record->coordinator = true;
     record->at_ns = m_now_ns;
     const Key group{Xid{}, true};
-    if (m_instances.contains(group)) {
+    if (m_instances.contains(group) && !m_uses_store) {
         if (answer) m_scheduled_asks.push_back({record, std::move(*answer), token});
         events::LogEntry entry;
         entry.end = !record->forced;  // it hurries nobody

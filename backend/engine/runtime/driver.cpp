@@ -149,6 +149,7 @@ bool Driver::receive(events::Envelope&& envelope, bool faults, const std::option
         }
     }
     Event event = make(EventKind::receive, message->xid, {envelope.sent});
+    if (message->kind == events::MessageKind::etcd_reply && envelope.sent.empty()) event.causes.clear();  // A real etcd makes no events.
     event.peer = message->from;
     event.payload = message;
     const EventRef ref = record_event(std::move(event));

@@ -78,7 +78,7 @@ bool may_force(const events::ClusterShape& shape, const commit::Protocol& entry,
     const bool manager = shape.manages(node), branch = shape.participates(node);
     const bool three_phase = protocol.termination != commit::Declared::none;
     if (record == "END") return false;
-    if (record == "BEGIN") return manager && protocol.collects;
+    if (record == "BEGIN") return manager && (protocol.collects || protocol.uses_store);
     if (record == "COMMIT") return branch || !protocol.decides_elsewhere;
     if (record == "ABORT") return branch || (protocol.acks_abort && !protocol.presumes_commit) || !entry.payments;
     if (record == "PREPARED" || record == "REFUSED" || record == "DAMAGE" || record == "FORGET" || record.starts_with("HEURISTIC"))
@@ -88,19 +88,23 @@ bool may_force(const events::ClusterShape& shape, const commit::Protocol& entry,
     if (record == "ELECTED") return branch && protocol.termination == commit::Declared::elected;
     if (record == "ACCEPTED" || record == "PROMISED") return manager && protocol.acceptors;
     if (record.starts_with("RAFT-")) return manager && protocol.replicates;
+    if (record == "ETCD-CHECKPOINT") return manager && protocol.uses_store;
+    if (record == "ETCD-WRITE") return node == commit::etcd::store_node() && protocol.uses_store;
     return true;
 }
 
 // Whether the rule's message can travel from `from` to `to`. An empty node is any node.
 bool may_travel(const events::ClusterShape& shape, const commit::Declared& protocol, std::string_view message, base::NodeId from,
                 base::NodeId to) {
+    std::vector<base::NodeId> nodes{commit::etcd::store_node()};
+    for (const auto& member : shape.members) nodes.push_back(member.node);
     for (int number = 1; number <= events::message_kinds; ++number) {
         const auto kind = static_cast<events::MessageKind>(number);
         if (message != events::word(kind)) continue;
-        for (const auto& sender : shape.members)
-            for (const auto& recipient : shape.members)
-                if ((from.empty() || from == sender.node) && (to.empty() || to == recipient.node) &&
-                    may_send(shape, protocol, kind, sender.node, recipient.node))
+        for (const base::NodeId sender : nodes)
+            for (const base::NodeId recipient : nodes)
+                if ((from.empty() || from == sender) && (to.empty() || to == recipient) &&
+                    may_send(shape, protocol, kind, sender, recipient))
                     return true;
     }
     return false;

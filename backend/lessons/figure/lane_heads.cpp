@@ -22,6 +22,7 @@ struct Phrase {
 
 Text manager_title(const simulation::ScenarioPlan& plan) {
     const auto protocol = commit::find_protocol(plan.setup.protocol.name);
+    if (protocol && (*protocol)->declared.uses_store) return msg("Coordinator");
     if (protocol && (*protocol)->make_group) return msg("Replica");
     return protocol && (*protocol)->declared.acceptors ? msg("Acceptor") : msg("Backup coordinator");
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "engine/commit/etcd/store.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/raft.h"
 #include "verify/checks/rules.h"
@@ -50,6 +51,7 @@ class LabelJudge {
     bool by_managers() {
         if (m_rules.acceptors && m_context.managers.size() > 1) return by_acceptors();
         if (m_rules.replicates) return by_replicas();
+        if (m_rules.uses_store) return by_store();
         if (!answers(m_story.xid.coordinator)) return false;
         if (m_rules.termination == Rules::none) return true;
         bool pre_committed = false;  // a crash may have taken the record before it was on disk
@@ -84,6 +86,23 @@ class LabelJudge {
             ends = ends || (term != 0 && term >= began);
         }
         return ends;
+    }
+
+    // Any coordinator that reaches etcd can answer. Without etcd, the payment's own can still abort while a vote is missing.
+    bool by_store() {
+        const auto reaches_store = [&](NodeId manager) { return answers(manager) && leads(manager, commit::etcd::store_node()); };
+        if (std::ranges::any_of(m_context.managers, reaches_store)) return true;
+        m_hidden = m_hidden || happened([&](const Event& e) {
+                       return (appends(e, RecordKind::decision) || e.kind == EventKind::order) && answers(e.node);
+                   });
+        const NodeId coordinator = m_story.xid.coordinator;
+        if (!answers(coordinator) || standing(m_trace, m_story, coordinator, m_label.hlc).failed) return false;
+        m_hidden = m_hidden || m_story.enrolled_as_updater(coordinator);  // Its own vote is not a message.
+        return !std::ranges::all_of(m_story.enrolled, [&](const Enrolled& branch) {
+            return happened([&](const Event& e) {
+                return (receives(e, MessageKind::vote_yes) || receives(e, MessageKind::vote_read_only)) && e.peer == branch.node;
+            });
+        });
     }
 
     struct Led {

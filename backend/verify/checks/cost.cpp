@@ -31,7 +31,8 @@ class Counter {
 
   private:
     std::vector<Index> events() const {
-        const bool grouped = std::any_of(m_story.events.begin(), m_story.events.end(), [&](Index i) { return m_trace[i].kind == EventKind::decide; }) && rules_of(m_story.protocol).replicates;
+        const bool grouped = std::any_of(m_story.events.begin(), m_story.events.end(), [&](Index i) { return m_trace[i].kind == EventKind::decide; }) &&
+                             (rules_of(m_story.protocol).replicates || rules_of(m_story.protocol).uses_store);
         if (!grouped || m_story.events.empty()) return m_story.events;
         std::vector<Index> all(m_story.events);
         std::vector<Index> appended;  // receives of the entry, whose answers count too
@@ -41,7 +42,7 @@ class Counter {
             const events::Message* message = event.message();
             const bool entry = (message && decides(message->agreement, m_story.xid)) || ((event.kind == EventKind::append || event.kind == EventKind::durable) && event.record() && decides(event.record()->agreement, m_story.xid));
             const auto answers = [&](const EventRef& cause) { return std::find(appended.begin(), appended.end(), m_trace.find(cause)) != appended.end(); };
-            const bool answer = message && message->kind == MessageKind::raft_append_reply && std::any_of(event.causes.begin(), event.causes.end(), answers);
+            const bool answer = message && (message->kind == MessageKind::raft_append_reply || message->kind == MessageKind::etcd_reply) && std::any_of(event.causes.begin(), event.causes.end(), answers);
             if (!entry && !answer) continue;
             all.push_back(i);
             if (event.kind == EventKind::receive || event.kind == EventKind::durable || answer) appended.push_back(i);

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "verify/checks/checkers.h"
+#include "verify/checks/etcd.h"
 #include "verify/checks/raft.h"
 #include "verify/checks/rules.h"
 
@@ -131,6 +132,7 @@ void check_log_before_send(const Trace& trace, const CheckContext&, Finding& fin
     }
     Finding rules(trace);  // reported by check_raft
     if (trace.whole()) watch_raft(trace, RaftStory(trace), rules, finding);
+    if (traces_store(trace)) check_stored_commits(trace, finding);
 }
 
 // 8. END of a commit only after the ACK of every updater; only then is "unknown means abort" sound.

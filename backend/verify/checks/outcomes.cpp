@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "verify/checks/checkers.h"
+#include "verify/checks/etcd.h"
 #include "verify/checks/rules.h"
 
 namespace indoubt::checks {
@@ -83,7 +84,7 @@ void check_commit_validity(const Trace& trace, const CheckContext&, Finding& fin
     for (const Story& story : trace.stories()) {
         if (!finding.can_judge(story, story.decided(Outcome::commit)) || story.enrolled.empty()) continue;
         // The way from a vote to the decision may lead through a Raft group, whose messages are no payment's: then what came first has to do.
-        const bool through_a_group = rules_of(story.protocol).replicates && !trace.whole();
+        const bool through_a_group = (rules_of(story.protocol).replicates && !trace.whole()) || (rules_of(story.protocol).uses_store && !traces_store(trace));
         auto judge = [&](Index commit) {
             finding.exercised();
             for (const Enrolled& enrolled : story.enrolled) {
@@ -114,6 +115,7 @@ bool terminates(const Event& event) {
 Index ground_for_abort(const Trace& trace, const Story& story, Index decision) {
     const Event& decided = trace[decision];
     const Refusal claimed = decided.note() ? decided.note()->refusal : Refusal::none;
+    if (claimed == Refusal::terminated && rules_of(story.protocol).uses_store) return trace.whole() ? fenced_at(trace, decision) : decision;
     for (Index i : story.events) {
         if (i >= decision) break;
         const Event& event = trace[i];

@@ -45,10 +45,11 @@ void check_non_triviality(const Trace& trace, const CheckContext&, Finding& find
         if (story.submit == never || !undisturbed(trace, story, next_trouble[story.submit])) continue;
         for (Index i : story.events) {
             if (trace[i].kind != EventKind::decide) continue;
+            if (rules_of(story.protocol).uses_store && trace[i].note()->refusal == events::Refusal::terminated) continue;  // Its coordinator was fenced.
             finding.exercised();
             if (trace[i].note()->outcome != Outcome::commit) {
                 finding.broken(i, msg("%1 aborts although all branches voted YES and no fault occurred", story.xid.short_text()));
-            } else if (rules_of(story.protocol).replicates && !trace.whole()) {
+            } else if ((rules_of(story.protocol).replicates || rules_of(story.protocol).uses_store) && !trace.whole()) {
                 continue;  // its decision came through the group, whose messages are not here
             } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid)) {
                 finding.broken(i, msg("the last participant of %1 learns the outcome after %2 message delays instead of %3", story.xid.short_text(), cost.delays, rules_of(story.protocol).delays));

@@ -204,7 +204,7 @@ bool Trace::fully_told(const Story& story) const {
         const bool passed_on = event.kind == EventKind::receive || event.kind == EventKind::drop || event.kind == EventKind::hold || event.kind == EventKind::release;
         const bool own = passed_on || event.kind == EventKind::durable;  // its cause is of this payment too
         const bool manages = std::none_of(story.enrolled.begin(), story.enrolled.end(), [&](const Enrolled& e) { return e.node == event.node; });
-        const bool of_others = !own && (in(waited, event.node) || (manages && rules_of(story.protocol).replicates));
+        const bool of_others = !own && (in(waited, event.node) || (manages && (rules_of(story.protocol).replicates || rules_of(story.protocol).uses_store)));
         for (const EventRef& cause : event.causes)
             if (find(cause) == never && !of_others) return false;
         const bool rootless = event.causes.empty() && event.kind != EventKind::submit && event.kind != EventKind::order;

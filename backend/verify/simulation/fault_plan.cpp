@@ -62,6 +62,10 @@ std::vector<PointKind> point_kinds(std::string_view protocol) {
     } else if (rules.acceptors) {
         commit_is_lazy(true);
         kinds.push_back({FaultPoint::force, "ACCEPTED", true});
+    } else if (rules.uses_store) {
+        commit_is_lazy(true);
+        kinds.insert(kinds.end(), {{FaultPoint::send, "ETCD-APPEND", true}, {FaultPoint::send, "ETCD-DELETE", true},
+                                   {FaultPoint::receive, "ETCD-REPLY", true}, {FaultPoint::force, "ETCD-CHECKPOINT", true}});
     } else if (rules.collects) {
         commit_is_lazy(false);
         kinds.insert(kinds.end(), {{FaultPoint::force, "BEGIN", true}, {FaultPoint::force, "ABORT", false}});

@@ -30,6 +30,7 @@ BlockingFacts::Manager manager_facts(const World& world, NodeId node, const even
         facts.has_payment = true;
         facts.decision = decision_in(machine->phase());
         facts.pre_committed = machine->phase() == Phase::pre_committed;
+        facts.proposed = machine->phase() == Phase::deciding;
     } else if (const auto* records = core->records(prepared.xid, true)) {  // It has just restarted, and has still to read them.
         const auto holds = [&](RecordKind kind) { return std::ranges::any_of(*records, [&](const auto& record) { return record->kind == kind; }); };
         facts.pre_committed = holds(RecordKind::pre_committed) && !holds(RecordKind::decision);
@@ -82,7 +83,7 @@ BlockingFacts blocking_facts(const World& world, const Reach& reach, const event
     facts.coordinator_failed = !coordinator || coordinator->incarnation() != prepared.xid.incarnation;
     for (const NodeId manager : world.managers()) facts.managers.push_back(manager_facts(world, manager, prepared));
     for (const Enrolled& peer : prepared.enrolled) facts.branches.push_back(branch_facts(world, peer, prepared));
-    facts.carries = [&reach, xid = prepared.xid](NodeId from, NodeId to, MessageKind kind) { return reach.carries(from, to, kind, xid); };
+    facts.carries = [&reach, xid = prepared.xid](NodeId from, NodeId to, MessageKind kind) { return reach.carries(from, to, kind, events::is_etcd(kind) ? Xid{} : xid); };
     return facts;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/overloaded.h"
+#include "engine/commit/etcd/store.h"
 
 namespace indoubt::simulation {
 
@@ -24,6 +25,8 @@ RoleWords role_words(NodeId node, const World& world) {
     if (std::ranges::count(world.participants(), node) > 0) return {msg("Participant %1", name), msg("participant %1", name)};
     if (node == world.coordinator()) return {msg("Coordinator %1", name), msg("coordinator %1", name)};
     const commit::Declared& declared = commit::declared_of(world.protocol().name);
+    if (node == commit::etcd::store_node()) return {base::verbatim(name), base::verbatim(name)};
+    if (declared.uses_store) return {msg("Coordinator %1", name), msg("coordinator %1", name)};
     if (declared.acceptors) return {msg("Acceptor %1", name), msg("acceptor %1", name)};
     if (declared.replicates) return {msg("Replica %1", name), msg("replica %1", name)};
     return {msg("Backup coordinator %1", name), msg("backup coordinator %1", name)};
@@ -33,6 +36,8 @@ MoveWords timer_words(const PlannedMove& move, const Text& who, const World& wor
     using commit::TimerKind;
     switch (move.timer) {
         case TimerKind::prepare:
+            if (!move.coordinator && world.core(move.node)->config().participates())
+                return {msg("Time out: request a takeover"), msg("%1 times out and asks the other coordinators to take over.", who)};
             return {msg("Time out: stop waiting for votes"), msg("%1 times out while waiting for the votes.", who)};
         case TimerKind::retry:
             return {msg("Time out: send again"), msg("%1 times out while waiting for an answer and sends its message again.", who)};
@@ -43,6 +48,7 @@ MoveWords timer_words(const PlannedMove& move, const Text& who, const World& wor
         case TimerKind::heartbeat:
             return {msg("Send a heartbeat"), msg("%1 sends a heartbeat to its followers.", who)};
         case TimerKind::collect:
+            if (move.group) return {msg("Clean up in etcd"), msg("%1 removes its finished payments from etcd.", who)};
             return {msg("Time out: accept the votes so far"), msg("%1 times out and accepts the votes that it has received.", who)};
         case TimerKind::election:
         case TimerKind::scheduled:

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "engine/commit/etcd/store.h"
 #include "verify/simulation/labels.h"
 
 namespace indoubt::simulation {
@@ -66,6 +67,7 @@ NodeStates::NodeStates(const ScenarioPlan& plan, World& world) : m_world(world) 
         NodeSituation& node = m_nodes.emplace_back();
         node.node = id;
         node.role = config.participates() ? Role::participant : id == world.coordinator() ? Role::coordinator : Role::manager;
+        if (id == commit::etcd::store_node()) node.title = config.shape->members.back().title;
         for (const auto& member : plan.setup.members)
             if (member.node == id) node.title = member.title;
     }
@@ -139,7 +141,7 @@ std::vector<NodeSituation> NodeStates::nodes() const {
     for (NodeSituation& node : nodes) {
         const runtime::Core* core = m_world.core(node.node);
         node.up = core != nullptr;
-        node.leader = core && core->leadership().established;
+        node.leader = core && core->leadership().established && core->leadership().term != 0;
         for (const NodeSituation& other : m_nodes)
             if (!m_world.network().open(node.node, other.node)) node.unreachable.push_back(other.node);
         for (const SubmittedPayment& submitted : m_payments) node.payments.push_back(payment_at(node, submitted));

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "engine/commit/etcd/store.h"
 #include "indoubt/v1/scenario.pb.h"
 #include "verify/simulation/scenario_messages.h"
 #include "verify/simulation/scheduler.h"
@@ -53,6 +54,7 @@ Result<NodeId> member_of(const ScenarioPlan& plan, const std::string& name) {
     const std::string first = plan.source && plan.source->colocated() ? "T" : setup.coordinator.name();
     bool known = std::ranges::any_of(setup.members, [&](const auto& member) { return member.node == *node; });
     for (std::uint32_t i = 2; i <= 2 * setup.faults + 1; ++i) known = known || name == first + std::to_string(i);
+    known = known || (*node == commit::etcd::store_node() && commit::declared_of(setup.protocol.name).uses_store);
     if (!known) return invalid_argument("unknown node \"" + name + "\" in this scenario");
     return *node;
 }
@@ -113,6 +115,8 @@ class Planner {
         reading("coordinator");
         const auto coordinator = NodeId::parse(m_file.coordinator().empty() ? "T" : m_file.coordinator());
         if (!coordinator) return in("coordinator", coordinator.error());
+        const auto is_reserved = [&](NodeId node) { return (*protocol)->declared.uses_store && node == commit::etcd::store_node(); };
+        if (is_reserved(*coordinator)) return invalid_argument("coordinator: the name \"etcd\" is reserved in this protocol");
         setup.coordinator = *coordinator;
         if (!m_file.colocated()) setup.members.push_back({*coordinator, "Coordinator", ""});  // else it is a participant
         reading("participants", 0);
@@ -122,6 +126,7 @@ class Planner {
             reading("participants", static_cast<int>(setup.participants.size()));
             const auto node = NodeId::parse(participant.node());
             if (!node) return in("participants", node.error());
+            if (is_reserved(*node)) return invalid_argument("participants: the name \"etcd\" is reserved in this protocol");
             if (member(participant.node())) return invalid_argument("participants: \"" + participant.node() + "\" is listed twice");
             setup.participants.push_back(*node);
             setup.members.push_back({*node, participant.title(), participant.bic()});

@@ -33,6 +33,7 @@ WorldSetup setup_of(std::uint64_t seed, base::Prng& prng, const SeedOptions& opt
     setup.loses_disks = options.lost_disks > 0;
     setup.protocol.cooperative = prng.chance(400);
     setup.busy_index = seed % 3 == 0;
+    setup.spreads_payments = true;
     if (const auto protocol = commit::find_protocol(options.protocol); protocol && (*protocol)->opens) setup.faults = prng.chance(700) ? 1 : prng.chance(300) ? 2 : 0;
     if (const auto protocol = commit::find_protocol(options.protocol); protocol && (*protocol)->make_group) {  // mostly three managers; small logs, so that lives of seconds compact them
         setup.faults = prng.chance(800) ? 1 : prng.chance(500) ? 2 : 0;
@@ -90,7 +91,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     for (std::int64_t at = trouble_from_ns + 300 * ms; counts && at < heal_ns; at += 700 * ms) treasurer.plan(at);
     if (options.lost_disks > 0) {
         const std::int64_t at = prng.between(trouble_from_ns / ms, 3500) * ms;
-        const NodeId one = world.nodes()[prng.below(world.nodes().size())];
+        const NodeId one = world.nodes()[prng.below(participants.size() + world.managers().size())];  // Never etcd, which is last.
         faults.lose_disk(at, one);
         if (options.lost_disks > 1) faults.lose_disk(at, one == world.coordinator() ? participants.front() : world.coordinator());
     }

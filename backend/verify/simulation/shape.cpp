@@ -2,6 +2,8 @@
 #include "verify/simulation/shape.h"
 
 #include "base/check.h"
+#include "engine/commit/declared.h"
+#include "engine/commit/etcd/store.h"
 
 namespace indoubt::simulation {
 
@@ -19,7 +21,14 @@ events::ClusterShape make_shape(const ShapeSetup& setup) {
         add(std::string(1, static_cast<char>('A' + i)), setup.colocated ? (i < managers ? Shape::both : Shape::participant) : setup.faults == 0 ? Shape::by_place : Shape::participant);
     for (std::uint32_t i = setup.colocated ? setup.participants : 1; i < managers; ++i) add("T" + std::to_string(i + 1), Shape::manager);
     shape.coordinator = shape.members.front().node;
+    add_store(shape);
     return shape;
+}
+
+void add_store(events::ClusterShape& shape) {
+    const base::NodeId store = commit::etcd::store_node();
+    if (commit::declared_of(shape.protocol.name).uses_store && shape.members.back().node != store)
+        shape.members.push_back({store, "Decision store", "", events::ClusterShape::store});
 }
 
 }  // namespace indoubt::simulation

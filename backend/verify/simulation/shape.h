@@ -17,5 +17,7 @@ struct ShapeSetup {
 
 // Members: the coordinator, the participants, the further managers.
 events::ClusterShape make_shape(const ShapeSetup& setup);
+// Adds the node that stands for etcd, if the protocol needs it and it is not a member yet.
+void add_store(events::ClusterShape& shape);
 
 }  // namespace indoubt::simulation

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "verify/simulation/shape.h"
+
 namespace indoubt::simulation {
 
 World::Node::Node(NodeId node, World& world)
@@ -35,6 +37,8 @@ World::World(const WorldSetup& setup)
         m_order.push_back(spare);
         shape->members.push_back({spare, "Manager " + spare.name(), "", events::ClusterShape::manager});
     }
+    add_store(*shape);
+    if (shape->members.back().role == events::ClusterShape::store) m_order.push_back(shape->members.back().node);
     m_managers = shape->managers();
     m_config.shape = std::move(shape);
     if (setup.shape) {
@@ -48,6 +52,7 @@ World::World(const WorldSetup& setup)
         m_managers = setup.shape->managers();
     }
     m_reports_failures = setup.reports_failures;
+    m_spreads_payments = setup.spreads_payments;
     if (setup.by_hand) m_config.voter = runtime::Voter::outside;
     m_config.notices_lost_branches = !setup.by_hand;  // the way was found so
     m_config.counter_examples = true;  // no money here but made-up money
@@ -196,6 +201,10 @@ bool World::deliver(Node& node, runtime::DriverInput&& input) {
 
 void World::after_step(Node& node, bool lives) {
     if (!lives) return buried(node, true);
+    if (!m_by_hand && node.driver->core().fenced()) {
+        crash(node.id, node.driver->core().leadership().problem);
+        return m_scheduler.after(ms, [this, id = node.id] { start(id); });
+    }
     wake_when_due(node);
     if (!m_loses_disks || node.driver->core().unbooked() == node.unbooked) return;
     node.unbooked = node.driver->core().unbooked();
@@ -224,11 +233,22 @@ NodeId World::leader() const {
         const runtime::Core* there = core(manager);
         if (!there || suspended(manager)) continue;
         const commit::Leadership leadership = there->leadership();
-        if (!leadership.established || leadership.term <= term) continue;
+        if (!leadership.established || (!found.empty() && leadership.term <= term)) continue;
         found = manager;
         term = leadership.term;
     }
     return found;
+}
+
+// In etcd-2pc, a scheduled payment is kept by one coordinator only. Other payments go to the next one that is ready.
+NodeId World::coordinator_for(const std::string& idempotency_key, bool scheduled) const {
+    if (!commit::declared_of(protocol().name).uses_store) return leader();
+    const std::size_t first = m_spreads_payments ? base::Hasher().add(idempotency_key).value() % m_managers.size() : 0;
+    for (std::size_t i = 0; i < (scheduled ? 1 : m_managers.size()); ++i) {
+        const NodeId manager = m_managers[(first + i) % m_managers.size()];
+        if (running(manager) && core(manager)->leadership().established) return manager;
+    }
+    return {};
 }
 
 std::uint64_t World::request_for(Answer answer) {
@@ -237,8 +257,9 @@ std::uint64_t World::request_for(Answer answer) {
 }
 
 bool World::submit(const events::PaymentPtr& payment, std::optional<events::ProtocolChoice> protocol, Answer answer) {
-    NodeId to = leader();
+    NodeId to = coordinator_for(payment->idempotency_key, !payment->execution_date.empty());
     const bool led = !to.empty();
+    if (!led && commit::declared_of(this->protocol().name).uses_store) return false;
     if (!led) {  // the client tries a manager that is up: it refuses, and begins to look for a leader
         const auto any = std::find_if(m_managers.begin(), m_managers.end(), [this](NodeId manager) { return running(manager); });
         if (any == m_managers.end()) return false;
@@ -272,7 +293,7 @@ bool World::set_account(NodeId node, const std::string& account, const events::A
 }
 
 bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer) {
-    const NodeId keeper = leader();
+    const NodeId keeper = coordinator_for(idempotency_key, true);
     if (keeper.empty() || !running(keeper)) return false;
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";

@@ -30,6 +30,7 @@ struct WorldSetup : commit::Tuning {
     bool by_hand = false;                   // it will be: votes come from outside
     bool loses_disks = false;               // a node may come back with an older disk, or an empty one: lost_disk.cpp
     bool busy_index = false;                // idempotency keys soon move to the index on disk, which is asked more often than need be
+    bool spreads_payments = false;          // etcd-2pc: the key of a payment chooses its coordinator, as at a gateway
 };
 
 class World {
@@ -134,6 +135,7 @@ class World {
     Node& at(NodeId node) { return *m_nodes.at(node); }
     const Node& at(NodeId node) const { return *m_nodes.at(node); }
     std::uint64_t request_for(Answer answer);
+    NodeId coordinator_for(const std::string& idempotency_key, bool scheduled) const;
     bool deliver(Node& node, runtime::DriverInput&& input);
     void after_step(Node& node, bool lives);
     void buried(Node& node, bool by_fault);
@@ -156,7 +158,7 @@ class World {
     std::vector<Event> m_trace;
     std::int64_t m_last_hlc = 0;
     std::string m_problem;
-    bool m_by_hand = false, m_reports_failures = false, m_loses_disks = false;
+    bool m_by_hand = false, m_reports_failures = false, m_loses_disks = false, m_spreads_payments = false;
 };
 
 }  // namespace indoubt::simulation

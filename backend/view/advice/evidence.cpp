@@ -28,6 +28,9 @@ Fact coordinator_fact(const view::View& view, const view::Transaction& t) {
     // A later life never goes on collecting for an earlier one: without a decision on disk it presumes abort. Where others can decide
     // too, or keep the decision, its having none says nothing.
     if (t.ended || later) return presumes ? Fact::nothing : Fact::unknown;
+    // With every vote cast, COMMIT may already be in etcd.
+    const auto unvoted = [](const view::Branch& branch) { return branch.updater && branch.vote != events::Vote::yes; };
+    if (protocol && (*protocol)->declared.uses_store && std::ranges::none_of(t.branches, unvoted)) return Fact::unknown;
     // Acceptors decide without it once they have the votes: an abort there may come too late.
     const bool others_decide = protocol && (*protocol)->opens && view.shape() && view.shape()->managers().size() > 1;
     return others_decide ? Fact::unknown : Fact::preparing;
@@ -90,7 +93,8 @@ commit::Quorum quorum_of(const view::View& view, const view::Transaction& t) {
     commit::Quorum quorum;
     const auto protocol = commit::find_protocol(t.protocol.name);
     const auto kind = commit::declared_of(t.protocol.name).keepers;
-    if (kind == commit::Keepers::coordinator || !protocol || !view.shape()) return quorum;
+    quorum.in_store = commit::declared_of(t.protocol.name).uses_store;
+    if (quorum.in_store || kind == commit::Keepers::coordinator || !protocol || !view.shape()) return quorum;
     std::vector<base::NodeId> nodes;
     if (kind == commit::Keepers::managers) nodes = view.shape()->managers();
     for (const auto& branch : t.branches) {

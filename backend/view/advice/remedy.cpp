@@ -46,6 +46,8 @@ Text ground_text(const commit::Advice& advice, bool with_record) {
                 return msg("%1 has accepted %2, and no other outcome is possible; it becomes final once a quorum accepts it", holders,
                            toward);
             return msg("%1 have accepted %2, and no other outcome is possible; it becomes final once a quorum accepts it", holders, toward);
+        case Ground::only_store_knows:
+            return msg("etcd may have stored COMMIT; any coordinator that can reach etcd will finish the payment");
         case Ground::only_coordinator_knows:
             return msg("every reachable branch voted YES, and only the coordinator knows whether it has decided");
         case Ground::records_lost:
@@ -83,6 +85,7 @@ Text reason_of(const commit::Advice& advice, bool with_record) {
 
 Text settled_by(const commit::Advice& advice) {
     const auto& nodes = advice.would_settle;
+    if (advice.ground == Ground::only_store_knows) return msg("a response from etcd to any coordinator");
     if (nodes.empty()) return {};
     Text answer = msg("a response from %1", nodes.front().name());
     if (nodes.size() == 1) return answer;
@@ -99,8 +102,8 @@ Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {
 }
 
 std::vector<base::NodeId> forced_at_risk(const view::Transaction& transaction, const commit::Advice& advice) {
-    const bool open = advice.ground == Ground::only_coordinator_knows || advice.ground == Ground::quorum_out_of_reach ||
-                      advice.ground == Ground::records_lost;
+    const bool open = advice.ground == Ground::only_store_knows || advice.ground == Ground::only_coordinator_knows ||
+                      advice.ground == Ground::quorum_out_of_reach || advice.ground == Ground::records_lost;
     if (advice.verdict != Verdict::undetermined || !open) return advice.against;
     return view::branches_where(transaction, [&](const view::Branch& branch) { return view::forced_open(transaction, branch); });
 }
@@ -134,6 +137,7 @@ std::optional<Remedy> remedy_of(const commit::Advice& advice) {
         case Ground::quorum_chose:
         case Ground::quorum_in_reach:
         case Ground::one_way_left:
+        case Ground::only_store_knows:
         case Ground::only_coordinator_knows:
         case Ground::quorum_out_of_reach:
             break;

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "engine/commit/blocking.h"
+#include "engine/commit/etcd/store.h"
+#include "view/fold/obstacles.h"
 
 namespace indoubt::view {
 
@@ -55,7 +57,9 @@ class BlockingEvidence {
                                  std::ranges::none_of(m_nodes.rows(), [](const NodeRow& other) { return other.leads_term != 0; });
         const bool leads = still_leads || (row && row->leads_term != 0);
         const bool knows = node == m_tx.decided_at || has(m_tx.deciders, node);
-        return {node, true, knows ? m_tx.decision : Outcome::none, coordinates && m_tx.pre_committed, leads};
+        const auto awaited = [&](const Branch& branch) { return (branch.updater || m_tx.traced) && vote_missing(m_tx, branch); };
+        const bool proposed = std::ranges::none_of(m_tx.branches, awaited);
+        return {node, true, knows ? m_tx.decision : Outcome::none, coordinates && m_tx.pre_committed, leads, proposed};
     }
 
     commit::BlockingFacts::Branch branch_facts(const Branch& branch) const {
@@ -82,7 +86,10 @@ class BlockingEvidence {
         const auto running = [&](NodeId node) { return node == m_asker.node || m_nodes.is_up(node); };
         if (m_tx.orphaned && to == m_tx.xid.coordinator && kind == events::MessageKind::inquiry) return false;
         if (!running(from) || !running(to)) return false;
-        return from == to || (m_faults.carries(from, to, kind, m_tx.xid) && !(is_inquiry(kind) && is_silent(from, to)));
+        if (const NodeRow* row = to == commit::etcd::store_node() ? m_nodes.find(from) : nullptr; row && !row->store_problem.empty())
+            return false;
+        return from == to ||
+               (m_faults.carries(from, to, kind, events::is_etcd(kind) ? Xid{} : m_tx.xid) && !(is_inquiry(kind) && is_silent(from, to)));
     }
 
     // No event announces a real network failure, so unanswered inquiries count as evidence until something changes at the other end.

@@ -74,6 +74,8 @@ Text text(const View& view, const Cause& cause) {
         case Kind::node_suspended:
             return repaired ? msg("%1 has resumed; waiting payments have not been retried yet", name) : msg("%1 is suspended", name);
         case Kind::no_answer:
+            if (const NodeRow* row = view.node(cause.node); row && !row->store_problem.empty())
+                return msg("%1 cannot store its decisions: %2", name, row->store_problem);
             if (!cause.said.empty()) return msg("%1 is slow: %2", name, cause.said);
             return cause.late ? msg("%1 is responding slowly", name) : msg("%1 is up but not responding", name);
         case Kind::held_message:

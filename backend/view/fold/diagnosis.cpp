@@ -82,6 +82,8 @@ std::optional<Reason> Diagnosis::why_in_doubt(Slot slot, const Transaction& tx, 
         if (vote_missing(tx, branch))
             if (const auto broken = broken_node(branch.node)) return broken;
     if (!tx.stuck(now_hlc)) return std::nullopt;  // One unanswered inquiry is not a cause yet.
+    if (const NodeRow* row = m_nodes.find(tx.xid.coordinator); row && !row->store_problem.empty() && tx.decision == Outcome::none)
+        return Reason{Cause::Kind::no_answer, row->node, tx.in_doubt_hlc};
     for (const Branch& branch : tx.branches)
         if (branch.waiting) return Reason{Cause::Kind::lock_wait, branch.node, branch.waiting_hlc};
     if (tx.orphaned) return Reason{Cause::Kind::lost_records, tx.xid.coordinator, lost_since(tx) != 0 ? lost_since(tx) : tx.in_doubt_hlc};

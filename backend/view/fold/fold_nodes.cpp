@@ -84,6 +84,10 @@ void NodeFold::fold_node(const Event& event) {
             m_lifecycle.node_changed(event.node, event.hlc);
             break;
         case EventKind::note:
+            if (const bool fails = event.topic() == events::NoteTopic::store_unavailable; fails || event.topic() == events::NoteTopic::store_available) {
+                row.store_problem = fails && note ? note->text : Text();
+                m_lifecycle.node_changed(event.node, event.hlc);
+            }
             if (!begins_gap(event)) break;
             m_nodes.observe(event.node).unreported = true;
             turn(event.node, NodeState::unknown, event.hlc);
@@ -161,6 +165,7 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
     turn(event.node, NodeState::up, event.hlc);
     m_nodes.observe(event.node).unreported = false;
     m_nodes.observe(event.node).started_hlc = event.hlc;
+    m_nodes.edit(event.node).store_problem.clear();
     synced(event.node, event.lsn, event.hlc);
     auto lost = m_logs.take_unsynced(event.node, UINT64_MAX);
     while (!lost.empty()) {  // newest first, so that a branch steps back through what it had done

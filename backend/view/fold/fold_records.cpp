@@ -59,7 +59,8 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
     if (record.xid.empty() || (remark && m_payments.find(record.xid) == TransactionTable::none)) return;
     const Slot slot = m_payments.find_or_add(record.xid, hlc);
     FoldedTransaction& tx = m_payments.edit(slot);
-    if (record.kind == RecordKind::decision && record.coordinator && commit::declared_of(record.protocol.name).acceptors) tx.deciders.push_back(node);
+    if (record.kind == RecordKind::decision && record.coordinator)
+        if (const commit::Declared& protocol = commit::declared_of(record.protocol.name); protocol.acceptors || protocol.uses_store) tx.deciders.push_back(node);
     const bool joins = record.kind == RecordKind::elected || record.kind == RecordKind::pre_committed || record.kind == RecordKind::pre_aborted;
     if (joins && record.agreement && record.agreement->ballot > 1 && std::ranges::count(tx.elected, node) == 0) tx.elected.push_back(node);
     tx.last_hlc = std::max(tx.last_hlc, hlc);
@@ -81,7 +82,9 @@ void RecordFold::lost(NodeId node, const events::Record& record, std::int64_t hl
     m_logs.add_loss(node, record, hlc);
     m_scheduled.lose(node, record, hlc);
     // A replicated coordinator still has every scheduled payment in the other replicas.
-    if (!record.spans.empty() && m_nodes.shape() && m_nodes.shape()->coordinator == node && !m_logs.has_replicas()) m_scheduled.mark_incomplete(record.at_ns);
+    const events::ClusterShape* shape = m_nodes.shape();
+    const bool schedules = shape && (commit::declared_of(shape->protocol.name).uses_store ? shape->manages(node) : shape->coordinator == node);
+    if (!record.spans.empty() && schedules && !m_logs.has_replicas()) m_scheduled.mark_incomplete(record.at_ns);
     m_lifecycle.node_changed(node, hlc);
 }
 

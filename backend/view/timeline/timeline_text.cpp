@@ -131,6 +131,7 @@ class Sheet {
             if (lane.role != LaneRole::coordinator && !lane.amount.currency.empty()) role += " " + base::text(lane.amount);
             if (lane.role == LaneRole::coordinator) role = m_model.protocol.name;
             if (lane.role == LaneRole::manager && commit::declared_of(m_model.protocol.name).acceptors) role = "acceptor";
+            if (lane.role == LaneRole::manager && commit::declared_of(m_model.protocol.name).uses_store) role = "coordinator";
             write(roles, x_of(static_cast<int>(i)), cut(role, m_pitch - 1));
             std::string vote;
             if (lane.role == LaneRole::manager) vote = "";

@@ -192,7 +192,7 @@ class I18nMessagesTest : public QObject {
 
     void every_ground_of_the_advice_is_translated() {
         const auto T = base::NodeId::of("T"), B = base::NodeId::of("B"), C = base::NodeId::of("C");
-        for (int ground = 0; ground <= static_cast<int>(commit::Ground::ended_apart); ++ground)
+        for (int ground = 0; ground <= static_cast<int>(commit::Ground::only_store_knows); ++ground)
             for (int verdict = 0; verdict < commit::verdict_kinds; ++verdict)
                 for (const std::uint64_t lsn : {0, 14})
                     for (const auto& nodes : {std::vector{B}, std::vector{B, C}}) {

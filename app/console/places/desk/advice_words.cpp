@@ -136,6 +136,12 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
     if (advice.ground == Ground::ended_apart) return fillBroken(words, view, t);
     words.reason.add(Markup::of(tr("Either outcome is possible. <b>Elapsed time is not evidence.</b>")));
     if (advice.ground == Ground::quorum_out_of_reach) return fillOutOfReach(words, view, t, advice, faultsAllowed);
+    if (advice.ground == Ground::only_store_knows) {
+        words.rule = feed::ended(feed::localized(advice::reason_of(advice, false)));
+        offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
+        words.actions << askAgain(t) << tellWhenSettled(t);
+        return;
+    }
     const QString T = qs(t.xid.coordinator.name());
     words.reason = Markup::of(tr("Either outcome is possible. Every reachable branch voted YES, and only %1 may know the decision. "
                                  "<b>Elapsed time is not evidence.</b>"), T);

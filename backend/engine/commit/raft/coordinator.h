@@ -16,7 +16,7 @@ namespace indoubt::commit::raft {
 // Presumed abort, its COMMIT kept by the group; whoever leads may answer an inquiry.
 extern const two_phase::Policy replicated;
 
-class Coordinator final : public two_phase::Coordinator {
+class Coordinator : public two_phase::Coordinator {
   public:
     Coordinator(Context context, Xid xid, ProtocolChoice protocol);
 
@@ -27,7 +27,7 @@ class Coordinator final : public two_phase::Coordinator {
     std::uint64_t hash() const override;
     std::string describe() const override;
 
-  private:
+  protected:
     using Base = two_phase::Coordinator;
 
     void on_message(const Message& message, Effects& effects) override;
