@@ -6,6 +6,7 @@
 #include "cluster/config/copies.h"
 #include "cluster/payment_host.h"
 #include "cluster/xa/xa_host.h"
+#include "engine/commit/declared.h"
 
 namespace indoubt::cluster {
 
@@ -24,6 +25,8 @@ static void keep_memory() {
 base::Result<std::unique_ptr<Cluster>> Cluster::start(ClusterOptions options) {
     keep_memory();
     if (auto valid = validate(options); !valid) return valid.error();
+    if (options.protocol && commit::declared_of(options.protocol->name).uses_store)
+        return base::invalid_argument(msg("protocol: '%1' needs etcd; create a cluster with `indoubtctl cluster init --etcd`, or try `indoubtctl cluster demo`", options.protocol->name));
     if (auto data = check_no_backup(options.data_directory); !data) return data.error();
     auto directory = DataDirectory::lock(options.data_directory);
     if (!directory) return directory.error();

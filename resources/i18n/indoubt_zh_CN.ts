@@ -13144,6 +13144,14 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>新增 %1 笔/秒</translation>
     </message>
     <message>
+        <source>active</source>
+        <translation>工作中</translation>
+    </message>
+    <message>
+        <source>no etcd</source>
+        <translation>etcd 不可用</translation>
+    </message>
+    <message>
         <source>standby</source>
         <translation>备用</translation>
     </message>

@@ -70,7 +70,8 @@ void SandboxRestart::ask() {
     choice->setObjectName(QStringLiteral("sandbox.choice"));
     const std::string current = m_cluster.host()->info().shape.protocol.name;
     for (const auto& protocol : commit::protocols())
-        if (!protocol.payments || protocol.name == current) choice->removeItem(choice->findData(feed::qs(protocol.name)));
+        if (!protocol.payments || protocol.declared.uses_store || protocol.name == current)
+            choice->removeItem(choice->findData(feed::qs(protocol.name)));
     dialog->body()->addWidget(choice);
     auto* words = widgets::wrappedLabel("sandbox.consequences", theme::TextRole::Body, widgets::Ink::Text, dialog);
     words->setTextInteractionFlags(Qt::TextSelectableByMouse);

@@ -22,6 +22,7 @@ std::optional<CostFigures> cost_due(const std::string& protocol, std::uint32_t n
 }
 
 std::optional<CostFigures> cost_in(const events::ClusterShape& cluster, const std::string& protocol, std::uint32_t n, std::uint32_t noes, std::uint32_t readers) {
+    if (declared_of(protocol).uses_store) return std::nullopt;  // The trace of a live payment does not include etcd.
     const auto managers = cluster.managers();
     if (std::any_of(managers.begin(), managers.end(), [&](events::NodeId node) { return cluster.participates(node); })) return std::nullopt;
     return cost_due(protocol, n, static_cast<std::uint32_t>(managers.size() / 2), noes, readers);

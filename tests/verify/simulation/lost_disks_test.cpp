@@ -12,7 +12,7 @@ class LostDisksTest : public QObject {
     void money_stays_and_no_branch_aborts_what_another_has_committed_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("disks");
-        for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc", "3pc-quorum", "3pc-e3pc", "paxos-commit", "raft-2pc"})
+        for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc", "3pc-quorum", "3pc-e3pc", "paxos-commit", "raft-2pc", "etcd-2pc"})
             for (const int disks : {1, 2}) QTest::addRow("%s, %d", protocol, disks) << QString(protocol) << disks;
     }
     void money_stays_and_no_branch_aborts_what_another_has_committed() {

@@ -95,7 +95,7 @@ class PaidForGoodTest : public QObject {
 
     void records_tell_what_the_core_has_learned_data() {
         QTest::addColumn<QString>("protocol");
-        for (const char* name : {"2pc", "2pc-pa", "2pc-pc", "3pc-e3pc", "paxos-commit", "paxos-commit-fast", "raft-2pc"})
+        for (const char* name : {"2pc", "2pc-pa", "2pc-pc", "3pc-e3pc", "paxos-commit", "paxos-commit-fast", "raft-2pc", "etcd-2pc"})
             QTest::newRow(name) << name;
     }
     void records_tell_what_the_core_has_learned() {

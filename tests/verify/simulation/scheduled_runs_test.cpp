@@ -69,6 +69,7 @@ class ScheduledRunsTest : public QObject {
         QTest::addColumn<int>("faults");
         QTest::newRow("2pc-pa") << "2pc-pa" << 0;
         QTest::newRow("3pc-e3pc") << "3pc-e3pc" << 0;
+        QTest::newRow("etcd-2pc") << "etcd-2pc" << 1;
         QTest::newRow("paxos-commit") << "paxos-commit" << 1;
         QTest::newRow("raft-2pc") << "raft-2pc" << 1;
         QTest::newRow("raft-2pc alone") << "raft-2pc" << 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=nightly timeout=7200
-// 202,500 random lives, shared by the nine protocols that may carry a payment.
+// 22,500 random runs of each protocol that may carry a payment.
 #include "verify/simulation/family_batch.h"
 #include "support/test_main.h"
 

@@ -14,7 +14,8 @@ namespace indoubt::tests::stepping {
 
 // A holds 200.00, and B and C hold nothing. The protocols that replicate the coordinator get three managers.
 inline std::string banks(const std::string& protocol, const std::string& balance = "200.00") {
-    const bool replicated = protocol.starts_with("paxos") || protocol.starts_with("raft") || protocol == "x-unfenced-backup";
+    const bool replicated =
+        protocol.starts_with("paxos") || protocol.starts_with("raft") || protocol == "etcd-2pc" || protocol == "x-unfenced-backup";
     return "protocol: '" + protocol + (replicated ? "' faults: 1" : "'") +
            " participants { node: 'A' accounts { account: 'a' currency: 'EUR' balance: '" + balance + "' } }" +
            " participants { node: 'B' accounts { account: 'b' currency: 'EUR' } }"

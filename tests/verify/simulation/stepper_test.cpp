@@ -90,7 +90,8 @@ class StepperTest : public QObject {
 
     void other_protocols_survive_the_crash_data() {
         QTest::addColumn<QString>("protocol");
-        for (const char* protocol : {"3pc", "3pc-quorum", "3pc-e3pc", "paxos-commit", "raft-2pc"}) QTest::newRow(protocol) << protocol;
+        for (const char* protocol : {"3pc", "3pc-quorum", "3pc-e3pc", "paxos-commit", "raft-2pc", "etcd-2pc"})
+            QTest::newRow(protocol) << protocol;
     }
     void other_protocols_survive_the_crash() {
         QFETCH(QString, protocol);

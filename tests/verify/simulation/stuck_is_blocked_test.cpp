@@ -90,7 +90,7 @@ class StuckIsBlockedTest : public QObject {
                                       600'000,
                                       prng.chance(300),
                                       static_cast<int>(prng.chance(400) ? 0 : prng.between(10, 14))};
-            if (rules.acceptors || rules.replicates) cluster.faults = static_cast<int>(prng.below(3));
+            if (rules.decides_elsewhere) cluster.faults = static_cast<int>(prng.below(3));
             std::vector<std::string> nodes = managers_of(cluster.faults);
             for (int i = 0; i < cluster.participants; ++i) nodes.push_back(branch_name(i));
             const std::uint64_t worse = prng.between(50, 500);

@@ -81,7 +81,8 @@ class Reader {
             const checks::Cost cost = checks::cost_of(m_truth.trace, *m_story);
             check(model.age_ns == m_tx->age_ns(view.last_hlc()), "the timeline takes another time",
                   base::short_duration_text(model.age_ns));
-            if (!checks::rules_of(m_story->protocol).replicates) {  // the diagram of a Raft group shows, and counts, elections too
+            // The diagram of a Raft group also counts elections, and that of etcd-2pc leaves etcd out.
+            if (const auto& rules = checks::rules_of(m_story->protocol); !rules.replicates && !rules.uses_store) {
                 check(model.cost.messages + model.cost.extra_messages == cost.messages, "messages",
                       std::to_string(model.cost.messages) + " and " + std::to_string(model.cost.extra_messages) + " more, counted " +
                           std::to_string(cost.messages));

@@ -74,6 +74,7 @@ QString remarkOn(const batch::Prospects& all) {
 QString tooFewManagers(const view::View& view) {
     const auto shape = view.shape();
     if (!shape || commit::declared_of(shape->protocol.name).keepers != commit::Keepers::managers) return {};
+    if (commit::declared_of(shape->protocol.name).uses_store) return {};  // One coordinator is enough.
     const auto managers = shape->managers();
     std::size_t down = 0;
     for (const auto node : managers) down += view.node(node) && view.node(node)->state == view::NodeState::down;

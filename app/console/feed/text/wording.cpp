@@ -265,6 +265,7 @@ QString nodeTitle(const view::View& view, base::NodeId node) {
     if (const std::string number = row->title.substr(row->title.rfind(' ') + 1); view.shape() && row->title == "Manager " + number) {
         const commit::Declared declared = commit::declared_of(view.shape()->protocol.name);
         if (declared.replicates) return Wording::tr("Replica %1").arg(qs(number));
+        if (declared.uses_store) return localized(msg("Coordinator %1", number));
         if (declared.acceptors) return Wording::tr("Acceptor %1").arg(qs(number));
     }
     return localized(events::stored_name(row->title));

@@ -316,7 +316,7 @@ void ProtocolPage::compare() {
         if (const auto due = commit::cost_due(std::string(one.name), n, several ? f : 0, 0, 0)) here.text = figures(*due);
         switch (one.declared.keepers) {
             case commit::Keepers::coordinator: alone.text = tr("no, the branches block"); break;
-            case commit::Keepers::managers: alone.text = f > 0 ? tr("yes, with %1 of %2 nodes down").arg(f).arg(2 * f + 1) : tr("no, not with F = 0"); break;
+            case commit::Keepers::managers: alone.text = f > 0 ? tr("yes, with %1 of %2 nodes down").arg(one.declared.uses_store ? 2 * f : f).arg(2 * f + 1) : tr("no, not with F = 0"); break;
             case commit::Keepers::branches: alone.text = tr("yes, with a majority of the branches"); break;
             case commit::Keepers::operational_branches: alone.text = tr("yes, if there is no partition"); break;
         }

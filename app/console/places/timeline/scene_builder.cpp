@@ -63,6 +63,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
         const bool accepts = commit::declared_of(model.protocol.name).acceptors;
         out.role = accepts ? Words::tr("acceptor") : feed::localized(base::term(view::word(lane.role)));
+        if (commit::declared_of(model.protocol.name).uses_store) out.role = feed::localized(base::term(view::word(view::LaneRole::coordinator)));
     } else {
         out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())

@@ -48,7 +48,7 @@ base::NodeId leaderOf(const view::View& view, const commit::Declared& declared) 
     for (const auto& row : view.nodes()) {
         if (!row.coordinator) continue;
         if (row.leads_term > 0) return row.node;
-        if (up.empty() && declared.acceptors && row.state != view::NodeState::down) up = row.node;
+        if (up.empty() && (declared.acceptors || declared.uses_store) && row.state != view::NodeState::down) up = row.node;
     }
     return up.empty() && view.shape() ? view.shape()->coordinator : up;
 }
@@ -205,6 +205,7 @@ void ClusterPane::refresh() {
         } else {
             if (!row.coordinator) node.first = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
             else if (replicates) node.first = row.leads_term > 0 ? tr("leader, term %1").arg(row.leads_term) : tr("follower");
+            else if (declared.uses_store) node.first = row.store_problem.empty() ? tr("active") : tr("no etcd");
             else if (row.node == rows.front().node) node.first = tr("%1 started/s").arg(std::lround(begunPerSecond(view, now)));
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
             node.second = syncText(row);
