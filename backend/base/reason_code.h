@@ -20,6 +20,10 @@ enum class ReasonCode : unsigned char {
     request_declined,          // by an approver
     approved_not_carried_out,  // the request was approved, but the action then failed
 
+    // A standby gateway cannot forward a call.
+    no_primary,    // the call was not forwarded, so it had no effect
+    primary_lost,  // the primary did not respond, so the call may have taken effect
+
     // Starting a cluster, or connecting to one.
     data_too_new,      // a newer version has written the data
     data_in_use,       // another process has locked the data
