@@ -20,6 +20,7 @@ indoubt_tests(engine/runtime LINK runtime LABELS core)
 indoubt_tests(wire LINK wire)
 indoubt_tests(storage LINK storage simulation LABELS core)
 indoubt_tests(net/security LINK security)
+indoubt_tests(net/etcd LINK etcd)
 indoubt_tests(xa LINK databases drill recovery takeover)
 # The real programs against real servers and transaction managers. Debian's Python is the one that has the database drivers.
 function(xa_end_to_end script variant labels timeout)
