@@ -131,10 +131,6 @@ QByteArray EtcdServer::dump(const QString& folder) const { return get({prefix + 
 
 qint64 EtcdServer::revision() const { return QJsonDocument::fromJson(get({prefix, "-w", "json"}))["header"]["revision"].toInteger(); }
 
-qint64 EtcdServer::revision_of(const QString& key) const {
-    return QJsonDocument::fromJson(get({prefix + key, "-w", "json"}))["kvs"][0]["mod_revision"].toInteger();
-}
-
 etcd::Settings EtcdServer::settings(const std::string& host) const {
     etcd::Settings settings{.identity = 0xab, .state_directory = m_directory.filePath(host.c_str()).toStdString()};
     std::filesystem::create_directory(settings.state_directory);

@@ -37,7 +37,6 @@ class EtcdServer {
     QByteArray value(const QString& key) const;
     QByteArray dump(const QString& folder) const;
     qint64 revision() const;
-    qint64 revision_of(const QString& key) const;
 
     etcd::Settings settings(const std::string& host) const;
     std::unique_ptr<etcd::Coordination> join(const std::string& host, bool gateway = true) const;
