@@ -43,6 +43,10 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
                 "--protocol raft-2pc. Individual payments can still use another protocol",
                 database));
     if (!cluster) return base::Ok{};
+    // Branches may still need decisions from the place where the earlier protocol kept them.
+    if (commit::declared_of(cluster->protocol.name).uses_store != commit::declared_of(wanted.protocol.name).uses_store)
+        return base::failed_precondition(msg("the database %1 was created with the protocol %2, which cannot be changed to %3", database,
+                                             cluster->protocol.name, wanted.protocol.name));
     for (const auto& member : cluster->members) {
         const bool kept =
             std::any_of(wanted.members.begin(), wanted.members.end(), [&](const auto& other) { return other.node == member.node; });

@@ -7,6 +7,7 @@
 #include <memory>
 #include <utility>
 
+#include "engine/commit/declared.h"
 #include "events/losses.h"
 #include "wire/codec.h"
 
@@ -23,9 +24,9 @@ bool is_ballot_record(events::RecordKind kind) {
     return kind == promised || kind == accepted || kind == elected || kind == pre_committed || kind == pre_aborted;
 }
 
-// With several managers, the others may decide without the coordinator.
+// With several managers, the others may decide without the coordinator. So may etcd.
 bool is_only_manager(const events::ClusterShape* shape, NodeId node) {
-    return shape && shape->coordinator == node && shape->managers().size() == 1;
+    return shape && shape->coordinator == node && shape->managers().size() == 1 && !commit::declared_of(shape->protocol.name).uses_store;
 }
 
 // The abort that the live view presumes when a coordinator restarts without the payment's BEGIN.

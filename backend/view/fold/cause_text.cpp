@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "view/fold/causes.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/text_match.h"
@@ -17,6 +18,8 @@ namespace {
 // "Coordinator T"; a participant by its own name.
 Text name_in(const View& view, NodeId node) {
     if (view.shape() && view.shape()->coordinator == node) return msg("Coordinator %1", node.name());
+    if (view.shape() && view.shape()->manages(node) && commit::declared_of(view.shape()->protocol.name).uses_store)
+        return msg("Coordinator %1", node.name());
     const NodeRow* row = view.node(node);
     return base::verbatim(row && !row->title.empty() ? row->title : node.name());
 }

@@ -135,10 +135,8 @@ void PaymentLifecycle::decided(Transaction& tx, Outcome outcome, std::int64_t hl
 // No information at the coordinator means abort: the presumption that gives the protocol its name.
 void PaymentLifecycle::never_began(Transaction& tx, std::int64_t hlc) {
     const bool alone = !m_nodes.shape() || m_nodes.shape()->managers().size() == 1;  // else the other managers may know, and decide, without it
-    // etcd may hold a COMMIT that the coordinator's log lacks, unless a branch has voted NO.
-    const auto refused = [](const Branch& branch) { return branch.updater && branch.vote == Vote::no && branch.decided_lsn != 0; };
-    const bool aborted = commit::declared_of(tx.protocol.name).uses_store ? std::ranges::any_of(tx.branches, refused) : alone;
-    if (!aborted || tx.decision_durable) return;
+    if (!alone || tx.decision_durable) return;
+    if (commit::declared_of(tx.protocol.name).uses_store) return;  // etcd may hold a COMMIT that the coordinator's log lacks.
     tx.decision = Outcome::abort;
     tx.decision_durable = true;
     tx.decided_at = tx.xid.coordinator;
