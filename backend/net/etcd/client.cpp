@@ -20,6 +20,7 @@ using google::protobuf::MessageLite;
 // etcd uses one status code for a full database and for overload. Its API distinguishes them by this fixed text.
 constexpr std::string_view no_space_status = "etcdserver: mvcc: database space exceeded";
 constexpr std::size_t slowest_bytes_per_ms = 256;
+constexpr std::chrono::milliseconds reconnect_wait{200};
 constexpr std::chrono::seconds diagnosis_lifetime{5};
 
 base::Error full_error() {
@@ -99,6 +100,9 @@ class Client::Endpoints {
   private:
     grpc::Status attempt(const std::shared_ptr<grpc::Channel>& channel, const std::string& method, const MessageLite& request,
                          MessageLite& response, const std::stop_token& stop) const {
+        // A channel reconnects only while a thread polls it, which a call that fails at once does not do.
+        if (channel->GetState(false) == GRPC_CHANNEL_TRANSIENT_FAILURE)
+            channel->WaitForConnected(std::chrono::system_clock::now() + reconnect_wait);
         grpc::CompletionQueue queue;
         grpc::ClientContext context;
         const std::chrono::milliseconds transfer(request.ByteSizeLong() / slowest_bytes_per_ms);
