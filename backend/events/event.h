@@ -72,6 +72,8 @@ enum class NoteTopic : std::uint8_t {
     shutdown = 11,       // crash: the node was stopped with the whole cluster
     daemon_stopped = 12,  // note: the daemon was stopped, and was down for `duration_ns`
     daemon_failed = 13,   // note: the daemon ended without a clean stop, and was down for `duration_ns`
+    unreachable = 14,     // note: the gateway has had no contact with the node since `count` (UTC ns); the detail is its host
+    reachable = 15,       // note: contact is restored and the missed events are delivered; the detail is the host
 };
 
 struct ServerReport;

@@ -42,7 +42,15 @@ struct ApprovalRequest {
 
 // One fact on which a request for approval rests: what is on disk of the payment, or which node cannot be asked.
 struct EvidenceFact {
-    enum class Kind : std::uint8_t { recorded = 0, forced_commit = 1, forced_rollback = 2, forgotten = 3, down = 4, suspended = 5 };
+    enum class Kind : std::uint8_t {
+        recorded = 0,
+        forced_commit = 1,
+        forced_rollback = 2,
+        forgotten = 3,
+        down = 4,
+        suspended = 5,
+        unreachable = 6
+    };
     Text text = {};  // "A prepared", "T down after start 1"; it identifies the fact
     Kind kind = Kind::recorded;
     base::NodeId node = {};             // every kind but `recorded`

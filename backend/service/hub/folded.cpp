@@ -11,6 +11,7 @@
 #include "view/fold/account_line.h"
 #include "view/fold/cow.h"
 #include "view/fold/history_gaps.h"
+#include "view/fold/reachability.h"
 #include "view/fold/retries.h"
 #include "wire/codec.h"
 
@@ -117,7 +118,7 @@ bool only_delivered_once(const events::Event& event) {
         case events::EventKind::elect:
             return event.note() && event.note()->outcome != events::Outcome::none;
         case events::EventKind::note:
-            return view::begins_gap(event);
+            return view::begins_gap(event) || view::changes_reachability(event);
         default:
             return false;
     }

@@ -41,7 +41,7 @@ Fact coordinator_fact(const view::View& view, const view::Transaction& t) {
 static bool has_nothing(const view::View& view, const view::Transaction& t, const view::Branch& branch) {
     if (reached(view, branch.node)) return true;
     const auto* row = view.node(branch.node);
-    if (!row) return false;
+    if (!row || row->state == view::NodeState::unreachable) return false;  // it may be voting right now
     // Whoever only heard that it is away (client/batch/surroundings.h) cannot tell since when; who saw it go was told why.
     if (!row->why_down.empty() && row->since_hlc < t.begun_hlc) return true;
     const bool was_there = row->incarnation != 0;  // else it has not started in all the time that is known

@@ -29,8 +29,9 @@ void CauseHistory::node_away(const Diagnosis& diagnosis, NodeId id, NodeState st
     know_all(diagnosis, hlc);
     std::erase_if(m_outages, [id](const Outage& one) { return is_node_outage(one, id) && one.lasts(); });
     if (state == NodeState::unknown) return;
-    begin(diagnosis,
-          {state == NodeState::down ? Cause::Kind::node_down : Cause::Kind::node_suspended, id, {}, false, 0, {}, hlc, 0, false, known});
+    Cause::Kind kind = state == NodeState::down ? Cause::Kind::node_down : Cause::Kind::node_suspended;
+    if (state == NodeState::unreachable) kind = Cause::Kind::node_unreachable;
+    begin(diagnosis, {kind, id, {}, false, 0, {}, hlc, 0, false, known});
 }
 
 void CauseHistory::begin(const Diagnosis& diagnosis, Outage broken) {

@@ -57,6 +57,11 @@ Text over_text(const Text& name, const Cause& cause) {
     }
 }
 
+Text unreachable_cause_text(const Text& name, const NodeRow* row, bool repaired) {
+    if (repaired) return msg("%1 is reachable again; waiting payments have not been retried yet", name);
+    return row && !row->host.empty() ? msg("%1 is unreachable on host %2", name, row->host) : msg("%1 is unreachable", name);
+}
+
 }  // namespace
 
 Text text(const View& view, const Cause& cause) {
@@ -76,6 +81,8 @@ Text text(const View& view, const Cause& cause) {
             return repaired ? msg("%1 is up again; waiting payments have not been retried yet", name) : msg("%1 is down", name);
         case Kind::node_suspended:
             return repaired ? msg("%1 has resumed; waiting payments have not been retried yet", name) : msg("%1 is suspended", name);
+        case Kind::node_unreachable:
+            return unreachable_cause_text(name, view.node(cause.node), repaired);
         case Kind::no_answer:
             if (const NodeRow* row = view.node(cause.node); row && !row->store_problem.empty())
                 return msg("%1 cannot store its decisions: %2", name, row->store_problem);

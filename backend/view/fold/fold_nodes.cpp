@@ -7,6 +7,7 @@
 #include "view/fold/causes.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/folds.h"
+#include "view/fold/reachability.h"
 #include "view/fold/xa.h"
 #include "view/fold/history_gaps.h"
 
@@ -22,11 +23,14 @@ constexpr std::size_t sync_samples_max = 256;
 }  // namespace
 
 void NodeFold::fold_node(const Event& event) {
+    if (event.topic() == events::NoteTopic::unreachable) return fold_unreachable(event);
+    if (event.topic() == events::NoteTopic::reachable) return fold_reachable(event);
     NodeRow& row = m_nodes.edit(event.node);  // Valid until a record takes effect, which may add nodes.
     const std::int64_t heard_hlc = row.last_hlc;  // before this
     ++row.events;
     row.last_hlc = std::max(row.last_hlc, event.hlc);
-    if (row.state == NodeState::unknown && !m_nodes.observation(event.node).unreported) turn(event.node, NodeState::up, event.hlc);
+    const NodeState reported = row.state == NodeState::unreachable ? m_nodes.observation(event.node).last_state : row.state;
+    if (reported == NodeState::unknown && !m_nodes.observation(event.node).unreported) turn(event.node, NodeState::up, event.hlc);
     row.incarnation = std::max(row.incarnation, event.incarnation);
     row.last_lsn = event.kind == EventKind::append ? std::max(row.last_lsn, event.lsn) : row.last_lsn;
     const auto* note = event.note();
@@ -97,6 +101,33 @@ void NodeFold::fold_node(const Event& event) {
     }
 }
 
+void NodeFold::fold_unreachable(const Event& event) {
+    NodeRow& row = m_nodes.edit(event.node);
+    if (row.state == NodeState::unreachable) return;
+    m_nodes.observe(event.node).last_state = row.state;
+    m_nodes.observe(event.node).last_state_hlc = row.since_hlc;
+    row.host = event.note()->detail().english();
+    row.state = NodeState::unreachable;
+    row.since_hlc = event.note()->count != 0 ? static_cast<std::int64_t>(event.note()->count) : event.hlc;
+    row.unreachable_hlc = std::min(row.since_hlc, event.hlc);
+    m_causes.node_away(m_diagnosis, event.node, row.state, CauseBegin::known, row.since_hlc);
+    m_lifecycle.node_changed(event.node, event.hlc);
+}
+
+// The late events have been folded, so the state that they left is the current one.
+void NodeFold::fold_reachable(const Event& event) {
+    NodeRow& row = m_nodes.edit(event.node);
+    if (row.state != NodeState::unreachable) return;
+    NodeTable::Observation& seen = m_nodes.observe(event.node);
+    seen.from_log = false;
+    row.reachable_hlc = event.hlc;
+    row.state = seen.last_state;
+    row.since_hlc = seen.last_state_hlc;
+    if (m_nodes.is_up(event.node)) m_causes.node_up(m_diagnosis, event.node, false, event.hlc);
+    else m_causes.node_away(m_diagnosis, event.node, row.state, CauseBegin::known, row.since_hlc);
+    m_lifecycle.node_changed(event.node, event.hlc);
+}
+
 void NodeFold::synced(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
     NodeRow& row = m_nodes.edit(id);
     row.synced_lsn = std::max(row.synced_lsn, lsn);
@@ -153,7 +184,7 @@ void NodeFold::fold_crash(const Event& event, std::int64_t heard_hlc) {
 void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
     // It is told of each node that goes down. Who starts without that was in a process that ended, and so did every fault in it.
     const NodeRow& before = m_nodes.edit(event.node);
-    if (before.state != NodeState::down && before.since_hlc < event.hlc) {  // else it is the first that is heard of it
+    if (before.state != NodeState::down && before.state != NodeState::unreachable && before.since_hlc < event.hlc) {  // else it is the first that is heard of it
         m_causes.process_ended(m_diagnosis, event.hlc);
         m_faults.end_before(event.hlc);
         m_pace.end_runs();
@@ -200,11 +231,14 @@ void NodeFold::fold_fault(const events::Note& note, std::int64_t hlc) {
 
 void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin known) {
     NodeRow& row = m_nodes.edit(id);
-    if (row.state == state) return;
-    row.state = state;
+    const bool late = row.state == NodeState::unreachable;
+    NodeState& current = late ? m_nodes.observe(id).last_state : row.state;
+    if (current == state) return;
+    current = state;
     row.why_down.clear();
     row.why_not_started.clear();
-    row.since_hlc = hlc;
+    (late ? m_nodes.observe(id).last_state_hlc : row.since_hlc) = hlc;
+    if (late) return;
     if (state == NodeState::up) m_causes.node_up(m_diagnosis, id, m_nodes.shape() && m_nodes.shape()->managers() == std::vector<NodeId>{id}, hlc);
     else m_causes.node_away(m_diagnosis, id, state, known, hlc);
 }

@@ -153,6 +153,8 @@ class NodeFold {
 
   private:
     void fold_fault(const events::Note& note, std::int64_t hlc);
+    void fold_unreachable(const events::Event& event);
+    void fold_reachable(const events::Event& event);
     void fold_crash(const events::Event& event, std::int64_t heard_hlc);
     void fold_restart(const events::Event& event, std::int64_t heard_hlc);
     void synced(NodeId id, std::uint64_t lsn, std::int64_t hlc);

@@ -29,7 +29,7 @@ const NodeRow* NodeTable::find(NodeId id) const {
 
 bool NodeTable::is_up(NodeId id) const {
     const NodeRow* row = find(id);
-    return !row || row->state == NodeState::up || row->state == NodeState::unknown;
+    return !row || (row->state != NodeState::down && row->state != NodeState::suspended);
 }
 
 void NodeTable::introduce(const events::ClusterShape& cluster) {

@@ -79,6 +79,7 @@ CauseBegin View::begin_of(const Cause& cause) const {
             if (state.watermark_hlc == 0) return CauseBegin::known;
             return cause.since_hlc <= state.watermark_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
         case Kind::node_suspended:
+        case Kind::node_unreachable:
         case Kind::cut_link:
         case Kind::heuristic:
         case Kind::damage:

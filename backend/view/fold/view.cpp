@@ -40,6 +40,7 @@ std::string_view word(NodeState state) {
         case NodeState::up: return translatable("up");
         case NodeState::down: return translatable("down");
         case NodeState::suspended: return translatable("suspended");
+        case NodeState::unreachable: return translatable("unreachable");
     }
     return "unknown";
 }

@@ -19,7 +19,7 @@ namespace indoubt::view {
 
 using TransactionPtr = std::shared_ptr<const Transaction>;
 
-enum class NodeState : std::uint8_t { unknown, up, down, suspended };
+enum class NodeState : std::uint8_t { unknown, up, down, suspended, unreachable };
 std::string_view word(NodeState state);
 
 struct NodeRow {
@@ -38,6 +38,8 @@ struct NodeRow {
     std::vector<std::int64_t> recent_sync_ns; // up to 256 last sync durations, for its p99
     std::uint32_t locks = 0, in_doubt = 0;
     Text store_problem = {};                  // etcd-2pc: why this coordinator cannot write to etcd; empty if it can
+    std::string host = {};                    // empty unless the node has been unreachable (reachability.h)
+    std::int64_t unreachable_hlc = 0, reachable_hlc = 0;  // when contact was last lost and last restored; 0: never
 };
 
 struct LockRow {
@@ -131,7 +133,7 @@ struct CutLink {
 
 // Why payments are stuck, grouped: one dead coordinator is one cause.
 struct Cause {
-    enum class Kind : std::uint8_t { node_down, node_suspended, no_answer, held_message, cut_link, lock_wait, not_delivered, heuristic, damage, lost_records, not_known, rule } kind = Kind::no_answer;
+    enum class Kind : std::uint8_t { node_down, node_suspended, no_answer, held_message, cut_link, lock_wait, not_delivered, heuristic, damage, lost_records, not_known, node_unreachable, rule } kind = Kind::no_answer;
     NodeId node;                              // what is broken, who does not answer, who has not been told; cut_link: whose messages are lost
     NodeId peer;                              // cut_link: on their way to this one; else empty
     bool bidirectional = false;               // cut_link: and the other way round

@@ -6,9 +6,10 @@
 namespace indoubt::view {
 
 std::string_view word(CompleteUntil::Reason reason) {
-    static constexpr std::array<std::string_view, 6> words{"", "rebuilding", "behind", "unwritable", "unreadable-log", "other-service"};
+    static constexpr std::array<std::string_view, 7> words{
+        "", "rebuilding", "behind", "unwritable", "unreadable-log", "other-service", "unreachable"};
     const auto index = static_cast<std::size_t>(reason);
-    return index < words.size() ? words.at(index) : words.back();
+    return index < words.size() ? words.at(index) : "other-service";
 }
 
 CompleteUntil earlier_of(const CompleteUntil& a, const CompleteUntil& b) {

@@ -17,6 +17,7 @@ struct CompleteUntil {
         unwritable,      // the read model cannot be written, for example because the disk is full
         unreadable_log,  // a log, or a record in it, cannot be read
         other_service,   // a service of the cluster did not answer, or is too old to say
+        unreachable,     // the gateway cannot reach a host, whose nodes may have further records
     };
     std::int64_t hlc = 0;  // the answer includes everything that happened up to this time; 0: unknown
     Reason reason = Reason::none;

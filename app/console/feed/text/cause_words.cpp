@@ -293,6 +293,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.best = Causes::tr("Next step: resume %1.").arg(id);
             words.steps = {{Causes::tr("Resume %1").arg(id), QStringLiteral("node.resume.") + id}};
             break;
+        case Kind::node_unreachable:
         case Kind::no_answer:
             words.glyph = theme::Glyph::Undetermined;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("%1 not responding since %2").arg(id, since);
