@@ -20,6 +20,7 @@
 #include "cli/common/output.h"
 #include "cli/help/standard_names.h"
 #include "cli/common/usage.h"
+#include "cli/hosts/cluster_commands.h"
 #include "cli/xa/branches.h"
 
 namespace {
@@ -70,6 +71,7 @@ int main(int argc, char** argv) {
     add_scheduled_commands(app, context);
     add_transaction_commands(app, context);
     add_node_commands(app, context);
+    add_cluster_commands(app, context);
     add_alerts_command(app, context);
     add_rule_commands(app, context);
     add_audit_command(app, context);

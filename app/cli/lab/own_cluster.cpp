@@ -1,16 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/lab/own_cluster.h"
 
-#include <fcntl.h>
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
 #include <chrono>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
 #include <thread>
 
 namespace indoubt::cli {
@@ -19,13 +12,6 @@ namespace {
 
 namespace fs = std::filesystem;
 constexpr int kStartSecondsMost = 120;  // opening 16 x 100,000 accounts takes a while on a slow disk
-
-// The daemon that was built or installed beside this program.
-std::string daemon_path() {
-    std::error_code error;
-    const fs::path self = fs::read_symlink("/proc/self/exe", error);
-    return error ? "indoubtd" : (self.parent_path() / "indoubtd").string();
-}
 
 }  // namespace
 
@@ -49,29 +35,7 @@ base::Result<> OwnCluster::launch(const std::vector<std::string>& arguments) {
     // Hidden: it is not the user's cluster.
     std::vector<std::string> words{daemon, "--data", data, "--listen", socket, "--hidden"};
     words.insert(words.end(), arguments.begin(), arguments.end());
-    std::vector<char*> argv;
-    for (std::string& word : words) argv.push_back(word.data());
-    argv.push_back(nullptr);
-    const pid_t parent = getpid();
-    m_pid = fork();
-    if (m_pid < 0) return base::Error{base::ErrorCode::resource_exhausted, std::string("cannot start a process: ") + std::strerror(errno)};
-    if (m_pid == 0) {
-        prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (getppid() != parent) _exit(127);  // we were orphaned before that took effect
-        const int out = ::open(log.c_str(), O_CREAT | O_WRONLY | O_APPEND, 0600);
-        dup2(out, STDOUT_FILENO);
-        dup2(out, STDERR_FILENO);
-        execv(argv[0], argv.data());
-        execvp("indoubtd", argv.data());
-        dprintf(STDERR_FILENO, "cannot start %s: %s\n", argv[0], std::strerror(errno));
-        _exit(127);
-    }
-    return base::Ok{};
-}
-
-bool OwnCluster::gone() {
-    if (m_pid > 0 && waitpid(m_pid, nullptr, WNOHANG) == m_pid) m_pid = -1;
-    return m_pid < 0;
+    return m_daemon.start(std::move(words), log);
 }
 
 base::Result<> OwnCluster::wait_until_up() {
@@ -79,7 +43,7 @@ base::Result<> OwnCluster::wait_until_up() {
     const auto limit = std::chrono::steady_clock::now() + std::chrono::seconds(kStartSecondsMost);
     std::string last;
     while (std::chrono::steady_clock::now() < limit) {
-        if (gone()) return base::invalid_argument("indoubtd did not start: " + last_words());
+        if (!m_daemon.running()) return base::invalid_argument("indoubtd did not start: " + m_daemon.last_output_line());
         if (fs::exists(socket) && fs::exists(token)) {
             auto connected = client::connect({{"unix:" + socket.string(), token.string()}});
             if (!connected) return connected.error();
@@ -92,29 +56,12 @@ base::Result<> OwnCluster::wait_until_up() {
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    return base::unavailable("timed out waiting for indoubtd: " + (last.empty() ? last_words() : last));
-}
-
-std::string OwnCluster::last_words() const {
-    std::ifstream in(m_directory / "log");
-    std::string line, last;
-    while (std::getline(in, line))
-        if (!line.empty()) last = line;
-    constexpr std::string_view self = "indoubtd: ";
-    if (last.starts_with(self)) last.erase(0, self.size());
-    return last.empty() ? "no output" : last;
+    return base::unavailable("timed out waiting for indoubtd: " + (last.empty() ? m_daemon.last_output_line() : last));
 }
 
 OwnCluster::~OwnCluster() {
     m_client.reset();
-    if (!gone()) {
-        kill(m_pid, SIGTERM);
-        for (int i = 0; i < 100 && !gone(); ++i) std::this_thread::sleep_for(std::chrono::milliseconds(50));
-        if (!gone()) {
-            kill(m_pid, SIGKILL);
-            waitpid(m_pid, nullptr, 0);
-        }
-    }
+    m_daemon.stop();
     std::error_code ignored;
     fs::remove_all(m_directory, ignored);
 }

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cluster of one's own: an indoubtd process in a fresh directory, gone with the object. For measuring and for the first payment.
 #pragma once
-#include <sys/types.h>
-
 #include <filesystem>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "cli/common/child_process.h"
 #include "client/api/operator_client.h"
 
 namespace indoubt::cli {
@@ -27,11 +26,9 @@ class OwnCluster {
     OwnCluster() = default;
     base::Result<> launch(const std::vector<std::string>& arguments);
     base::Result<> wait_until_up();
-    std::string last_words() const;
-    bool gone();
 
     std::filesystem::path m_directory;
-    pid_t m_pid = -1;
+    ChildProcess m_daemon;
     std::unique_ptr<client::OperatorClient> m_client;
 };
 

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/hosts/cluster_commands.h"
+
+#include "cli/common/render.h"
+#include "net/hosts/etcd_config.h"
+#include "net/hosts/file_names.h"
+#include "net/hosts/setup.h"
+#include "net/security/certificates.h"
+#include "view/fold/written_time.h"
+
+namespace indoubt::cli {
+namespace {
+
+struct ClusterInitOptions {
+    hosts::Setup setup;
+    std::string directory;
+    std::vector<std::string> hosts;
+};
+
+Json host_folders_json(const hosts::ClusterFile& cluster) {
+    Json list = Json::array();
+    for (const auto& host : cluster.hosts)
+        list.push_back({{"name", host.name},
+                        {"address", host.address},
+                        {"port", host.port},
+                        {"gateway", host.gateway},
+                        {"etcd", hosts::runs_etcd(cluster, host)},
+                        {"nodes", names_of(host.nodes)},
+                        {"directory", (cluster.directory / host.name).string()}});
+    return list;
+}
+
+void print_new_cluster(const hosts::ClusterFile& cluster, const std::filesystem::path& directory) {
+    say("Created the cluster {} ({}, {}) in {}.\n\n", cluster.name, cluster.environment, cluster.protocol, directory.string());
+    Table table({{"HOST"}, {"ADDRESS"}, {"PORTS"}, {"NODES"}, {"GATEWAY"}, {"ETCD"}});
+    for (const auto& host : cluster.hosts)
+        table.row({host.name, host.address, fmt::format("{}-{}", host.port, host.port + host.port_count() - 1),
+                   join(names_of(host.nodes), ", "), host.gateway ? "yes" : "no", hosts::runs_etcd(cluster, host) ? "yes" : "no"});
+    table.print();
+    const auto& first = cluster.hosts.front();
+    say("\nCopy each host's folder to that host, and start it there. For example, on {}:\n", first.name);
+    if (hosts::runs_etcd(cluster, first)) say("  etcd --config-file {}/etcd.yaml &\n", first.name);
+    say("  indoubtd --cluster {}/cluster.json\nThen check the cluster from here:\n", first.name);
+    say("  indoubtctl --cluster {} cluster check\n", path_argument(directory / hosts::file_names::cluster));
+    say("Keep ca.key and owner.token secret. The hosts do not need them.\n");
+}
+
+void init_cluster(Context& context, const ClusterInitOptions& options) {
+    hosts::Setup setup = options.setup;
+    setup.directory = options.directory;
+    for (const std::string& text : options.hosts) {
+        const auto host = hosts::parse_host(text);
+        if (!context.take(host)) return;
+        setup.hosts.push_back(*host);
+    }
+    const auto cluster = hosts::create_cluster(setup, now_ns());
+    if (!context.take(cluster)) return;
+    if (!context.json) return print_new_cluster(*cluster, setup.directory);
+    context.print({{"cluster_file", (cluster->directory / hosts::file_names::cluster).string()},
+                   {"token_file", (cluster->directory / hosts::file_names::owner_token).string()},
+                   {"identity", cluster->identity_text()},
+                   {"protocol", cluster->protocol},
+                   {"hosts", host_folders_json(*cluster)}});
+}
+
+void renew_cluster(Context& context, const std::string& directory, int days) {
+    const auto cluster = hosts::ClusterFile::read(directory);
+    if (!context.take(cluster)) return;
+    const auto expires_ns = hosts::renew_certificates(*cluster, days, now_ns());
+    if (!context.take(expires_ns)) return;
+    if (context.json) return context.print({{"expires_at", view::utc_text(*expires_ns)}, {"hosts", host_folders_json(*cluster)}});
+    say("Renewed {}, valid until {}.\n", counted(cluster->hosts.size(), "certificate"), security::validity_text(*expires_ns));
+    say("Copy host.pem from each host's folder to that host. Use rsync, which replaces the file atomically.\n"
+        "indoubtd and etcd load it without a restart.\n");
+}
+
+void add_validity_option(CLI::App& command, int& days) {
+    command.add_option("--days", days, "how many days the hosts' certificates are valid")->capture_default_str();
+}
+
+void add_etcd_options(CLI::App& command, hosts::Setup& setup) {
+    auto& external = setup.external_etcd;
+    auto* own = command.add_flag("--etcd", setup.etcd, "configure etcd on the first three hosts, or on the first if there are fewer");
+    auto* endpoint = command.add_option("--etcd-endpoint", external.endpoints, "use an existing etcd; repeat it for each member");
+    endpoint->type_name("HOST:PORT")->allow_extra_args(false)->delimiter(',')->excludes(own);
+    auto* ca =
+        command.add_option("--etcd-ca", external.ca_file, "the CA certificate of the existing etcd; required unless it is on loopback");
+    auto* certificate = command.add_option("--etcd-cert", external.certificate_file, "a client certificate for the existing etcd");
+    auto* key = command.add_option("--etcd-key", external.key_file, "the private key of that certificate");
+    ca->type_name("FILE")->needs(endpoint);
+    certificate->type_name("FILE")->needs(key);
+    key->type_name("FILE")->needs(certificate);
+}
+
+void add_cluster_init(CLI::App& group, Context& context) {
+    auto options = std::make_shared<ClusterInitOptions>();
+    hosts::Setup& setup = options->setup;
+    auto* command = group.add_subcommand("init", "Create the cluster file, a certificate authority and a folder for each host");
+    command->add_option("directory", options->directory, "a new or empty directory")->required();
+    command->add_option("--host", options->hosts, "a host and its first port (default: 7400); repeat it for each host")
+        ->type_name("NAME=ADDRESS[:PORT]")
+        ->allow_extra_args(false)
+        ->delimiter(',')
+        ->required();
+    add_etcd_options(*command, setup);
+    command->add_option("--gateways", setup.gateways, "how many of the first hosts serve clients (default: 2 with etcd, otherwise 1)");
+    command->add_option("--participants", setup.participants, "the number of participants, 1 to 16")->capture_default_str();
+    command->add_option("--protocol", setup.protocol, "the default commit protocol (default: etcd-2pc with etcd, otherwise 2pc-pa)");
+    command->add_option("--environment", setup.environment, "sandbox, drill, test or production")->capture_default_str();
+    command->add_option("--name", setup.name, "the cluster name (default: the name of the directory)");
+    command->add_option("--prepare-timeout-ms", setup.prepare_timeout_ms, "how long a coordinator waits for votes")->capture_default_str();
+    command->add_option("--identity", setup.identity, "the identity of the cluster whose backup you will restore (default: a new one)")
+        ->type_name("HEX");
+    add_validity_option(*command, setup.certificate_days);
+    command->callback([&context, options] { init_cluster(context, *options); });
+}
+
+void add_cluster_renew(CLI::App& group, Context& context) {
+    auto directory = std::make_shared<std::string>();
+    auto days = std::make_shared<int>(hosts::default_certificate_days);
+    auto* command = group.add_subcommand("renew", "Issue new keys and certificates for all hosts; the cluster can keep running");
+    command->add_option("directory", *directory, "the directory that `cluster init` created")->required();
+    add_validity_option(*command, *days);
+    command->callback([&context, directory, days] { renew_cluster(context, *directory, *days); });
+}
+
+}  // namespace
+
+std::string path_argument(const std::string& path) {
+    const auto plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '/' || c == '.' || c == '-' || c == '_'; };
+    return std::ranges::all_of(path, plain) ? path : shell_quoted(path);
+}
+
+void add_cluster_commands(CLI::App& app, Context& context) {
+    auto* group = add_group(app, "cluster", "Set up, check or try a cluster on several hosts");
+    add_cluster_init(*group, context);
+    add_cluster_check(*group, context);
+    add_cluster_renew(*group, context);
+    add_cluster_demo(*group, context);
+}
+
+}  // namespace indoubt::cli

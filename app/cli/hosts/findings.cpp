@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/hosts/findings.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "base/duration_text.h"
+#include "net/security/certificates.h"
+
+namespace indoubt::cli::health {
+namespace {
+
+constexpr std::uint64_t mirror_lag_warning = 10'000;
+
+// The findings about one host.
+class HostFindings {
+  public:
+    HostFindings(const hosts::HostEntry& host, const Observations& seen, std::vector<Finding>& findings)
+        : m_host(host), m_seen(seen), m_probe(seen.probes.at(host.service_address())), m_findings(findings) {
+        const auto found = std::ranges::find(seen.hosts, host.name, &view::HostFacts::name);
+        if (found != seen.hosts.end()) m_facts = &*found;
+    }
+
+    void add_all(bool uses_etcd) {
+        connection();
+        certificate();
+        if (m_host.gateway) gateway();
+        if (!reported()) {
+            for (const char* check : {"nodes", "links", "clock", "mirrors"})
+                add(check, Status::unknown, "no current report from a gateway");
+            return;
+        }
+        nodes();
+        links();
+        clock();
+        const auto lag = m_facts->mirror_lag_records;
+        add("mirrors", lag > mirror_lag_warning ? Status::warning : Status::ok,
+            lag == 0 ? "up to date" : fmt::format("{} record{} behind", lag, lag == 1 ? "" : "s"));
+        if (uses_etcd) verdict("etcd", m_facts->etcd_problem, "connected");
+    }
+
+  private:
+    bool reported() const { return m_facts && m_facts->reachable; }
+    void add(const char* check, Status status, const std::string& detail) { m_findings.push_back({check, m_host.name, status, detail}); }
+    void verdict(const char* check, const Text& problem, const std::string& otherwise) {
+        add(check, problem.empty() ? Status::ok : Status::failed, problem.empty() ? otherwise : problem.english());
+    }
+
+    void connection() {
+        if (!m_facts && !m_seen.status_problem) return add("host", Status::failed, "it is not in the gateway's cluster file");
+        if (m_facts && !m_facts->reachable) {
+            const Text& cause = m_facts->problem.empty() ? m_probe.problem : m_facts->problem;
+            const auto since = m_facts->unreachable_since_ns;
+            return add("host", Status::failed,
+                       "unreachable from the gateway" + (since == 0 ? "" : " since " + security::validity_text(since)) +
+                           (cause.empty() ? "" : ": " + cause.english()));
+        }
+        if (m_facts && !m_facts->problem.empty()) return add("host", Status::failed, m_facts->problem);
+        // A firewall may let this machine reach only the gateways.
+        if (m_facts && !m_probe.problem.empty() && m_probe.expires_ns == 0)
+            return add("host", Status::warning, "the gateway reaches it, but this machine does not: " + m_probe.problem.english());
+        verdict("host", m_probe.problem, "reachable at " + m_host.service_address());
+    }
+
+    void certificate() {
+        const std::int64_t expires_ns = m_probe.expires_ns == 0 && reported() ? m_facts->certificate_expires_ns : m_probe.expires_ns;
+        if (expires_ns == 0) return add("certificate", Status::unknown, "the host did not present it");
+        const std::string date = security::validity_text(expires_ns), advice = "; replace it with `indoubtctl cluster renew`";
+        if (expires_ns <= m_seen.now_ns) return add("certificate", Status::failed, "expired on " + date + advice);
+        if (m_probe.expires_ns != 0 && !m_probe.problem.empty()) return add("certificate", Status::failed, m_probe.problem);
+        if (expires_ns - m_seen.now_ns < hosts::certificate_warning_ns)
+            return add("certificate", Status::warning, "expires on " + date + advice);
+        add("certificate", Status::ok, "valid until " + date);
+    }
+
+    void gateway() {
+        const std::string role = !reported() ? "listening" : m_facts->primary ? "primary" : "standby";
+        verdict("gateway", m_seen.probes.at(m_host.gateway_address()).problem, role + " at " + m_host.gateway_address());
+    }
+
+    void nodes() {
+        const auto before = m_findings.size();
+        for (const view::NodeFacts& node : m_seen.nodes)
+            if (node.host == m_host.name && node.state != "up")
+                add("nodes", Status::failed,
+                    node.node.name() + " is " + node.state + (node.problem.empty() ? "" : ": " + node.problem.english()));
+        if (m_findings.size() == before) add("nodes", Status::ok, "all up");
+    }
+
+    void links() {
+        for (const view::BrokenLink& link : m_facts->broken_links)
+            add("links", Status::failed,
+                fmt::format("the link from {} to {} has been down since {}: {}", link.from.name(), link.to.name(),
+                            security::validity_text(link.since_ns), link.why.english()));
+        if (m_facts->broken_links.empty()) add("links", Status::ok, "none broken");
+    }
+
+    void clock() {
+        const std::int64_t offset = std::abs(m_facts->clock_offset_ns), limit = hosts::clock_offset_max_ns;
+        const std::string size = base::duration_text(offset);
+        if (offset <= limit / 2) return add("clock", Status::ok, "offset of " + size + " from the gateway");
+        add("clock", offset > limit ? Status::failed : Status::warning,
+            fmt::format("{} {} the gateway, and the limit is {}; synchronize the clocks", size,
+                        m_facts->clock_offset_ns > 0 ? "ahead of" : "behind", base::exact_duration_text(limit).english()));
+    }
+
+    const hosts::HostEntry& m_host;
+    const Observations& m_seen;
+    const security::TlsProbe& m_probe;
+    const view::HostFacts* m_facts = nullptr;
+    std::vector<Finding>& m_findings;
+};
+
+Finding primary_finding(const Observations& seen) {
+    if (seen.status_problem)
+        return {"primary", "cluster", Status::failed, "no gateway reported the cluster's state: " + seen.status_problem->english()};
+    for (const view::HostFacts& host : seen.hosts)
+        if (host.primary && host.reachable) return {"primary", "cluster", Status::ok, host.name + " is the primary gateway"};
+    return {"primary", "cluster", Status::failed, "no primary gateway is reachable"};
+}
+
+Finding member_finding(const std::string& endpoint, const Observations& seen) {
+    const auto found = seen.etcd.find(endpoint);
+    if (found == seen.etcd.end())
+        return {"etcd", endpoint, Status::unknown, "this folder has no valid certificate for etcd; run the check on a host"};
+    const auto& member = found->second;
+    if (!member) return {"etcd", endpoint, Status::failed, member.error().message};
+    return {"etcd", endpoint, Status::ok,
+            fmt::format("version {}, {:.1f} MB of data", member->version, static_cast<double>(member->db_bytes) / 1e6)};
+}
+
+}  // namespace
+
+std::vector<Finding> evaluate(const hosts::ClusterFile& cluster, const Observations& seen) {
+    std::vector<Finding> findings{primary_finding(seen)};
+    for (const auto& host : cluster.hosts) HostFindings(host, seen, findings).add_all(!cluster.etcd_endpoints.empty());
+    for (const std::string& endpoint : cluster.etcd_endpoints) findings.push_back(member_finding(endpoint, seen));
+    return findings;
+}
+
+}  // namespace indoubt::cli::health
