@@ -58,15 +58,15 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_SERVER_PACKAGE_NAME indoubt-server)
 set(CPACK_DEBIAN_SERVER_DESCRIPTION "A payment that touches three banks must happen at all three or at none. This
-runs a small cluster of payment participants on one machine: nodes with logs
-of their own, forced writes, crashes and recoveries, and two-phase commit, Raft
-or Paxos Commit between them.
+runs a small cluster of payment participants on one or more machines: nodes
+with logs of their own, forced writes, crashes and recoveries, and two-phase
+commit, Raft or Paxos Commit between them.
 
 indoubtd is the cluster. indoubtctl pays, shows what is stuck and why, breaks
 things on purpose, settles them and checks every invariant. Neither needs a
 display. The interface for other clients is in /usr/share/indoubt/proto, and
 the manual is in /usr/share/doc/indoubt-server/manual.")
-set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "default-mta | mail-transport-agent")  # for alerts by mail
+set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "default-mta | mail-transport-agent, etcd-server")  # for alerts by mail, and for several hosts
 # Up to 0.1.0 one package held it all.
 set(CPACK_DEBIAN_SERVER_PACKAGE_BREAKS "indoubt (<< ${PROJECT_VERSION}-${indoubt_revision})")
 set(CPACK_DEBIAN_SERVER_PACKAGE_REPLACES "indoubt (<< ${PROJECT_VERSION}-${indoubt_revision})")
