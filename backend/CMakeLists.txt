@@ -50,7 +50,7 @@ indoubt_library(service LAYERS hub host history accounts access payments actions
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS recovery databases service transport storage runtime)
 
 # What the console and the command line share.
-indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules summary view wire events base PRIVATE_LIBRARIES rpc security transport)
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)

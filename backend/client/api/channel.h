@@ -13,19 +13,20 @@
 #include <string>
 
 #include "client/api/convert.h"
+#include "client/api/endpoints.h"
+#include "client/api/failover.h"
 #include "client/api/operator_client.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
 
 namespace indoubt::client {
 
-using Stub = v1::OperatorService::Stub;
-
 class Target {
   public:
     explicit Target(Connection connection);
 
-    const std::string& name() const { return m_connection.target; }
-    Stub& stub() { return *m_stub; }
+    const std::string& name() const { return m_connection.target.empty() ? m_connection.cluster_file : m_connection.target; }
+    bool has_gateways() const { return !m_connection.cluster_file.empty(); }
+    Result<Endpoint*> choose(std::size_t skip, const std::function<bool()>& cancelled) { return m_endpoints.choose(skip, cancelled); }
     // Adds the token, and says which. It is read from its file when first needed, and again after the service turned it away: the cluster
     // writes a new one at each start.
     Result<std::string> sign(grpc::ClientContext& context);
@@ -36,12 +37,13 @@ class Target {
     template <class Request, class Reply>
     using Method = grpc::Status (Stub::*)(grpc::ClientContext*, const Request&, Reply*);
 
-    // One call. `coverage` receives that of the reply.
+    // One call. `coverage` receives that of the reply. `repeated` is set if it was sent again after an attempt with an unknown outcome.
     template <class Request, class Reply>
     Result<Reply> ask(Method<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, Coverages* coverage = nullptr,
-                      const std::stop_token& stop = {}) {
+                      const std::stop_token& stop = {}, bool* repeated = nullptr) {
         Reply reply;
-        const auto done = call(deadline, stop, [&](grpc::ClientContext& context) { return (stub().*method)(&context, request, &reply); });
+        const auto attempt = [&](Stub& stub, grpc::ClientContext& context) { return (stub.*method)(&context, request, &reply); };
+        const auto done = call(deadline, stop, repeatable(request), repeated, attempt);
         if (!done) return done.error();
         if constexpr (requires { reply.coverage(); })
             if (coverage) *coverage = from_message(reply.coverage());
@@ -54,9 +56,9 @@ class Target {
     Result<> read(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
                   const std::stop_token& stop = {}) {
         bool begun = false, complete = false;
-        auto done = call(deadline, stop, [&](grpc::ClientContext& context) -> Result<grpc::Status> {
+        auto done = call(deadline, stop, repeatable(request), nullptr, [&](Stub& stub, grpc::ClientContext& context) -> Result<grpc::Status> {
             if (begun) return base::unavailable(msg("the response from %1 was interrupted; try again", name()));  // a second call would repeat parts
-            auto reader = (stub().*method)(&context, request);
+            auto reader = (stub.*method)(&context, request);
             Result<> taken = base::Ok{};
             for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) {
                 begun = complete = true;
@@ -71,27 +73,26 @@ class Target {
         if (done && !complete) return base::unavailable(msg("the response from %1 was interrupted; try again", name()));
         return done;
     }
-    base::Error error(const grpc::Status& status) const;
     void end_calls();
+    bool calls_ended() const;
 
   private:
-    // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile.
-    Result<> call(std::chrono::milliseconds deadline, const std::stop_token& stop, const std::function<Result<grpc::Status>(grpc::ClientContext&)>& attempt);
+    // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile. If a gateway fails, it tries the others.
+    Result<> call(std::chrono::milliseconds deadline, const std::stop_token& stop, bool may_repeat, bool* repeated,
+                  const std::function<Result<grpc::Status>(Stub&, grpc::ClientContext&)>& attempt);
     Result<std::string> token_file() const;
     Result<std::string> token();  // m_mutex
     class UnderWay {
       public:
         UnderWay(Target& target, grpc::ClientContext& context);
         ~UnderWay();
-        bool ended() const;
 
       private:
         Target& m_target;
         grpc::ClientContext& m_context;
     };
     const Connection m_connection;
-    const std::shared_ptr<grpc::Channel> m_channel;
-    const std::unique_ptr<Stub> m_stub;
+    Endpoints m_endpoints;
     std::mutex m_mutex;
     std::string m_token;
     mutable std::mutex m_calls_mutex;

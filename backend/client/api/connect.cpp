@@ -5,7 +5,7 @@
 namespace indoubt::client {
 
 Result<std::unique_ptr<OperatorClient>> connect(const std::vector<Connection>& targets) {
-    if (targets.empty() || (targets.size() == 1 && targets.front().target.empty())) {
+    if (targets.empty() || (targets.size() == 1 && targets.front().target.empty() && targets.front().cluster_file.empty())) {
         auto running = security::find_running_cluster();
         if (!running) return running.error();
         return make_grpc_client({running->address, targets.empty() ? running->token_file : targets.front().token_file});

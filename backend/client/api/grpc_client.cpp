@@ -238,9 +238,10 @@ Result<SubmitReply> GrpcClient::submit(const events::Payment& payment, std::opti
         request.mutable_protocol()->set_cooperative(protocol->cooperative);
     }
     request.set_wait(static_cast<v1::Wait>(wait));
-    const auto reply = m_target->ask(&Stub::Submit, request, payment_most);
-    if (!reply) return reply.error();
-    return from_message(*reply);
+    bool repeated = false;
+    const auto reply = m_target->ask(&Stub::Submit, request, payment_most, nullptr, {}, &repeated);
+    const auto result = reply ? Result<SubmitReply>(from_message(*reply)) : reply.error();
+    return repeated ? after_unknown_attempt(result) : result;
 }
 
 Result<std::size_t> GrpcClient::open_accounts(NodeId node, const std::vector<events::AccountLine>& lines, const std::string& actor) {

@@ -12,6 +12,7 @@ namespace indoubt::client {
 // INDOUBT_CONNECT is for a shell what --connect is for a command. INDOUBT_TOKEN_FILE names the token of a cluster that is not this user's.
 inline constexpr const char* connect_variable = "INDOUBT_CONNECT";
 inline constexpr const char* token_variable = "INDOUBT_TOKEN_FILE";
+inline constexpr const char* cluster_variable = "INDOUBT_CLUSTER";  // the default for --cluster
 std::optional<Connection> named_by_shell();
 
 struct Running {

@@ -27,7 +27,7 @@ class Session;
 class PayCall : public grpc::ClientBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
     PayCall(Session& session, Target& target) : m_session(session), m_target(target) {}
-    bool start();
+    bool start(Stub& stub);
     void write(v1::PayRequest&& request) {
         m_request.Swap(&request);
         StartWrite(&m_request);
@@ -48,11 +48,15 @@ class PayCall : public grpc::ClientBidiReactor<v1::PayRequest, v1::PayReply> {
     v1::PayReply m_reply;
 };
 
-class Session : public SubmitSession {
+class Session : public SingleStream {
   public:
-    explicit Session(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
+    // Without `ended`, the next payment after a broken stream opens another one.
+    Session(std::shared_ptr<Target> target, Endpoint& endpoint, std::function<void(const grpc::Status&)> ended)
+        : m_target(std::move(target)), m_endpoint(endpoint), m_ended(std::move(ended)) {}
 
-    ~Session() override {
+    ~Session() override { Session::close(); }
+
+    void close() override {
         std::unique_lock lock(m_mutex);
         m_closing = true;
         if (m_call) m_call->cancel();
@@ -158,18 +162,20 @@ class Session : public SubmitSession {
 
     void done(PayCall& call, const grpc::Status& status) {
         if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED) m_target->forget_token();
+        if (m_ended) m_ended(status);
+        const base::Error error = from_status(status, m_endpoint.address);
         std::unordered_map<std::uint64_t, Waiting> lost;
         {
             // From here on nobody finds this call: whoever submits next, also from an answer below, opens another.
             std::lock_guard lock(m_mutex);
             m_call = nullptr;
             ++m_ending;
+            if (m_ended) m_final_error = error;
             lost.swap(m_waiting);
             m_queued.Clear();
             m_writing = false;
             m_room.notify_all();
         }
-        const base::Error error = m_target->error(status);
         for (auto& [id, waiting] : lost) waiting.done(error);
         // The call holds its channel. It goes while the session's target still holds it too: a channel whose last owner lets go on
         // gRPC's own callback thread takes down the completion queue under that thread.
@@ -187,9 +193,10 @@ class Session : public SubmitSession {
     // m_mutex. The stream that is open, or a new one.
     Result<> open() {
         if (m_closing) return base::unavailable(msg("the session is being closed"));
+        if (m_final_error) return *m_final_error;
         if (m_call) return base::Ok{};
         auto* call = new PayCall(*this, *m_target);
-        if (!call->start()) {
+        if (!call->start(*m_endpoint.stub)) {
             delete call;
             grpc::ClientContext context;  // for its message
             auto reason = m_target->sign(context);
@@ -228,7 +235,10 @@ class Session : public SubmitSession {
     }
 
     std::shared_ptr<Target> m_target;
+    Endpoint& m_endpoint;
+    const std::function<void(const grpc::Status&)> m_ended;
     std::mutex m_mutex;
+    std::optional<base::Error> m_final_error;
     std::condition_variable m_idle;
     PayCall* m_call = nullptr;   // the stream that is open
     std::thread::id m_reading;   // the thread in read(), while what it submits is held together
@@ -240,9 +250,9 @@ class Session : public SubmitSession {
     std::unordered_map<std::uint64_t, Waiting> m_waiting;
 };
 
-bool PayCall::start() {
+bool PayCall::start(Stub& stub) {
     if (!m_target.sign(m_context)) return false;
-    m_target.stub().async()->Pay(&m_context, this);
+    stub.async()->Pay(&m_context, this);
     AddHold();
     StartRead(&m_reply);
     StartCall();
@@ -266,6 +276,15 @@ void PayCall::OnDone(const grpc::Status& status) {
 
 }  // namespace
 
-std::unique_ptr<SubmitSession> make_session(std::shared_ptr<Target> target) { return std::make_unique<Session>(std::move(target)); }
+std::unique_ptr<SubmitSession> make_session(std::shared_ptr<Target> target) {
+    if (target->has_gateways()) return make_failover_session(std::move(target));
+    Endpoint& daemon = **target->choose(0, [] { return false; });
+    return std::make_unique<Session>(std::move(target), daemon, nullptr);
+}
+
+std::unique_ptr<SingleStream> make_single_stream(std::shared_ptr<Target> target, Endpoint& endpoint,
+                                                 std::function<void(const grpc::Status&)> ended) {
+    return std::make_unique<Session>(std::move(target), endpoint, std::move(ended));
+}
 
 }  // namespace indoubt::client

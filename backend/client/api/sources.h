@@ -6,8 +6,13 @@
 
 #include "client/api/operator_client.h"
 
+namespace grpc {
+class Status;
+}
+
 namespace indoubt::client {
 
+struct Endpoint;
 class Target;
 class TypeCalls;
 
@@ -17,6 +22,15 @@ std::unique_ptr<SubmitSession> make_session(std::shared_ptr<Target> target);
 std::unique_ptr<RuleCalls> make_rule_calls(std::shared_ptr<Target> target);
 std::unique_ptr<SettlementCalls> make_settlement_calls(std::shared_ptr<Target> target);
 std::unique_ptr<TypeCalls> make_type_calls(std::shared_ptr<Target> target);
+
+// A session that fails all further payments once its stream has ended.
+class SingleStream : public SubmitSession {
+  public:
+    virtual void close() = 0;  // returns when every payment has its answer
+};
+// `ended` is called before the payments in flight fail.
+std::unique_ptr<SingleStream> make_single_stream(std::shared_ptr<Target> target, Endpoint& endpoint, std::function<void(const grpc::Status&)> ended);
+std::unique_ptr<SubmitSession> make_failover_session(std::shared_ptr<Target> target);
 
 // Each daemon serves the nodes it hosts and never forwards, so this routes by node and merges answers. A service that does not
 // answer is told in the coverage; a question fails only when none answers.

@@ -73,6 +73,11 @@ void WatchThread::read() {
     if (!m_refused.empty() && !m_target->has_other_token(m_refused)) return;
     const auto token = m_target->sign(context);
     if (!token) return trouble(token.error().message);
+    const auto endpoint = m_target->choose(m_failures++, [this] {
+        std::lock_guard lock(m_mutex);
+        return m_stopping;
+    });
+    if (!endpoint) return trouble(endpoint.error().message);
     {
         std::lock_guard lock(m_mutex);
         if (m_stopping) return;
@@ -84,10 +89,12 @@ void WatchThread::read() {
     request.set_resume_epoch(m_epoch);
     request.set_resume_index(m_index);
     request.set_packed(true);
-    auto reader = m_target->stub().Watch(&context, request);
+    auto reader = (*endpoint)->stub->Watch(&context, request);
     v1::WatchReply reply;
     bool whole = true;  // an older service says nothing of it, and neither do we
     for (bool first = true; reader->Read(&reply); first = false) {
+        m_failures = 0;
+        if (m_target->has_gateways() && m_epoch != 0 && reply.epoch() != m_epoch && m_sink.start_over()) m_seen.clear();
         if (first && reply.has_whole()) m_sink.whole(whole = false);
         trouble({});
         deliver(reply);
@@ -99,7 +106,7 @@ void WatchThread::read() {
         m_context = nullptr;
     }
     m_refused = status.error_code() == grpc::StatusCode::UNAUTHENTICATED ? *token : std::string();
-    trouble(m_target->error(status).message);
+    trouble(from_status(status, (*endpoint)->address).message);
 }
 
 bool WatchThread::known_before(const events::Event& event) const {

@@ -31,6 +31,7 @@ class WatchThread : public Subscription {
     std::map<Life, std::uint64_t> m_seen;    // highest seq of each life
     std::map<Life, std::uint64_t> m_before;  // what was seen from the service's stream before this one
     Text m_trouble;                   // as last told to the sink
+    std::size_t m_failures = 0;  // consecutive calls without a reply
     bool m_told = false;
     std::string m_refused;  // the token that was turned away; empty: none
     std::mutex m_mutex;

@@ -33,6 +33,7 @@ using events::Payment;
 constexpr std::size_t kOpenBatch = 1000;
 constexpr int kJoinedAbortsMost = 3;  // a key may join an abort under way once or twice; then it runs as its own
 constexpr std::int64_t kBookedMostMs = 2000;  // how long a row waits until the rows that it depends on are booked
+constexpr std::int64_t kFailoverMs = 60000;   // to notice that a gateway has failed, and to continue on another one
 
 struct Answer {
     std::size_t index;
@@ -114,6 +115,8 @@ class Import {
         client::Patience patience;  // it ends before ours: a payment that only waits is no lost answer
         patience.end_ms = std::min(patience.end_ms, m_options.patience_ms / 2);
         const auto session = client::patient(m_client.submit_session(), patience);
+        const auto info = m_client.info();
+        const std::int64_t timeout_ms = m_options.patience_ms + (info && !info->hosts.empty() ? kFailoverMs : 0);
         begin(ImportStage::comparing);
         const auto answered = compare_with_paid(*session, m_file, m_options, m_plan);
         if (!answered) return answered.error();
@@ -148,7 +151,7 @@ class Import {
                 send(next);
             }
             if (flying == 0 && (next == m_plan.payments.size() || m_options.stop.stop_requested())) break;
-            auto answer = m_answers->take(flying == 0 ? kBookedMostMs : m_options.patience_ms);
+            auto answer = m_answers->take(flying == 0 ? kBookedMostMs : timeout_ms);
             if (!answer && flying > 0) break;
             if (!answer) {
                 unfinished.clear();
@@ -175,7 +178,7 @@ class Import {
                 result = rejection_of(m_file.orders[i], events::iso_reason(events::Refusal::operator_order), msg("the import was stopped before this row; import the file again to pay it"));
                 result.not_begun = true;
             } else {
-                result.reason = msg("no response for %1 s; importing the file again is safe", m_options.patience_ms / 1000);
+                result.reason = msg("no response for %1 s; importing the file again is safe", timeout_ms / 1000);
             }
             settle(i, std::move(result));
         }

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/endpoints.h"
+
+#include <algorithm>
+#include <random>
+#include <sstream>
+
+#include "net/hosts/cluster_file.h"
+#include "net/security/address.h"
+#include "net/transport/channel.h"
+
+namespace indoubt::client {
+namespace {
+
+using namespace std::chrono_literals;
+constexpr auto connect_timeout = 5s, probe_timeout = 2s, failure_lifetime = 1s;
+constexpr auto head_start = 1s;  // of each gateway over the next one
+constexpr auto connect_poll = 20ms;
+
+// gRPC advances a connection attempt only while a thread waits for it.
+grpc_connectivity_state advance_connection(grpc::Channel& channel) {
+    const auto state = channel.GetState(true);
+    if (state != GRPC_CHANNEL_READY) channel.WaitForStateChange(state, std::chrono::system_clock::now() + connect_poll);
+    return channel.GetState(false);
+}
+
+}  // namespace
+
+Endpoints::Endpoints(const Connection& connection) {
+    if (connection.cluster_file.empty())
+        add(connection.target);
+    else
+        m_valid = add_gateways(connection);
+}
+
+Result<> Endpoints::add_gateways(const Connection& connection) {
+    const auto cluster = hosts::ClusterFile::read(connection.cluster_file);
+    if (!cluster) return cluster.error();
+    m_directory = cluster->directory;
+    m_tls = security::TlsTarget{cluster->client_tls(), cluster->gateway_name()};
+    std::istringstream given(connection.target);
+    for (std::string address; std::getline(given, address, ',');) {
+        if (security::socket_of(address) || address.find(':') == std::string::npos)
+            return base::invalid_argument(msg("address '%1': with a cluster file, give a gateway as HOST:PORT", address));
+        add(address);
+    }
+    if (!m_all.empty()) return base::Ok{};
+    for (const std::string& address : cluster->gateway_addresses()) add(address);
+    std::shuffle(m_all.begin(), m_all.end(), std::random_device());
+    return base::Ok{};
+}
+
+void Endpoints::add(const std::string& address) {
+    const auto channel =
+        m_tls ? transport::open_channel(address, transport::Use::calls, *m_tls) : transport::open_channel(address, transport::Use::calls);
+    m_all.push_back({address, channel, v1::OperatorService::NewStub(channel)});
+}
+
+Result<Endpoint*> Endpoints::choose(std::size_t skip, const std::function<bool()>& cancelled) {
+    if (!m_valid) return m_valid.error();
+    if (!m_tls) return &m_all.front();
+    if (const std::lock_guard lock(m_mutex); std::chrono::steady_clock::now() < m_failure_expires) return m_failure;
+    std::size_t current = m_current;
+    const auto connected = first_connected(current + skip, cancelled);
+    const auto found = connected ? Result<std::size_t>(*connected) : diagnose(cancelled);
+    if (found) {
+        if (m_all[current].channel->GetState(false) != GRPC_CHANNEL_READY) m_current.compare_exchange_strong(current, *found);
+        return &m_all[*found];
+    }
+    if (cancelled()) return base::unavailable(msg("the request was cancelled"));
+    const std::lock_guard lock(m_mutex);
+    m_failure_expires = std::chrono::steady_clock::now() + failure_lifetime;
+    return m_failure = found.error();
+}
+
+std::optional<std::size_t> Endpoints::first_connected(std::size_t first, const std::function<bool()>& cancelled) {
+    const auto began = std::chrono::steady_clock::now();
+    for (auto now = began; now - began < connect_timeout && !cancelled(); now = std::chrono::steady_clock::now()) {
+        int connecting = 0;
+        for (std::size_t i = 0; i < m_all.size() && now - began >= connecting * head_start; ++i) {
+            const std::size_t index = (first + i) % m_all.size();
+            const auto state = advance_connection(*m_all[index].channel);
+            if (state == GRPC_CHANNEL_READY) return index;
+            if (state != GRPC_CHANNEL_TRANSIENT_FAILURE) ++connecting;
+        }
+        if (connecting == 0) break;
+    }
+    return std::nullopt;
+}
+
+// Returns a gateway after all if it has come back while its channel was waiting to reconnect.
+Result<std::size_t> Endpoints::diagnose(const std::function<bool()>& cancelled) {
+    Text causes;
+    for (std::size_t i = 0; i < m_all.size() && !cancelled(); ++i) {
+        const Text problem = security::probe_tls(m_all[i].address, *m_tls, probe_timeout, cancelled).problem;
+        const auto until = std::chrono::steady_clock::now() + connect_timeout;
+        while (problem.empty() && !cancelled() && std::chrono::steady_clock::now() < until)
+            if (advance_connection(*m_all[i].channel) == GRPC_CHANNEL_READY) return i;
+        add_clause(causes, problem.empty() ? msg("%1 accepts TLS but does not respond to gRPC", m_all[i].address) : problem);
+    }
+    return base::unavailable(msg("cannot connect to a gateway: %1", causes));
+}
+
+}  // namespace indoubt::client
