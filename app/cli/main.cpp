@@ -16,6 +16,7 @@
 
 #include "base/utf8.h"
 #include "cli/common/context.h"
+#include "client/api/running.h"
 #include "cli/help/examples.h"
 #include "cli/common/output.h"
 #include "cli/help/standard_names.h"
@@ -42,13 +43,17 @@ int main(int argc, char** argv) {
     Context context;
     CLI::App app{
         "Operate an Indoubt cluster: submit and inspect payments, resolve stuck ones, inject faults, and run simulations.\n"
-        "Without --connect, indoubtctl uses the cluster in INDOUBT_CONNECT, or else the only cluster running on this machine.",
+        "Without --connect or --cluster, indoubtctl uses the cluster in INDOUBT_CONNECT, or else the only cluster running on this machine.",
         "indoubtctl"};
     app.fallthrough();
     app.require_subcommand(1);
     app.add_option("--connect", context.connect, "the cluster address, HOST:PORT or unix:PATH; may be repeated")
         ->type_name("ADDRESS")
         ->allow_extra_args(false);
+    app.add_option("--cluster", context.cluster_file, "the cluster.json of a cluster on several hosts; connects with TLS to its gateways, "
+                                                      "or to the --connect addresses")
+        ->type_name("FILE")
+        ->envname(indoubt::client::cluster_variable);
     app.add_option("--token-file", context.token_file, "a file with your user token, or with the owner token of an unregistered cluster; other users must not be "
                                                        "able to read it")->type_name("FILE");
     app.add_flag("--json", context.json, "print one JSON document on stdout, and messages on stderr");
@@ -60,6 +65,7 @@ int main(int argc, char** argv) {
     app.footer(
         "Environment:\n"
         "  INDOUBT_CONNECT     the default for --connect\n"
+        "  INDOUBT_CLUSTER     the default for --cluster\n"
         "  INDOUBT_TOKEN_FILE  the default for --token-file\n"
         "  INDOUBT_ACTOR       the default for --as\n"
         "Exit codes: 0 success, 1 rejected by the cluster or a check failed, 2 invalid input or cluster unreachable.\n"

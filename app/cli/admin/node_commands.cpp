@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// node list|crash|restart|pause|resume|start|stop, fault add|list|clear.
+// node list|crash|restart|pause|resume|start|stop|kill-host, fault add|list|clear.
 #include <fmt/format.h>
 
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/server_names.h"
+#include "client/api/host_problems.h"
 #include "engine/runtime/impossible_faults.h"
 #include "view/fold/xa.h"
 
@@ -16,6 +17,22 @@ std::string role_of(const client::NodeStatus& node, const events::ClusterShape& 
     if (view::has_databases(shape) && !node.coordinator) return "server";
     const std::string role = node.coordinator ? "coordinator" : "participant";
     return node.leads_term > 0 ? fmt::format("{}, leader in term {}", role, node.leads_term) : role;
+}
+
+void list_hosts(const client::ClusterInfo& info) {
+    Table table({{"HOST"}, {"ADDRESS"}, {"NODES"}, {"GATEWAY"}, {"STATE"}});
+    for (const auto& host : info.hosts) {
+        std::vector<std::string> nodes;
+        for (const auto& node : info.nodes)
+            if (node.host == host.name) nodes.push_back(node.node.name());
+        const std::string role = !host.gateway ? "-" : host.primary ? "primary" : "standby";
+        table.row({host.name, host.address, join(nodes, " "), role + (host.serving ? ", connected" : ""),
+                   host.reachable ? "reachable" : "unreachable"});
+    }
+    say("\n");
+    table.print();
+    const auto time = [](std::int64_t ns) { return local_time(ns); };
+    for (const Text& problem : client::host_problems(info.hosts, info.nodes, now_ns(), time)) say("{}\n", problem);
 }
 
 void list_nodes(Context& context, client::OperatorClient& client) {
@@ -30,6 +47,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
                               {"trace", info->trace},
                               {"protocol", info->shape.protocol.name},
                               {"nodes", list_of(info->nodes)},
+                              {"hosts", list_of(info->hosts)},
                               {"coverage", to_json(info->coverage)}});
     say("{} ({}), {}, {}\n", info->shape.name, info->shape.environment, info->shape.protocol.name, info->address);
     Table table({{"NODE"},
@@ -51,6 +69,7 @@ void list_nodes(Context& context, client::OperatorClient& client) {
     say("Forced writes, syncs and messages are counted since each node last started.\n");
     for (const auto& node : info->nodes)  // whole, since it says what to do: the table cuts it
         if (!node.problem.empty()) say("{}: {}\n", node.node.name(), node.problem);
+    if (!info->hosts.empty()) list_hosts(*info);
 }
 
 void act_on_node(Context& context, client::OperatorClient& client, const std::string& name, client::NodeAction action, const std::string* accepted) {
@@ -63,6 +82,8 @@ void act_on_node(Context& context, client::OperatorClient& client, const std::st
     auto status = accepted ? client.accept_loss(*id, *accepted, context.actor, &coverage) : client.node(*id, action, context.actor, &coverage);
     if (!context.take(status)) return;
     if (context.json) return context.print(with_coverage(to_json(*status), coverage));
+    if (action == client::NodeAction::kill_host)
+        return say("host {} is being killed with all its nodes; start indoubtd there to bring it back\n", status->host);
     if (ran) say("{} was running and was crashed first; its in-memory state is lost\n", status->node.name());
     say("{} is {}{}{}\n", status->node.name(), state_colour(status->state),
                status->incarnation > 0 ? fmt::format(", incarnation {}", status->incarnation) : "",
@@ -158,7 +179,8 @@ void add_node_commands(CLI::App& app, Context& context) {
                    {"pause", client::NodeAction::pause, "suspend a node; it keeps its memory but stops responding"},
                    {"resume", client::NodeAction::resume, "resume a suspended node"},
                    {"start", client::NodeAction::start, "start a node that is down"},
-                   {"stop", client::NodeAction::stop, "shut down a node cleanly"}};
+                   {"stop", client::NodeAction::stop, "shut down a node cleanly"},
+                   {"kill-host", client::NodeAction::kill_host, "kill the process that hosts a node, in a cluster on several hosts"}};
     for (const auto& one : actions) {
         auto* command = node->add_subcommand(one.word, one.help);
         auto name = std::make_shared<std::string>();

@@ -18,7 +18,8 @@ namespace indoubt::cli {
 namespace {
 
 // What the person can do about it where the message cannot know: it comes from the other end.
-const char* hint(base::ErrorCode code) {
+const char* hint(base::ErrorCode code, bool gateways) {
+    if (code == base::ErrorCode::unavailable && gateways) return "To test the hosts and their certificates, run `indoubtctl --cluster FILE cluster check`.";
     if (code == base::ErrorCode::unavailable)
         return "Is the cluster running? Start one with `indoubtd`, or give its address with --connect HOST:PORT, --connect unix:PATH or "
                "INDOUBT_CONNECT.";
@@ -35,6 +36,7 @@ client::OperatorClient* Context::client() {
 }
 
 std::vector<client::Connection> Context::targets() const {
+    if (!cluster_file.empty()) return {{fmt::format("{}", fmt::join(connect, ",")), token_file, cluster_file}};
     std::vector<client::Connection> named;
     for (const std::string& target : connect) named.push_back({target, token_file});
     if (auto shell = named.empty() ? client::named_by_shell() : std::nullopt) {
@@ -57,7 +59,7 @@ base::Result<client::OperatorClient*> Context::client_if_any() {
     look_up_server_names_at(m_client.get());
     // With a token of one's own one is that person, whatever --as says: "claimed:me" and the like mean them.
     const bool named_token = std::any_of(named.begin(), named.end(), [](const client::Connection& one) { return !one.token_file.empty(); });
-    if (named_token)
+    if (named_token || !cluster_file.empty())
         if (const auto people = m_client->people(); people && !people->owner) actor = people->you.name;
     return m_client.get();
 }
@@ -83,7 +85,7 @@ void Context::fail(const base::Error& error) {
     const bool node_down = error.code == ErrorCode::unavailable && m_client && m_client->info();
     exit_code = state || node_down ? exit_failed : exit_bad_input;
     message("indoubtctl: " + events::display_text(error.message));
-    if (const char* what_to_do = node_down ? nullptr : hint(error.code)) message(what_to_do);
+    if (const char* what_to_do = node_down ? nullptr : hint(error.code, !cluster_file.empty())) message(what_to_do);
     if (json) print({{"error", error_json(error)}});
 }
 

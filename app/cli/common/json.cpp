@@ -45,7 +45,9 @@ Json with_coverage(Json document, const client::Coverages& coverage) {
 
 Json to_json(const client::Coverages& coverage) {
     return list_of(coverage, [](const client::Coverage& one) {
-        return Json{{"node", full_name(one.node)}, {"reached", one.reached}, {"as_of", nullable(one.as_of_ns)}};
+        Json json{{"node", full_name(one.node)}, {"reached", one.reached}, {"as_of", nullable(one.as_of_ns)}};
+        if (!one.unreachable_host.empty()) json["unreachable_host"] = one.unreachable_host;
+        return json;
     });
 }
 
@@ -193,6 +195,8 @@ Json to_json(const client::NodeStatus& node) {
     json["leads_term"] = nullable(static_cast<std::int64_t>(node.leads_term));
     return json;
 }
+
+Json to_json(const view::HostFacts& host) { return fields_of(host, true); }
 
 Json to_json(const view::AccountRow& row) {
     const auto banks = view::banks_of(row);

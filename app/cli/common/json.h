@@ -18,6 +18,7 @@ Json detail_json(const view::Transaction& transaction, std::int64_t now_hlc, con
 // Its ACK is in; under presumed commit none is sent for a commit, though the coordinator is done.
 bool acknowledged(const view::Transaction& transaction, const view::Branch& branch);
 Json to_json(const events::Event& event);
+Json to_json(const view::HostFacts& host);
 Json to_json(const client::NodeStatus& node);
 Json to_json(const view::AccountRow& account);
 Json to_json(const client::Fault& fault);

@@ -165,7 +165,9 @@ std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes) {
 std::string missing_coverage(const std::vector<client::Coverage>& coverage) {
     std::vector<std::string> missing;
     for (const auto& one : coverage)
-        if (!one.reached) missing.push_back(full_name(one.node) + (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
+        if (!one.reached)
+            missing.push_back(full_name(one.node) + (one.unreachable_host.empty() ? "" : " on host " + one.unreachable_host) +
+                              (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
     return missing.empty() ? "" : "Unreachable: " + join(missing, ", ");
 }
 

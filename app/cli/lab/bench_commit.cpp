@@ -105,7 +105,7 @@ std::string check_sums(client::OperatorClient& client, const workload::BenchTran
         ++accounts;
     }
     const auto eur = base::Currency::of("EUR");
-    if (accounts != std::uint64_t{transfers.accounts_each()} * participants.size())
+    if (accounts < std::uint64_t{transfers.accounts_each()} * participants.size())  // an earlier run on that cluster may have opened more
         return fmt::format("only {} accounts were found", count_text(accounts));
     if (held != 0) return money(held, eur) + " is still on hold";
     const std::int64_t difference = posted - static_cast<std::int64_t>(accounts) * transfers.opening_minor();
@@ -184,14 +184,9 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
     if (!load.problem.empty()) context.message(load.problem);
 }
 
-void bench_commit(Context& context, const BenchOptions& options) {
+void measure_commits(Context& context, client::OperatorClient& client, const BenchOptions& options, const std::string& run) {
     const Machine here = machine(options.directory.empty() ? std::filesystem::temp_directory_path().string()
                                                            : std::filesystem::absolute(options.directory).string());
-    context.message(fmt::format("starting a cluster of {} participants ...", options.participants));
-    auto own = OwnCluster::start(options.directory, {"--participants", std::to_string(options.participants), "--protocol", options.protocol,
-                                                     "--faults", std::to_string(options.faults), "--trace", options.trace});
-    if (!context.take(own)) return;
-    auto& client = (*own)->client();
     std::vector<base::NodeId> participants;
     auto info = client.info();
     if (!context.take(info)) return;
@@ -204,7 +199,7 @@ void bench_commit(Context& context, const BenchOptions& options) {
 
     Counter counter;
     const auto subscription = client.watch(counter, 1);
-    ClosedLoop loop(client, participants, options.accounts, options.clients, options.seed, std::to_string(getpid()), options.payers);
+    ClosedLoop loop(client, participants, options.accounts, options.clients, options.seed, run, options.payers);
     context.message(fmt::format("warming up for {:.0f} s, measuring for {:.0f} s ...", options.warm_up, options.seconds));
     if (options.warm_up > 0) {
         const LoadResult warm = loop.run(options.warm_up);
@@ -218,6 +213,29 @@ void bench_commit(Context& context, const BenchOptions& options) {
     if (!after) return context.fail(after.error());
     const std::string sums = check_sums(client, accounts, participants);
     report(context, options, load, *after - *before, counter.since(heard_before), sums, here);
+}
+
+void bench_own_cluster(Context& context, const BenchOptions& options) {
+    context.message(fmt::format("starting a cluster of {} participants ...", options.participants));
+    auto own = OwnCluster::start(options.directory, {"--participants", std::to_string(options.participants), "--protocol", options.protocol,
+                                                     "--faults", std::to_string(options.faults), "--trace", options.trace});
+    if (context.take(own)) measure_commits(context, (*own)->client(), options, std::to_string(getpid()));
+}
+
+void bench_running_cluster(Context& context, client::OperatorClient& client, const CLI::App& command, BenchOptions options) {
+    for (const std::string name : {"--participants", "--protocol", "--faults", "--trace", "--dir"})
+        if (command.count(name) > 0)
+            return context.fail(base::invalid_argument(name + " cannot be used with --cluster: a running cluster has its own settings"));
+    const auto info = client.info();
+    if (!context.take(info)) return;
+    if (info->shape.environment == "production")
+        return context.fail(base::failed_precondition("the benchmark opens accounts and makes payments, so it does not run in production"));
+    const auto participates = [&](const auto& member) { return info->shape.participates(member.node); };
+    options.participants = static_cast<int>(std::ranges::count_if(info->shape.members, participates));
+    options.faults = static_cast<int>(std::ranges::count(info->nodes, true, &client::NodeStatus::coordinator)) / 2;
+    options.protocol = info->shape.protocol.name;
+    options.trace = info->trace;
+    measure_commits(context, client, options, std::to_string(now_ns() / 1000));
 }
 
 }  // namespace
@@ -249,8 +267,12 @@ void add_bench_commit(CLI::App& bench, Context& context) {
         ->type_name("DIR");
     command->add_option("--seed", options->seed, "the random seed")->capture_default_str();
     command->footer(
-        "Each payment debits one account and credits one at every other participant. Exit code 1: a total or count is wrong.");
-    command->callback([&context, options] { bench_commit(context, *options); });
+        "Each payment debits one account and credits one at every other participant. Exit code 1: a total or count is wrong.\n"
+        "With --cluster, it measures that running cluster and leaves its accounts and payments there.");
+    command->callback([&context, command, options] {
+        if (context.cluster_file.empty()) return bench_own_cluster(context, *options);
+        context.connected(bench_running_cluster, *command, *options);
+    });
 }
 
 }  // namespace indoubt::cli

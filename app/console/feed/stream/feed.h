@@ -147,7 +147,7 @@ class Feed : public QObject {
     bool behind() const;                                        // further than anybody overlooks: the window says so
 
     const std::vector<view::HostFacts>& hosts() const { return m_hosts; }  // as last reported; empty if the cluster runs in one process
-    QString hostOf(base::NodeId node) const;                    // empty if the cluster runs in one process
+    const std::vector<view::NodeFacts>& hostedNodes() const { return m_hostedNodes; }  // from the same report
     QString connection() const { return m_connection; }         // empty: connected; else why not
     bool connected() const { return m_attached && m_connection.isEmpty(); }
     // The cluster does not answer: everything shown is as of liveHlc(), what has happened since is not known, and nothing can be
@@ -230,6 +230,7 @@ class Feed : public QObject {
     Stretch m_stretch;
     client::HistorySpan m_span;
     std::vector<view::HostFacts> m_hosts;
+    std::vector<view::NodeFacts> m_hostedNodes;
     bool m_far = false, m_loading = false;
     std::optional<std::int64_t> m_backTo;                       // out of a stretch to this moment of the live window
     events::Position m_cut;                                     // the last event shown, while paused
