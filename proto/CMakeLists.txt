@@ -2,7 +2,7 @@
 # The only generated code: `messages` (no gRPC) and `rpc` (services). Never included by a header that many files use.
 file(GLOB message_protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/*.proto)
 set(service_protos ${message_protos})
-list(FILTER service_protos INCLUDE REGEX "(peer_service|operator_service)\\.proto$")
+list(FILTER service_protos INCLUDE REGEX "(peer_service|host_service|operator_service)\\.proto$")
 set(lesson_proto ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/lesson.proto)
 list(REMOVE_ITEM message_protos ${service_protos} ${lesson_proto})
 
@@ -26,7 +26,7 @@ indoubt_messages(lesson_messages ${lesson_proto})
 target_link_libraries(lesson_messages PUBLIC messages)
 # Only net/etcd reads these.
 indoubt_messages(etcd_messages ${CMAKE_CURRENT_SOURCE_DIR}/etcd/etcd.proto)
-# What reflection tells of the services. They hold no message, so nothing calls for these files, and a linker would leave them out.
+# What reflection tells of the services. Most hold no message, so nothing calls for these files, and a linker would leave them out.
 indoubt_messages(service_descriptors ${service_protos})
 target_link_libraries(service_descriptors PUBLIC messages)
 

@@ -133,6 +133,10 @@ class Core {
     // everything else waits behind it. Errors: a log that this program cannot replay.
     static base::Result<Core> recover(CoreConfig config, const ports::Recovered& log, std::uint64_t token, Outputs& outputs);
 
+    // For a mirror of another node's log: the replay alone, which begins no incarnation and is never stepped. follow() replays the next record.
+    static base::Result<Core> replay_log(CoreConfig config, const ports::Recovered& log);
+    base::Result<> follow(const events::Event& appended);
+
     void step(const CoreInput& input, std::uint64_t token, Outputs& outputs);
     void receive(const events::Message& message, std::uint64_t token, Outputs& outputs) {  // as step(), without a copy of the message
         m_started ? on_message(message, token, outputs) : step(message, token, outputs);

@@ -25,11 +25,10 @@ events::RecordPtr with_own_lsn(bool coordinator, const events::RecordPtr& record
 
 }  // namespace
 
-base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log, std::uint64_t token, Outputs& outputs) {
+base::Result<Core> Core::replay_log(CoreConfig config, const ports::Recovered& log) {
     Core core;
     core.m_config = std::move(config);
     core.m_books = Books(core.m_config.voter);
-    core.m_start_token = token;
     core.m_several_managers = core.m_config.shape && core.m_config.shape->managers().size() > 1;
     core.m_guards_keys = core.m_config.guards_keys();
     core.m_uses_store = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).uses_store;
@@ -39,15 +38,26 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
         if (record->kind == RecordKind::account) core.m_books.restore(record->accounts);
         else if (auto replayed = core.replay(record, 0); !replayed) return replayed.error();
     }
-    for (const auto& event : log.tail) {
-        const auto* record = std::get_if<events::RecordPtr>(&event->payload);
-        if (!record || !*record) return base::data_loss(msg("record %1 is empty; the database is corrupt", event->lsn));
-        if (auto replayed = core.replay(*record, event->lsn); !replayed) {
-            return base::Error{replayed.error().code, msg("record %1: %2", event->lsn, replayed.error().message)};
-        }
-        // A life can end between its first record and that of its incarnation: what it wrote bears its number all the same.
-        core.m_incarnation = std::max(core.m_incarnation, event->incarnation);
-    }
+    for (const auto& event : log.tail)
+        if (auto replayed = core.follow(*event); !replayed) return replayed.error();
+    return core;
+}
+
+base::Result<> Core::follow(const events::Event& appended) {
+    const auto* record = std::get_if<events::RecordPtr>(&appended.payload);
+    if (!record || !*record) return base::data_loss(msg("record %1 is empty; the database is corrupt", appended.lsn));
+    if (auto replayed = replay(*record, appended.lsn); !replayed)
+        return base::Error{replayed.error().code, msg("record %1: %2", appended.lsn, replayed.error().message)};
+    // A life can end between its first record and that of its incarnation: what it wrote bears its number all the same.
+    m_incarnation = std::max(m_incarnation, appended.incarnation);
+    return base::Ok{};
+}
+
+base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log, std::uint64_t token, Outputs& outputs) {
+    auto replayed = replay_log(std::move(config), log);
+    if (!replayed) return replayed;
+    Core& core = *replayed;
+    core.m_start_token = token;
     core.m_next_lsn = log.last_lsn + 1;
     core.m_synced_lsn = log.last_lsn;
     core.m_incarnation = std::max(core.m_incarnation + 1, core.m_config.least_incarnation);
@@ -68,7 +78,7 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     start->forced = true;
     start->incarnation = core.m_incarnation;
     core.m_start_lsn = core.append(std::move(start), {}, token, 0, outputs);
-    return core;
+    return replayed;
 }
 
 base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) {

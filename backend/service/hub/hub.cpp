@@ -83,29 +83,43 @@ events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
 void HubSource::busy() {
     // Two stores: the hub must never believe "idle" with a clock reading that is later than this batch's begin.
     m_edge.store(unknown_edge, std::memory_order_seq_cst);
-    m_edge.store(m_hub.m_host_ns(), std::memory_order_seq_cst);
+    m_edge.store(m_host_ns(), std::memory_order_seq_cst);
 }
 
 void HubSource::idle() { m_edge.store(idle_edge, std::memory_order_seq_cst); }
 
 void HubSource::push(std::vector<events::Event>&& events) {
-    if (events.empty()) return;
+    if (!events.empty()) m_take(std::move(events));
+}
+
+std::int64_t HubSource::edge(std::int64_t now) {
+    const std::int64_t seen = m_edge.load(std::memory_order_seq_cst);
+    if (seen != unknown_edge) m_last_edge = std::min(seen, now);
+    return m_last_edge;
+}
+
+std::uint64_t Hub::backlog() {
+    std::lock_guard lock(m_inbox_mutex);
+    return m_inbox_events;
+}
+
+void Hub::take(std::vector<events::Event>&& events) {
     bool wake = false;
     {
-        std::lock_guard lock(m_hub.m_inbox_mutex);
-        if (m_hub.m_inbox_events > inbox_events_max) {
+        std::lock_guard lock(m_inbox_mutex);
+        if (m_inbox_events > inbox_events_max) {
             // The hub is far behind: trace goes, records stay, and the gap is marked.
             const auto before = events.size();
             std::erase_if(events, [](const events::Event& event) { return events::is_trace(event); });
-            m_hub.m_overrun += before - events.size();
+            m_overrun += before - events.size();
             if (events.empty()) return;
         }
-        m_hub.m_inbox_events += events.size();
-        m_hub.m_inbox.push_back(std::move(events));
-        wake = m_hub.m_sleeping;
-        m_hub.m_sleeping = false;
+        m_inbox_events += events.size();
+        m_inbox.push_back(std::move(events));
+        wake = m_sleeping;
+        m_sleeping = false;
     }
-    if (wake) m_hub.m_wakeup.notify_one();
+    if (wake) m_wakeup.notify_one();
 }
 
 Hub::Hub(std::function<std::int64_t()> host_ns, HubLimits limits)
@@ -125,7 +139,7 @@ void Hub::limit(const HubLimits& limits) {
 Hub::~Hub() { stop(); }
 
 HubSource& Hub::add_source() {
-    m_sources.push_back(std::unique_ptr<HubSource>(new HubSource(*this)));
+    m_sources.push_back(std::make_unique<HubSource>(m_host_ns, [this](std::vector<events::Event>&& events) { take(std::move(events)); }));
     return *m_sources.back();
 }
 
@@ -191,12 +205,7 @@ void Hub::wake_listeners() {
 
 std::int64_t Hub::edge_now(std::int64_t now) {
     std::int64_t edge = now;
-    for (auto& source : m_sources) {
-        const std::int64_t seen = source->m_edge.load(std::memory_order_seq_cst);
-        if (seen == HubSource::idle_edge) source->m_last_edge = now;
-        else if (seen != HubSource::unknown_edge) source->m_last_edge = std::min(seen, now);
-        edge = std::min(edge, source->m_last_edge);
-    }
+    for (auto& source : m_sources) edge = std::min(edge, source->edge(now));
     return edge;
 }
 
@@ -300,7 +309,8 @@ std::int64_t Hub::ask_for_end() {
 }
 
 bool Hub::catch_up() {
-    const std::int64_t wanted = m_host_ns();
+    const std::int64_t wanted = m_barrier ? m_barrier() : m_host_ns();
+    if (m_barrier && wanted == 0) return false;
     std::unique_lock lock(m_inbox_mutex);
     if (m_stopping) return true;
     ++m_hurried;

@@ -23,16 +23,20 @@ class Hub;
 // A node's end of the hub; all calls on one thread at a time (its loop thread, or the one that starts it).
 class HubSource {
   public:
+    using Take = std::function<void(std::vector<events::Event>&&)>;
+    HubSource(std::function<std::int64_t()> host_ns, Take take) : m_host_ns(std::move(host_ns)), m_take(std::move(take)) {}
     void busy();                                        // a batch of inputs begins
     void push(std::vector<events::Event>&& events);     // in seq order; late ones of a kept trace may be older
     void idle();                                        // the batch is over: everything made so far was pushed
+    void advance(std::int64_t watermark) { m_edge = watermark; }  // another host has delivered all its events before this time
+    // For the one reader: no event before the result can still come. It must read the clock first, and take the pushed events afterwards.
+    std::int64_t edge(std::int64_t now);
 
   private:
-    friend class Hub;
-    explicit HubSource(Hub& hub) : m_hub(hub) {}
     static constexpr std::int64_t idle_edge = INT64_MAX;
     static constexpr std::int64_t unknown_edge = -1;    // between two states: the hub uses the last edge it knew
-    Hub& m_hub;
+    const std::function<std::int64_t()> m_host_ns;
+    const Take m_take;
     std::atomic<std::int64_t> m_edge{idle_edge};
     std::int64_t m_last_edge = 0;                       // hub thread
 };
@@ -58,6 +62,10 @@ class Hub {
 
     // Any thread, not the hub's own. Everything pushed before the call is folded when it returns (or `false` after 500 ms).
     bool catch_up();
+    // With nodes on other hosts, catch_up() first calls `barrier`. It returns a time after all that the reachable hosts had done when it
+    // was called, or 0 if one of them did not answer in time. Set it before start().
+    void set_barrier(std::function<std::int64_t()> barrier) { m_barrier = std::move(barrier); }
+    std::uint64_t backlog();                            // events that were pushed and are not folded yet
     // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
     // then, for what would end them may be on its way.
     std::int64_t watermark() const { return m_edge_done; }
@@ -123,7 +131,7 @@ class Hub {
     void remove_listener(std::uint64_t id);
 
   private:
-    friend class HubSource;
+    void take(std::vector<events::Event>&& events);
     void run();
     bool cycle();                                       // true: something was folded
     std::int64_t edge_now(std::int64_t now);
@@ -133,6 +141,7 @@ class Hub {
 
     const std::function<std::int64_t()> m_host_ns;
     const std::uint64_t m_epoch;
+    std::function<std::int64_t()> m_barrier;
     std::vector<std::unique_ptr<HubSource>> m_sources;
 
     std::mutex m_inbox_mutex;
