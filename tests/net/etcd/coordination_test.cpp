@@ -5,6 +5,7 @@
 
 #include "net/etcd/etcd_server.h"
 #include "net/etcd/health.h"
+#include "net/etcd/membership.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -84,6 +85,31 @@ class CoordinationTest : public QObject {
         QVERIFY(sees_primary(*h1, "h2", term));
     }
 
+    void a_lease_expires_but_deposes_no_primary_right_after_an_outage() {
+        EtcdServer server;
+        etcd::Keyspace first_keys(server.settings("h1"), "h1"), second_keys(server.settings("h2"), "h2"),
+            third_keys(server.settings("h3"), "h3");
+        etcd::Membership h1(first_keys, {"h1", "a", true}), h2(second_keys, {"h2", "b", true}), h3(third_keys, {"h3", "c", true});
+        etcd::State state;
+        QVERIFY(eventually([&] { return (state = h1.refresh(state, {})).primary == "h1"; }));
+        // h1 no longer renews its lease, as if it had crashed.
+        QVERIFY(eventually([&] {
+            (void)h3.refresh(state, {});
+            return (state = h2.refresh(state, {})).primary != "h1";
+        }));
+        QCOMPARE(server.value("hosts/h1"), "");
+
+        const std::string primary = state.primary;
+        etcd::Membership& standby = primary == "h2" ? h3 : h2;
+        QVERIFY(server.ctl({"del", EtcdServer::prefix + "hosts/" + primary.c_str()}));
+        server.kill();
+        QVERIFY(!standby.refresh(state, {}).available);
+        server.start();
+        QVERIFY(eventually([&] { return (state = standby.refresh(state, {})).available; }));
+        QCOMPARE(state.primary, primary);
+        QVERIFY(state.hosts.contains(primary));
+    }
+
     void terms_increase_across_restarts_and_an_emptied_etcd() {
         EtcdServer server;
         auto h1 = server.join("h1");
@@ -93,7 +119,7 @@ class CoordinationTest : public QObject {
         QVERIFY(deposed.primary.empty() || deposed.term > 40);
         QVERIFY(sees_primary(*h1, "h1", 40));
 
-        // Without a revocation the lease would outlast every one of these stops.
+        // A stop tries only once to revoke the lease, which can time out on a busy machine.
         QVERIFY(eventually([&] {
             h1.reset();
             const bool revoked = server.value("hosts/h1").isEmpty();
@@ -139,7 +165,10 @@ class CoordinationTest : public QObject {
         QVERIFY(eventually([&] { return etcd::check_member(endpoint, {}).ok(); }));
         QVERIFY(eventually([&] { return !server.ctl({"put", "ballast"}, QByteArray(900'000, 'x')); }));
         QVERIFY(reports(*h2, "etcd is full"));
-        QVERIFY(eventually([&] { return mentions(etcd::check_member(endpoint, {}).error().message, "etcd is full"); }));
+        QVERIFY(eventually([&] {
+            const auto status = etcd::check_member(endpoint, {});
+            return !status && mentions(status.error().message, "etcd is full");
+        }));
 
         const etcd::State before = h2->state();
         h1.reset();
