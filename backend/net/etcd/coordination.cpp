@@ -89,7 +89,7 @@ class Coordination::Impl {
         // If the copy cannot be written, the next report tries again.
         if (const std::string text = registry_text(current); text != m_saved && security::write_private_file(m_registry_path, text))
             m_saved = text;
-        keyspace.position().sync();
+        keyspace.sync();
         if (m_each_second) m_each_second(state());
     }
 

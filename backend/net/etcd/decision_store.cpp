@@ -73,16 +73,18 @@ class DecisionStore final : public ports::Network {
             reply.failure = result.error().message;
             return reply;
         }
-        if (opens) m_opened = request.id;
+        if (opens && std::exchange(m_opened, request.id) != request.id) m_opened_epoch = m_coordination.keyspace().epoch();
         if (opens || request.operation == store::Operation::append) m_wrote_recently = true;
         return reply_for(request, *result);
     }
 
     // An idle coordinator learns of an outage here, so that it rejects new payments instead of leaving them in doubt.
     void report_outage() {
-        if (m_wrote_recently.exchange(false)) return;
         store::Reply reply;
-        reply.failure = m_coordination.state().problem;
+        if (!m_wrote_recently.exchange(false)) reply.failure = m_coordination.state().problem;
+        // After a failure the coordinator probes its head, and so finds out that it needs a new incarnation.
+        if (const std::uint64_t opened = m_opened_epoch; opened != 0 && opened != m_coordination.keyspace().epoch())
+            reply.failure = msg("etcd has lost the data of its incarnation");
         if (!reply.failure.empty()) deliver(reply, 0);
     }
 
@@ -99,6 +101,7 @@ class DecisionStore final : public ports::Network {
     std::mutex m_queue_mutex, m_deliver_mutex;
     std::deque<Waiting> m_appends, m_others;  // Payments wait for appends, so nothing else may delay those.
     store::HeadId m_opened;                   // Only the appender uses it.
+    std::atomic<std::uint64_t> m_opened_epoch = 0;
     std::atomic<bool> m_wrote_recently = false;
     std::stop_source m_stop;
     base::PeriodicTask m_appender{base::real_clock(), "etcd-append", base::PeriodicTask::on_request, [this] { drain(m_appends); }};

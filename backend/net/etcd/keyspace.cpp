@@ -42,6 +42,11 @@ base::Result<Reply> Keyspace::run(const Transaction& transaction, const std::sto
     }
 }
 
+std::uint64_t Keyspace::epoch() {
+    const auto known = m_position.read();
+    return known ? known->epoch : 0;
+}
+
 base::Result<> Keyspace::enter_later_epoch(Position known, Entry epoch, const std::stop_token& stop) {
     if (epoch.revision == 0) {
         const auto created =

@@ -27,7 +27,8 @@ class Keyspace {
     base::Result<Reply> run(const Transaction& transaction, const std::stop_token& stop = {});
 
     Client& client() { return m_client; }
-    PositionFile& position() { return m_position; }
+    std::uint64_t epoch();  // 0 before the first contact
+    void sync() { m_position.sync(); }
 
   private:
     base::Result<> enter_later_epoch(Position known, Entry epoch, const std::stop_token& stop);

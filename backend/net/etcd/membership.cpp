@@ -37,7 +37,7 @@ base::Result<State> Membership::try_refresh(const State& known, const std::stop_
     if (!reply) return reply.error();
 
     const auto now = std::chrono::steady_clock::now();
-    const std::uint64_t epoch = m_keyspace.position().read()->epoch;
+    const std::uint64_t epoch = m_keyspace.epoch();
     if (std::exchange(m_epoch, epoch) != epoch || !m_grace_ends) m_grace_ends = now + lease_lifetime;
     const bool in_grace = now < *m_grace_ends;
 

@@ -180,12 +180,15 @@ class DecisionStoreTest : public QObject {
             for (int i = 0; i < 10'000; ++i) h2.send({Operation::read, first_head});
         }
         server.kill();
-        QVERIFY(mentions(h1.await(0).failure, "etcd"));
+        QVERIFY(eventually([&] { return mentions(h1.await(0).failure, "unreachable"); }));
         server.start();
         QVERIFY(h1.ask({Operation::read, first_head}).commits == append_of(first_head, 1).commits);
 
         QVERIFY(server.ctl({"put", EtcdServer::prefix + "incarnations/T.1/batches/2", "no XID\n"}));
         QVERIFY(h1.rejects({Operation::close, first_head}, "damaged"));
+
+        QVERIFY(server.ctl({"del", "--prefix", EtcdServer::prefix}));
+        QVERIFY(eventually([&] { return mentions(h1.await(0).failure, "lost the data"); }));
     }
 
     void a_backup_seeds_only_an_unused_etcd() {
