@@ -9,7 +9,7 @@ mkdir -p "$root/build"
 packages+=(chromium fonts-liberation clang-format clang-tidy-22 mypy poppler-utils postgresql mariadb-server-core mariadb-client-core
   openssl default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
   python3-psycopg2 python3-pymysql
-  etcd-server etcd-client nginx nftables iproute2 libfaketime python3-zstandard)
+  etcd-server etcd-client nginx nftables iproute2 faketime python3-zstandard)
 install_packages
 install_test_servers
 configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON

@@ -212,3 +212,19 @@ class Cluster:
             assert reply.exit_code == 0, f"{arguments}: {reply}"
             return reply
         return eventually(succeeded)
+
+
+def run_cases(description, quick, slow, **cluster_options):
+    """Runs functions on one shared cluster. Each of them must leave it healthy."""
+    cases = {case.__name__: case for case in quick + slow}
+    parser = argument_parser(description)
+    parser.add_argument("--slow", action="store_true", help="run the slow cases instead of the quick ones")
+    parser.add_argument("--only", nargs="+", choices=cases, default=[])
+    arguments = parser.parse_args()
+    with Cluster(arguments.bin, **cluster_options) as cluster:
+        cluster.start()
+        for case in [cases[name] for name in arguments.only] or (slow if arguments.slow else quick):
+            report(case.__name__)
+            case(cluster)
+            cluster.wait_until_healthy()
+        report("All cases have passed.")

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Child processes that cannot outlive the test, and waiting for conditions."""
+import re
 import signal
 import subprocess
 import time
@@ -22,6 +23,16 @@ def eventually(condition, patience_s=None):
             if time.monotonic() > deadline:
                 raise
         time.sleep(0.2)
+
+
+def matches(pattern, text):
+    assert re.search(pattern, str(text)), f"expected {pattern!r} in: {text}"
+    return True
+
+
+def equal(actual, expected):
+    assert actual == expected, f"expected {expected}, but found {actual}"
+    return True
 
 
 class Process:

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 
 from api import events, grpc, operator
-from process import eventually
+from process import eventually, matches
 
 BANKS = "ABC"
 ACCOUNTS = 50
@@ -54,15 +54,15 @@ class Transfer:
         self.answers.append(answer)
         return answer
 
-    def commit(self, client):
-        def committed():
-            answer = self.submit(client)
-            assert answer.outcome == "commit", f"{self.key}: {answer}"
-            return answer
-        return eventually(committed)
-
     def acknowledged(self):
         return any(answer.outcome == "commit" for answer in self.answers)
+
+
+def pay(client, key, banks=BANKS):
+    """Repeats one payment until it commits."""
+    transfer = Transfer.between(key, banks, random.Random(key))
+    eventually(lambda: matches("outcome='commit'", transfer.submit(client)))
+    return transfer
 
 
 class Workload:

@@ -1,0 +1,225 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Outages and configuration mistakes in a cluster without etcd. Each must get a clear message and leave the logs intact."""
+import itertools
+import shutil
+import time
+from contextlib import contextmanager
+from pathlib import Path
+
+from checker import read_logs, verify
+from harness import Cluster, edited_json, require, run_cases
+from node_log import read_log
+from process import equal, eventually, matches
+from workload import DAEMON_OPTIONS, Workload, pay
+
+
+@contextmanager
+def restored_afterwards(path):
+    content = path.read_bytes()
+    yield
+    path.touch(0o600)
+    path.write_bytes(content)
+
+
+@contextmanager
+def stopped_and_unchanged(host):
+    """Stops a host, checks that the block changes none of its logs, and starts it again."""
+    def logs():
+        return {path.name: log for path in host.data.glob("*.db") if (log := read_log(path))}
+
+    host.stop()
+    before = logs()
+    yield
+    assert logs() == before, f"the logs of {host.name} have changed"
+    host.start()
+
+
+def expect_failed_start(host, message):
+    daemon = host.launch()
+    assert daemon.wait() in (1, 2), daemon.output()
+    matches(message, daemon.output())
+
+
+def fake_time(**settings):
+    library = next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))
+    return {"LD_PRELOAD": str(library), "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0", **settings}
+
+
+def certificate_issued_at(cluster, host, offset):
+    """Returns a certificate that is valid for one day from that offset to the current time."""
+    issued = cluster.run(["faketime", "-f", offset, "openssl", "x509", "-in", host.certificate, "-days", 1,
+                          "-CA", cluster.folder / "ca.pem", "-CAkey", cluster.folder / "ca.key"])
+    equal(issued.exit_code, 0)
+    return cluster.run(["openssl", "pkey", "-in", host.certificate]).output + issued.output
+
+
+def node_status(cluster, name):
+    return next(node for node in cluster.retry("node", "list").json["nodes"] if node["node"] == name)
+
+
+def bad_certificates_are_rejected(cluster):
+    host = cluster.hosts["h3"]
+    with Cluster(cluster.programs, etcd=False) as other, stopped_and_unchanged(host), restored_afterwards(host.certificate):
+        host.certificate.write_text(certificate_issued_at(cluster, host, "-2d"))
+        expect_failed_start(host, "expired")
+        host.certificate.unlink()
+        expect_failed_start(host, "certificate .* is missing")
+        shutil.copy(other.hosts["h3"].certificate, host.certificate)
+        expect_failed_start(host, "CA|another cluster")
+
+        # A host of another cluster answers at this host's address.
+        with edited_json(other.hosts["h3"].file) as description:
+            description["hosts"][2]["port"] = host.port
+        other.hosts["h3"].start()
+        eventually(lambda: matches("certificate", cluster.primary().client.hosts()["h3"].problem))
+        other.hosts["h3"].stop()
+        eventually(lambda: matches("exit_code=[12].*certificate", other.ctl("node", "list", via=cluster.hosts["h1"].gateway_address)))
+
+
+def a_host_cannot_run_the_node_of_another(cluster):
+    host = cluster.hosts["h3"]
+    with stopped_and_unchanged(host), restored_afterwards(host.file):
+        with edited_json(host.file) as description:
+            description["hosts"][1]["nodes"], description["hosts"][2]["nodes"] = host.nodes, cluster.hosts["h2"].nodes
+        daemon = host.launch()
+        eventually(lambda: matches("cluster file", cluster.primary().client.hosts()["h3"].problem if daemon.running() else daemon.output()))
+        transfer = pay(cluster.primary().client, "beside-wrong-host", "AB")
+        daemon.stop()
+    verify(cluster, [transfer])
+
+
+def a_host_with_a_wrong_clock_starts_no_node(cluster):
+    host = cluster.hosts["h3"]
+    with stopped_and_unchanged(host):
+        host.start(environment=fake_time(FAKETIME="+8"))
+        eventually(lambda: matches(r"clock.*\d s", cluster.primary().client.hosts()["h3"].problem))
+        eventually(lambda: matches(r"clock.*\d s", host.daemon.output()))
+        assert node_status(cluster, "C")["state"] != "up"
+        assert cluster.primary().client.call("GetClock").now_hlc < time.time_ns() + 2 * 10**9
+        host.kill()
+
+
+def a_clock_that_jumps_pauses_the_nodes(cluster):
+    host, offset = cluster.hosts["h3"], cluster.directory / "offset"
+    offset.write_text("+0\n")
+    host.stop()
+    host.start(environment=fake_time(FAKETIME_TIMESTAMP_FILE=str(offset), FAKETIME_CACHE_DURATION="1"))
+    with Workload([cluster.primary().client], "clock", clients=2) as workload:
+        workload.wait_for_progress(3)
+        offset.write_text("+20\n")
+        eventually(lambda: matches(r"clock.*\d s", cluster.primary().client.hosts()["h3"].problem))
+        eventually(lambda: node_status(cluster, "C")["state"] != "up")
+        newest_ns = max(log[-1].hlc for log in read_logs(cluster).values())
+        assert newest_ns < time.time_ns() + 2 * 10**9, "the wrong time has entered a log"
+        offset.write_text("+0\n")
+        workload.wait_for_progress(3)
+    host.kill()
+    host.start()
+    verify(cluster, workload.history)
+
+
+def an_empty_or_outdated_data_directory_keeps_the_node_down(cluster):
+    host, old, current = cluster.hosts["h3"], cluster.directory / "old", cluster.directory / "current"
+    with stopped_and_unchanged(host):
+        shutil.copytree(host.data, old)
+    history = [pay(cluster.primary().client, "after-copy")]
+    verify(cluster, history)
+    with stopped_and_unchanged(host):
+        host.data.rename(current)
+        for replacement in None, old:
+            eventually(lambda: not any(gateway.client.hosts()["h3"].reachable for gateway in cluster.gateways))
+            before = read_log(replacement.rename(host.data) / "C.db") if replacement else []
+            host.start()
+            eventually(lambda: matches("'state': 'down'.*'problem': .*record", node_status(cluster, "C")))
+            assert cluster.ctl("node", "start", "C").exit_code != 0
+            host.stop()
+            assert not (host.data / "C.db").exists() or read_log(host.data / "C.db") == before
+            shutil.rmtree(host.data)
+        current.rename(host.data)
+    history.append(pay(cluster.primary().client, "after-return"))
+    verify(cluster, history)
+
+
+def an_unreachable_host_is_not_taken_for_down(cluster):
+    """The standby has seen all votes but no decision. T may have decided since, so no outcome is safe."""
+    first, standby = cluster.hosts["h1"], cluster.hosts["h2"]
+    cluster.retry("fault", "add", "hold YES from C to T always")
+    keys = (f"undecided-{attempt}" for attempt in itertools.count())
+
+    def frozen_before_decision():
+        first.daemon.thaw()
+        xid = cluster.ctl("submit", "--demo", "--key", next(keys), "--wait", "none").json.get("xid")
+        assert xid, "the payment did not begin"
+        eventually(lambda: equal(cluster.ctl("tx", "show", xid, via="h2").json.get("votes"), dict.fromkeys("ABC", "YES")), patience_s=5)
+        first.daemon.freeze()
+        eventually(lambda: equal(standby.client.nodes()["T"].state, "unreachable"))
+        return cluster.retry("tx", "show", xid, via="h2").json["state"] in ("in-doubt", "blocked") and xid
+
+    xid = eventually(frozen_before_decision)
+    matches(r"h1 .*unreachable since .*\d\d:\d\d", cluster.retry("node", "list", via="h2", as_json=False).text)
+    advice = cluster.retry("tx", "advise", xid, via="h2")
+    assert not advice.json["verdict"].startswith("safe"), advice
+    matches("unreachable", advice)
+    first.daemon.thaw()
+    cluster.wait_until_healthy()
+    cluster.retry("fault", "clear")
+    verify(cluster)
+
+
+def a_standby_takes_over_on_request(cluster):
+    old, new = cluster.primary(), cluster.standby()
+    history = [pay(new.client, "before-take-over")]
+    old.kill()
+    eventually(lambda: matches("exit_code=[12].*primary", cluster.ctl("node", "restart", "C", via=new.name)))
+    new.stop()
+    new.start("--take-over")
+    equal(cluster.primary().name, new.name)
+    cluster.retry("node", "restart", "C")
+    old.start()
+    equal(cluster.primary().name, new.name)
+    history += [pay(old.client, "before-take-over"), pay(old.client, "after-take-over")]
+    new.stop()
+    new.start()
+    equal(cluster.primary().name, new.name)
+    verify(cluster, history)
+
+
+def a_certificate_expires_while_its_host_runs(cluster):
+    host = cluster.hosts["h3"]
+    with restored_afterwards(host.certificate):
+        host.stop()
+        host.certificate.write_text(certificate_issued_at(cluster, host, f"-{86400 - 30}"))
+        host.start()
+        eventually(lambda: matches("expired", cluster.primary().client.hosts()["h3"].problem))
+        eventually(lambda: matches("expired", host.daemon.output()))
+        assert cluster.ctl("submit", "--demo").exit_code != 0
+    verify(cluster, [pay(cluster.primary().client, "after-expiry")])
+
+
+def a_node_moves_to_another_host(cluster):
+    source, target = cluster.hosts["h3"], cluster.hosts["h2"]
+    history = [pay(target.client, "before-move")]
+    for host in cluster.hosts.values():
+        host.stop()
+    for path in list(source.data.glob("C.db*")):
+        shutil.copy(path, target.data)
+        path.unlink()
+    source.nodes.remove("C")
+    target.nodes.append("C")
+    for path in cluster.file, *(host.file for host in cluster.hosts.values()):
+        with edited_json(path) as description:
+            for entry in description["hosts"]:
+                entry["nodes"] = cluster.hosts[entry["name"]].nodes
+    cluster.start()
+    equal(node_status(cluster, "C")["host"], target.name)
+    verify(cluster, [*history, pay(target.client, "after-move")])
+
+
+if __name__ == "__main__":
+    require("faketime")
+    run_cases(__doc__,
+              [an_unreachable_host_is_not_taken_for_down, bad_certificates_are_rejected, a_host_cannot_run_the_node_of_another,
+               a_host_with_a_wrong_clock_starts_no_node, an_empty_or_outdated_data_directory_keeps_the_node_down],
+              [a_clock_that_jumps_pauses_the_nodes, a_certificate_expires_while_its_host_runs, a_standby_takes_over_on_request,
+               a_node_moves_to_another_host],
+              etcd=False, init_options=("--gateways", 2), daemon_options=DAEMON_OPTIONS)

@@ -1,0 +1,205 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Operates a cluster with etcd-2pc and two gateways from the command line."""
+import itertools
+import re
+import shutil
+import ssl
+import time
+from functools import partial
+
+from api import SERVICE, operator
+from checker import Books, read_logs, verify
+from harness import require, run_cases
+from nginx import load_balancer
+from process import PATIENCE_S, equal, eventually, matches
+from workload import ACCOUNTS, DAEMON_OPTIONS, Workload, pay
+
+
+def write_payroll(cluster, name, rows):
+    path = cluster.directory / f"{name}.csv"
+    lines = [f"{name}-{row},A-{row % ACCOUNTS + 1:06},B-{row // ACCOUNTS % ACCOUNTS + 1:06},{rows + row}.00,EUR\n" for row in range(rows)]
+    path.write_text("end_to_end_id,debtor_account,creditor_account,amount,currency\n" + "".join(lines))
+    return path
+
+
+def paid_rows(cluster, name):
+    books = Books(read_logs(cluster))
+    ids = [payment.refs.end_to_end_id for (xid, bank), payment in books.prepared.items() if bank == "A" and xid in books.committed]
+    return sorted(int(text.removeprefix(f"{name}-")) for text in ids if text.startswith(f"{name}-"))
+
+
+def a_user_works_from_another_machine(cluster):
+    laptop = cluster.directory / "laptop"
+    laptop.mkdir()
+    for name in "cluster.json", "ca.pem":
+        shutil.copy(cluster.folder / name, laptop)
+    names = (f"Ana-{attempt}" for attempt in itertools.count())
+
+    def add_user(name):
+        return cluster.ctl("user", "add", name, "--permissions", "act", "--token-file", laptop / name).exit_code == 0 and name
+
+    user = eventually(lambda: add_user(next(names)))
+    connection = {"file": laptop / "cluster.json", "token": laptop / user, "via": cluster.standby().name}
+    ana, ana_once = partial(cluster.retry, **connection), partial(cluster.ctl, **connection)
+
+    def traced_payment(key):
+        """A host that was unreachable may deliver only its records, so a payment may have to be repeated to see its messages."""
+        xid = ana("submit", "--from", "A-000001", "--to", "C-000001", "--amount", "1.00", "--reference", key, "--key", key, "--wait", "applied").json["xid"]
+        equal(ana("tx", "show", xid).json["votes"], {"A": "YES", "C": "YES"})
+        steps = {(event["node"], event["kind"]) for event in ana("tx", "timeline", xid).json["events"]}
+        assert steps >= set(itertools.product("AC", ("receive", "vote", "append", "send"))), steps
+        return xid
+
+    xid = eventually(lambda: traced_payment(f"INV-{next(names)}"))
+    eventually(lambda: matches(xid, ana("tx", "list", "--filter", "INV- state:committed")))
+    ana("tx", "note", xid, "the customer called", "--key", "note-1")
+    eventually(lambda: equal({(row["actor"], row["reason"]) for row in ana("audit").json["orders"] if row["action"] == "note"},
+                             {(user, "the customer called")}))
+    eventually(lambda: matches("the customer called", ana("report", "payment", xid)))
+    eventually(lambda: matches(user, ana("report", "shift")))
+    eventually(lambda: matches(xid, ana("account", "history", "C-000001")))
+    eventually(lambda: matches("PERMISSION_DENIED", ana_once("user", "remove", user)))
+
+    def abort_held_payment(key):
+        held = ana_once("submit", "--demo", "--key", key, "--wait", "none").json.get("xid")
+        assert held, "the payment did not begin"
+        eventually(lambda: equal(ana("tx", "show", held).json["votes"], dict.fromkeys("ABC", "YES")), patience_s=5)
+        matches("exit_code=0", ana_once("tx", "abort", held, "--reason", "the vote is late"))
+        return held
+
+    for coordinator in "T", "T2", "T3":
+        ana("fault", "add", f"hold YES from C to {coordinator} always")
+    held = eventually(lambda: abort_held_payment(next(names)))
+    eventually(lambda: any(fault["hits"] for fault in ana("fault", "list").json["faults"]))
+    ana("fault", "clear")
+    eventually(lambda: equal(ana("tx", "show", held).json["state"], "aborted"))
+
+    payroll = write_payroll(cluster, "wages", 20)
+    ana("import", payroll)
+    equal(ana("import", payroll).json["duplicates"], 20)
+    eventually(lambda: equal(paid_rows(cluster, "wages"), list(range(20))))
+
+    def scheduled():
+        return sorted((row["key"], row["state"]) for row in ana("scheduled", "list").json["parked"] if row["state"] == "waiting")
+
+    keys = [f"rent-{number}" for number in range(4)]  # They are spread over the coordinators.
+    for key in keys + keys[:1]:
+        ana("submit", "--demo", "--key", key, "--on", "2099-01-01")
+    eventually(lambda: equal(scheduled(), [(key, "waiting") for key in keys]))
+    for key in keys:
+        eventually(lambda: ana_once("scheduled", "cancel", key, "--reason", "moved out") and (key, "waiting") not in scheduled())
+    assert cluster.retry("log", "verify").json["whole"]
+    verify(cluster)
+
+
+def certificates_are_renewed_under_load(cluster):
+    with Workload([host.client for host in cluster.gateways], "renew", clients=2) as workload:
+        workload.wait_for_progress(3)
+        before = {host: host.certificate.read_text() for host in cluster.gateways}
+        equal(cluster.ctl("cluster", "renew", cluster.folder, "--days", 1000).exit_code, 0)
+        for host in cluster.gateways:
+            assert host.certificate.read_text() != before[host]
+            eventually(lambda: ssl.get_server_certificate((host.address, host.port)) in host.certificate.read_text())
+        in_900_days_ns = time.time_ns() + 900 * 86400 * 10**9
+        eventually(lambda: all(host.certificate_expires_ns > in_900_days_ns for host in cluster.primary().client.hosts().values()))
+        workload.wait_for_progress(3)
+    assert cluster.retry("cluster", "check").json["ok"]
+    verify(cluster, workload.history)
+
+
+def stream_payments(client, requests):
+    call = client.channel.stream_stream(f"/{SERVICE.full_name}/Pay", operator.PayRequest.SerializeToString, operator.PayReply.FromString)
+    return [result for reply in call(requests, metadata=client.metadata, timeout=PATIENCE_S) for result in reply.results]
+
+
+def nginx_balances_and_fails_over(cluster):
+    with load_balancer(cluster) as address:
+        client, answering = cluster.client(address), set()
+
+        def all_gateways_answered():
+            answering.update(name for name, host in client.hosts().items() if host.serving)
+            return equal(answering, {"h1", "h2"})
+
+        eventually(all_gateways_answered)
+        # By default, nginx would end this stream after 1 MB. The payments are invalid, and each gets an error.
+        large = [operator.PayRequest(items=[{"id": number, "payment": {"remark": "x" * 100_000}}]) for number in range(1, 21)]
+        eventually(lambda: equal(len(stream_payments(client, iter(large))), len(large)))
+
+        victim = cluster.primary()
+        eventually(lambda: cluster.ctl("node", "kill-host", victim.nodes[0], via=address) and not victim.running())
+        equal(victim.daemon.wait(), -9)
+        transfer = pay(client, "after-failover", [bank for bank in "ABC" if bank not in victim.nodes])
+        for via in address, None:
+            eventually(lambda: matches(transfer.key, cluster.retry("tx", "list", via=via)))
+        victim.start()
+    verify(cluster, [transfer])
+
+
+def nginx_keeps_a_silent_stream(cluster):
+    def requests():
+        yield operator.PayRequest(items=[{"id": 1}])
+        time.sleep(65)
+        yield operator.PayRequest(items=[{"id": 2}])
+
+    with load_balancer(cluster) as address:
+        eventually(lambda: equal(len(stream_payments(cluster.client(address), requests())), 2))
+
+
+def the_primary_is_killed_during_an_import(cluster):
+    rows, victim = 1500, cluster.primary()
+    payroll = write_payroll(cluster, "salaries", rows)
+    importer = cluster.spawn("import", cluster.command("import", payroll, "--in-flight", 8, as_json=False))
+    eventually(lambda: paid_rows(cluster, "salaries"))
+    victim.kill()
+    assert len(paid_rows(cluster, "salaries")) < rows, "the import ended before the kill"
+    cluster.primary()
+    victim.start()
+    importer.wait()
+    cluster.retry("import", payroll)
+    verify(cluster)
+    equal(paid_rows(cluster, "salaries"), list(range(rows)))
+
+
+def replace_etcd(cluster, snapshot=None):
+    for host in cluster.hosts.values():
+        host.etcd.kill()
+    for host in cluster.hosts.values():
+        shutil.rmtree(host.folder / "etcd")
+        if snapshot:
+            settings = re.findall(r"^(initial-(?:cluster|cluster-token|advertise-peer-urls)): (.*)", (host.folder / "etcd.yaml").read_text(), re.M)
+            matches("exit_code=0", host.etcdctl("snapshot", "restore", snapshot, "--name", host.name, "--data-dir", host.folder / "etcd",
+                                                *(f"--{name}={value}" for name, value in settings)))
+        host.start_etcd()
+
+
+def a_restored_etcd_snapshot_is_rejected(cluster):
+    member, snapshot = cluster.hosts["h1"], cluster.directory / "snapshot.db"
+
+    def stored(prefix):
+        reply = member.etcdctl("get", "--prefix", f"/indoubt/{cluster.identity}/{prefix}")
+        matches("exit_code=0", reply)
+        return [entry["mod_revision"] for entry in reply.json["kvs"]]
+
+    eventually(lambda: member.etcdctl("snapshot", "save", snapshot).exit_code == 0)
+    revision = member.etcdctl("snapshot", "status", snapshot).json["revision"]
+    history = [pay(member.client, "after-snapshot")]
+    eventually(lambda: min(stored("marks/")) > revision + 10)
+    before = Books(verify(cluster, history)[0])
+
+    replace_etcd(cluster, snapshot)
+    eventually(lambda: all(matches("restored", host.etcd_problem) for host in member.client.hosts().values()))
+    eventually(lambda: matches("exit_code=1.*restored", cluster.ctl("cluster", "check")))
+    eventually(lambda: matches("exit_code=[12].*restored", cluster.ctl("submit", "--demo", "--key", "on-restored-etcd")))
+    assert max(eventually(lambda: stored("incarnations/"))) <= revision, "a host has written to the restored etcd"
+    equal(Books(read_logs(cluster)).balances, before.balances)
+
+    replace_etcd(cluster)
+    history.append(pay(member.client, "on-empty-etcd"))
+    verify(cluster, history)
+
+
+if __name__ == "__main__":
+    require("nginx")
+    run_cases(__doc__, [a_user_works_from_another_machine, certificates_are_renewed_under_load, nginx_balances_and_fails_over],
+              [the_primary_is_killed_during_an_import, a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream],
+              daemon_options=(*DAEMON_OPTIONS, "--trace", "all"))
