@@ -20,7 +20,8 @@ ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_S = 60
 
 # These keep running, so they are started in the background. The value starts the line that says that they are ready.
-SERVERS = {"indoubtd": ("ready", "{"), "indoubtctl database drill": ("Two temporary servers are running",)}
+SERVERS = {"indoubtd": ("ready", "{"), "indoubtctl database drill": ("Two temporary servers are running",),
+           "indoubtctl cluster demo": ("The demo cluster is ready",)}
 
 # A cluster reaches some states a moment after a command returns. These commands change nothing, so they are repeated until they match.
 READ_ONLY = re.compile(r"^indoubtctl (alerts|audit|events|report|\S+ (list|show|advise|timeline|history|positions|verify|try))\b")
