@@ -53,6 +53,7 @@ add_test(NAME lessons.html_export_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE
 set_tests_properties(lessons.html_export_test PROPERTIES LABELS figure SKIP_RETURN_CODE 77 TIMEOUT 300)
 indoubt_tests(service LINK service client simulation)
 target_sources(test_service PRIVATE view/script.cpp view/script_outcomes.cpp)
+indoubt_tests(service/standby LINK service)
 indoubt_tests(client/api LINK client cluster)
 indoubt_tests(client/batch LINK batch)
 indoubt_tests(client/report LINK report)
