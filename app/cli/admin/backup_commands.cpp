@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "alerts/rules/book.h"
+#include "cli/admin/host_backups.h"
 #include "cli/admin/logs.h"
 #include "cli/common/context.h"
 #include "cli/common/render.h"
@@ -47,12 +48,16 @@ void print_damaged(const backup::Manifest& manifest) {
     if (!manifest.journal_damage.empty()) say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
 }
 
-void make_backup(Context& context, const std::string& directory) {
+base::Result<backup::Manifest> copy_running(const Context& context, const std::string& directory) {
     auto running = cut_running(context, std::nullopt);
-    if (!context.take(running)) return;
+    if (!running) return running.error();
     const auto& cut = running->cut;
     const backup::Source source{cut.data_directory, running->files, cut.hlc, cut.shape.identity, cut.shape.name};
-    auto manifest = backup::back_up(source, directory, tell_progress(context, "copied"));
+    return backup::back_up(source, directory, tell_progress(context, "copied"));
+}
+
+void make_backup(Context& context, const std::string& directory) {
+    auto manifest = context.cluster_file.empty() ? copy_running(context, directory) : download_backup(context, directory);
     if (!context.take(manifest)) return;
 
     // What was written is read again, and judged as any log.
@@ -73,11 +78,15 @@ void make_backup(Context& context, const std::string& directory) {
     say("Backed up {} as of {} to {}\n", size_text(*manifest), local_time(manifest->hlc), directory);
     print_damaged(*manifest);
     for (const auto& problem : problems) say("DAMAGED, in the cluster as well as in the backup: {}\n", problem);
-    say("To restore it: indoubtctl restore {} --data NEW\n", directory);
+    if (context.cluster_file.empty())
+        say("To restore it: indoubtctl restore {} --data NEW\n", directory);
+    else
+        say("To restore it, run on each host: indoubtctl --cluster HOST/cluster.json restore {} --data HOST/data\n", directory);
 }
 
 void restore_backup(Context& context, const std::string& directory, const std::string& data) {
-    auto manifest = backup::restore(directory, data);
+    const bool one_host = !context.cluster_file.empty();
+    auto manifest = one_host ? restore_host(context.cluster_file, directory, data) : backup::restore(directory, data);
     if (!context.take(manifest)) return;
     if (context.json) {
         Json document{{"data_directory", data}};
@@ -86,9 +95,12 @@ void restore_backup(Context& context, const std::string& directory, const std::s
     }
     say("{} now contains \"{}\" as of {}: {}\n", data, manifest->name, local_time(manifest->hlc), size_text(*manifest));
     print_damaged(*manifest);
-    say("Start it with: indoubtd --data {}\n", data);
+    if (one_host)
+        say("When every host is restored, start this one with: indoubtd --cluster {} --data {}\n", context.cluster_file, data);
+    else
+        say("Start it with: indoubtd --data {}\n", data);
     std::error_code code;
-    if (std::filesystem::exists(std::filesystem::path(data) / rules::book_file, code))
+    if (std::filesystem::exists(std::filesystem::path(directory) / rules::book_file, code))
         say("Notifications are disabled, because the original cluster may still be running. To enable them: indoubtctl channel set "
             "--enable\n");
     for (const auto node : manifest->damaged())

@@ -2,10 +2,14 @@
 // log verify [--data DIR].
 #include <fmt/format.h>
 
+#include <cerrno>
 #include <chrono>
+#include <cstdlib>
+#include <cstring>
 #include <filesystem>
 
 #include "base/wide_sum.h"
+#include "cli/admin/host_backups.h"
 #include "cli/admin/logs.h"
 #include "cli/common/context.h"
 #include "cli/common/json.h"
@@ -97,7 +101,31 @@ void print_verdict(const backup::Verdict& verdict) {
     if (verdict.sums.empty()) say("The totals cannot be checked without all logs.\n");
 }
 
+void report_verdict(Context& context, const backup::Verdict& verdict, const std::string& directory, bool running) {
+    if (!verdict.whole()) context.fail_expectation();
+    if (!context.json) return print_verdict(verdict);
+    Json document{{"data_directory", directory}, {"running", running}};
+    document.update(verdict_json(verdict));
+    context.print(document);
+}
+
+// Verifies a temporary backup of the primary gateway's mirrors.
+void verify_mirrors(Context& context) {
+    std::error_code code;
+    std::string directory = (std::filesystem::temp_directory_path(code) / "indoubt-verify-XXXXXX").string();
+    if (code || !::mkdtemp(directory.data()))
+        return context.fail(base::failed_precondition("cannot create a temporary directory for the logs; check TMPDIR: " +
+                                                      (code ? code.message() : std::strerror(errno))));
+    auto manifest = download_backup(context, directory);
+    backup::Verdict verdict;
+    if (manifest) verdict = backup::verify(backup::logs_of(*manifest, directory), {std::nullopt, tell_progress(context, "verified")});
+    std::filesystem::remove_all(directory, code);
+    for (auto& node : verdict.nodes) node.database.clear();
+    if (context.take(manifest)) report_verdict(context, verdict, {}, true);
+}
+
 void verify_logs(Context& context, const std::string& data) {
+    if (data.empty() && !context.cluster_file.empty()) return verify_mirrors(context);
     const auto running = data.empty() ? std::nullopt : client::running_on(data);
     backup::VerifyOptions options;
     options.progress = tell_progress(context, "verified");
@@ -129,11 +157,7 @@ void verify_logs(Context& context, const std::string& data) {
     const backup::Verdict verdict = backup::verify(files, options);
     if (rest)
         if (auto still = rest->still(); !still) return context.fail(still.error());
-    if (!verdict.whole()) context.fail_expectation();
-    if (!context.json) return print_verdict(verdict);
-    Json document{{"data_directory", directory}, {"running", options.until_hlc.has_value()}};
-    document.update(verdict_json(verdict));
-    context.print(document);
+    report_verdict(context, verdict, directory, options.until_hlc.has_value());
 }
 
 }  // namespace

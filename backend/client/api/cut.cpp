@@ -8,7 +8,8 @@
 namespace indoubt::client {
 namespace {
 constexpr std::chrono::milliseconds cut_most{15000};
-}
+constexpr std::chrono::hours download_most{24};
+}  // namespace
 
 Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
     if (targets.size() > 1)
@@ -31,6 +32,12 @@ Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
     LogCut cut{reply->hlc(), std::move(facts->shape), std::move(facts->data_directory), {}};
     for (auto& node : facts->nodes) cut.logs.push_back({node.node, std::move(node.database)});
     return cut;
+}
+
+Result<> download_backup(const Connection& gateway,
+                         const std::function<Result<>(const std::string& file, std::string_view content)>& take) {
+    return Target(gateway).read(&Stub::DownloadBackup, v1::DownloadBackupRequest(), download_most,
+                                [&](const v1::DownloadBackupReply& part) { return take(part.file(), part.content()); });
 }
 
 }  // namespace indoubt::client

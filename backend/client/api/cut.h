@@ -22,4 +22,7 @@ struct LogCut {
 // As connect() takes them, but of one cluster service only.
 Result<LogCut> cut_logs(const std::vector<Connection>& targets);
 
+// Has a gateway make a backup, and passes its files to `take` in parts.
+Result<> download_backup(const Connection& gateway, const std::function<Result<>(const std::string& file, std::string_view content)>& take);
+
 }  // namespace indoubt::client

@@ -21,22 +21,6 @@ namespace {
 
 constexpr std::size_t beside_bytes_max = 1u << 20;
 
-// Creates an empty directory that only its owner can access.
-base::Result<> make_empty(const std::filesystem::path& directory) {
-    std::error_code code;
-    if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
-        return base::failed_precondition(base::verbatim(directory.string() + " is a file; specify a new or empty directory"));
-    if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
-        return base::failed_precondition(base::verbatim("the directory " + directory.string() +
-                                                        " is not empty and will not be overwritten; specify a new or empty directory"));
-    return security::make_private_directory(directory);
-}
-
-void clear(const std::filesystem::path& directory) {
-    std::error_code ignored;
-    for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) std::filesystem::remove_all(entry.path(), ignored);
-}
-
 // Copies a settings file: users, alert rules or payment types. Users' tokens remain valid in the copy. The contents are validated only when
 // a cluster starts with them. Returns nothing if the file does not exist.
 base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const std::filesystem::path& from,
@@ -150,7 +134,35 @@ base::Result<> put_log(const std::filesystem::path& from, const SavedLog& log, c
     return adopt();
 }
 
+base::Result<> put_service_files(const Manifest& manifest, const std::filesystem::path& directory, const std::filesystem::path& data) {
+    if (auto made = security::make_private_directory(data); !made) return made;
+    if (auto put = put_journal(manifest, directory, data); !put) return put;
+    if (manifest.people)
+        if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
+    if (manifest.types)
+        if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
+    if (auto copied = copy_rules(directory, data); !copied) return copied;
+    if (!manifest.protocol.empty())
+        if (auto kept = security::write_private_file(data / storage::protocol_file, manifest.protocol + "\n"); !kept) return kept;
+    return base::Ok{};
+}
+
 }  // namespace
+
+base::Result<> make_empty(const std::filesystem::path& directory) {
+    std::error_code code;
+    if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
+        return base::failed_precondition(base::verbatim(directory.string() + " is a file; specify a new or empty directory"));
+    if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
+        return base::failed_precondition(base::verbatim("the directory " + directory.string() +
+                                                        " is not empty and will not be overwritten; specify a new or empty directory"));
+    return security::make_private_directory(directory);
+}
+
+void clear(const std::filesystem::path& directory) {
+    std::error_code ignored;
+    for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) std::filesystem::remove_all(entry.path(), ignored);
+}
 
 base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
     if (auto made = make_empty(directory); !made) return made.error();
@@ -203,7 +215,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     return manifest;
 }
 
-base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data) {
+base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data,
+                               const std::optional<HostPart>& host) {
     auto manifest = check_backup(directory);
     if (!manifest) return manifest;
     const auto random = security::make_identity();
@@ -213,15 +226,12 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
         if (auto begun = security::write_private_file(data / storage::restored_file, std::string(storage::restoring_word) + "\n"); !begun)
             return begun;
         for (const SavedLog& log : manifest->logs)
-            if (auto put = put_log(directory, log, data, *random); !put) return put;
-        if (auto put = put_journal(*manifest, directory, data); !put) return put;
-        if (manifest->people)
-            if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
-        if (manifest->types)
-            if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
-        if (auto copied = copy_rules(directory, data); !copied) return copied;
-        if (!manifest->protocol.empty())
-            if (auto kept = security::write_private_file(data / storage::protocol_file, manifest->protocol + "\n"); !kept) return kept;
+            if (!host || std::ranges::count(host->nodes, log.node) != 0)
+                if (auto put = put_log(directory, log, data, *random); !put) return put;
+        if (!host || host->gateway)
+            if (auto put = put_service_files(*manifest, directory, host ? data / "gateway" : data); !put) return put;
+        if (host)
+            if (auto finished = host->finish(); !finished) return finished;
         return security::write_private_file(data / storage::restored_file, std::to_string(manifest->hlc) + " " + manifest->name + "\n");
     };
     if (auto filled = fill(); !filled) {

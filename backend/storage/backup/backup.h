@@ -35,7 +35,19 @@ bool is_backup(const std::filesystem::path& directory);
 // The backup's logs, as input for verify().
 std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::path& directory);
 
+// What one host of a cluster takes from a backup.
+struct HostPart {
+    std::vector<NodeId> nodes;
+    bool gateway = false;                    // it gets the settings and the journal, and its mirrors start empty
+    std::function<base::Result<>()> finish;  // the last step, without which the directory is not usable
+};
+
 // `data` must be new or empty. The restored nodes use incarnations that the original will not reach, so that no XID is issued by both.
-base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data);
+base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data,
+                               const std::optional<HostPart>& host = std::nullopt);
+
+// Creates a directory that only its owner can access, and fails if it exists and is not empty.
+base::Result<> make_empty(const std::filesystem::path& directory);
+void clear(const std::filesystem::path& directory);  // removes its contents
 
 }  // namespace indoubt::backup
