@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/reason_code.h"
 #include "indoubt/v1/rules.pb.h"
 #include "indoubt/v1/types.pb.h"
 #include "net/security/token.h"
@@ -80,7 +81,8 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
             m_call.Finish(
                 transport::to_status(base::unavailable(msg("the primary gateway at %1 did not respond, so it is unknown whether the "
                                                            "request took effect; repeat the request to get its result",
-                                                           m_call.m_address))));
+                                                           m_call.m_address),
+                                                       base::ReasonCode::primary_lost)));
         }
 
       private:
@@ -150,8 +152,8 @@ grpc::ServerGenericBidiReactor* Forwarder::CreateReactor(grpc::GenericCallbackSe
     else if (channel)
         return new ForwardedCall(*context, channel, std::move(address));
     if (const Admission admitted = m_gate.admit(*context); !admitted.status.ok()) return new Rejected(admitted.status);
-    return new Rejected(
-        transport::to_status(base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause))));
+    return new Rejected(transport::to_status(
+        base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary)));
 }
 
 }  // namespace indoubt::operators

@@ -181,6 +181,7 @@ class StandbyTest : public QObject {
         const grpc::Status status = answer.get();
         QCOMPARE(status.error_code(), grpc::UNAVAILABLE);
         QVERIFY2(mentions(status, "unknown whether"), status.error_message().c_str());
+        QVERIFY(status.error_details().find("PRIMARY_LOST") != std::string::npos);
         commit_at_once(pending.get_future().get());
         QVERIFY(pair.first.accepts(tests::gateway_owner_token));
     }
