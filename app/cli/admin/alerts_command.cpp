@@ -58,6 +58,8 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
             return "indoubtctl node restart " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_suspended:
             return "indoubtctl node resume " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
+        case Kind::node_unreachable:
+            return "check the node's host and the network: indoubtctl cluster check" + besides(view, cause);
         case Kind::cut_link:
             if (batch::prospects_of(view, cause.payments, actor).deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);

@@ -55,7 +55,7 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
         broken.lives.emplace_back(node.node, node.incarnation);
         if (node.state == view::NodeState::unknown)
             broken.nodes.push_back({node.node, node.node.name() + " may have been down (no record)"});
-        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended)
+        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended || node.state == view::NodeState::unreachable)
             broken.nodes.push_back({node.node, node.node.name() + " was " + std::string(view::word(node.state))});
     }
     broken.cuts = then.cuts();

@@ -38,6 +38,10 @@ base::Result<> all_are_up(client::OperatorClient& client, const std::string& acc
             return base::unavailable("no running node has the account " + account + "; it may be at node " + node.node.name() +
                                      ", which is down. See `indoubtctl node list` for the cause, and start the node with `indoubtctl "
                                      "node restart " + node.node.name() + "`");
+    for (const auto& node : info->nodes)
+        if (!node.coordinator && node.state == "unreachable")
+            return base::unavailable("no reachable node has the account " + account + "; it may be at node " + node.node.name() +
+                                     " on host " + node.host + ", which is unreachable");
     return base::Ok{};
 }
 

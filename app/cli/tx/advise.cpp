@@ -78,12 +78,11 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
     auto* client = context.client();
     if (!client) return std::nullopt;
     Known known;
-    auto events = client->timeline(xid, &known.coverage);
+    client::ClusterInfo info;
+    auto events = batch::read_timeline(*client, xid, info, known.coverage);
     if (!context.take(events)) return std::nullopt;
-    auto info = client->info();
-    if (!context.take(info)) return std::nullopt;
     known.attempts = batch::add_other_attempts(*client, *events);
-    known.view = batch::known_of(*client, std::move(*events), *info);
+    known.view = batch::known_of(*client, std::move(*events), info);
     known.payment = known.view.find(xid);
     if (known.payment) return known;
     context.fail(base::failed_precondition("no reachable node has a record of this payment any more"));

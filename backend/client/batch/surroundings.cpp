@@ -9,6 +9,7 @@
 #include "client/api/read_state.h"
 #include "client/api/type_calls.h"
 #include "view/fold/obstacles.h"
+#include "view/fold/reachability.h"
 
 namespace indoubt::batch {
 
@@ -43,6 +44,10 @@ void say_how_nodes_are(view::View& known, const client::ClusterInfo& info) {
         const bool delivered = delivered_already(known, node);
         if (node.synced_lsn > 0) say(known, node.node, node.incarnation, EventKind::sync, node.synced_lsn);
         if (delivered) continue;
+        if (node.state == "unreachable") {
+            known.fold(view::unreachable_event(node.node, node.host, node.unreachable_since_ns, known.last_hlc() + 1));
+            continue;
+        }
         const EventKind state = node.state == "up" ? EventKind::resume : node.state == "suspended" ? EventKind::suspend : EventKind::crash;
         say(known, node.node, node.incarnation, state, 0);
     }
@@ -50,6 +55,7 @@ void say_how_nodes_are(view::View& known, const client::ClusterInfo& info) {
 
 // How this node went away, if it is away: the last that befell it. Nothing: the cluster does not know, or has not written it down yet.
 std::optional<events::Event> went(const std::vector<events::Event>& marks, const client::NodeStatus& node) {
+    if (node.state == "unreachable") return std::nullopt;
     const auto of_node = [&](const events::Event& mark) {
         return mark.node == node.node && (mark.kind == EventKind::crash || mark.kind == EventKind::restart ||
                                           mark.kind == EventKind::suspend || mark.kind == EventKind::resume);
@@ -86,10 +92,33 @@ void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& 
 
 }  // namespace
 
+base::Result<std::vector<events::Event>> read_timeline(client::OperatorClient& client, const base::Xid& xid, client::ClusterInfo& info,
+                                                       client::Coverages& coverage) {
+    // A gateway receives records late. With newer node states, a record that is missing from the timeline would be taken as proof.
+    auto states = client.info();
+    if (!states) return states.error();
+    auto events = client.timeline(xid, &coverage);
+    if (events && states->hosts.empty()) states = client.info();
+    if (!states) return states.error();
+    info = std::move(*states);
+    for (const auto& covered : coverage) {
+        const auto node = std::ranges::find(info.nodes, covered.node, &client::NodeStatus::node);
+        if (covered.unreachable_host.empty() || node == info.nodes.end() || node->state == "unreachable") continue;
+        node->state = "unreachable";
+        node->unreachable_since_ns = covered.as_of_ns;
+    }
+    return events;
+}
+
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info) {
     add_follow_ups(client, events);
     auto beside = client::recent_events(client, beside_most,
                                         [](const events::Event& event) { return event.xid.empty() && event.kind != EventKind::balance; });
+    if (!info.hosts.empty())  // A restart that is newer than the payment's events proves nothing about them.
+        std::erase_if(beside, [&](const events::Event& event) {
+            const auto node = std::ranges::find(info.nodes, event.node, &client::NodeStatus::node);
+            return node != info.nodes.end() && event.incarnation > node->incarnation;
+        });
     std::move(beside.begin(), beside.end(), std::back_inserter(events));
     std::sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     view::View known;
@@ -143,7 +172,12 @@ base::Result<view::View> Surroundings::read(client::OperatorClient& client) {
 view::View Surroundings::now(client::OperatorClient& client) {
     const std::lock_guard lock(m_mutex);
     if (Clock::now() - m_asked < asked_again_after) return m_known;
-    if (const auto info = client.info()) say_how_nodes_are(m_known, *info);  // without an answer an order will tell
+    if (const auto info = client.info()) {  // without an answer an order will tell
+        for (const auto& node : info->nodes)
+            if (node.state != "unreachable" && view::is_unreachable(m_known, node.node))
+                m_known.fold(view::reachable_event(node.node, node.host, m_known.last_hlc() + 1));
+        say_how_nodes_are(m_known, *info);
+    }
     m_asked = Clock::now();
     return m_known;
 }

@@ -13,6 +13,10 @@ namespace indoubt::batch {
 
 inline constexpr std::uint64_t beside_most = 100'000;  // newest events searched for what happened to nodes
 
+// Reads the events of a payment, and sets `info` to node states that can be combined with them in known_of().
+base::Result<std::vector<events::Event>> read_timeline(client::OperatorClient& client, const base::Xid& xid, client::ClusterInfo& info,
+                                                       client::Coverages& coverage);
+
 // The fold that everybody uses, over these events of a payment (or none), those of what continues it, those of the nodes, and how each
 // node is now.
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info);

@@ -146,6 +146,7 @@ class Forecaster {
         base::NodeId coordinator_down;
         bool coordinator_up = false;
         for (const client::NodeStatus& node : info->nodes) {
+            if (node.state == "unreachable") m_unreachable.insert(node.node);
             if (node.state == "up")
                 coordinator_up = coordinator_up || node.coordinator;
             else if (!node.coordinator)
@@ -269,7 +270,9 @@ class Forecaster {
             if (m_down.contains(leg.node)) down = leg.node;
         Forecast row = down.empty() ? judge(payment, legs)
                                     : Forecast{Forecast::Result::unknown, events::Refusal::none,
-                                               msg("node %1 is not up, so the result cannot be predicted", down.name())};
+                                               m_unreachable.contains(down)
+                                                   ? msg("node %1 is unreachable, so the result cannot be predicted", down.name())
+                                                   : msg("node %1 is not up, so the result cannot be predicted", down.name())};
         row.skipped = row.result == Forecast::Result::rejected && std::any_of(legs.begin(), legs.end(), [&](const ForecastLeg& one) {
                           return m_contended.contains(one.account) && vote_of(one.leg.node, legs, false).vote != events::Vote::no;
                       });
@@ -311,7 +314,7 @@ class Forecaster {
     std::map<Key, view::AccountRow> m_clearing;
     bool m_clearing_known = true;
     std::set<const ForecastAccount*> m_contended;
-    std::set<base::NodeId> m_down;
+    std::set<base::NodeId> m_down, m_unreachable;
     base::NodeId m_coordinator_down;  // empty: one is up
     std::size_t m_group = 1;
 };

@@ -215,7 +215,7 @@ client::OrderList orders_in(const std::vector<events::Event>& events) {
 view::Broken broken_in(const View& view) {
     view::Broken broken{{}, view.cuts()};
     for (const auto& node : view.nodes())
-        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended)
+        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended || node.state == view::NodeState::unreachable)
             broken.nodes.push_back(view::lost(node.node, view::word(node.state)));
     return broken;
 }
@@ -236,10 +236,9 @@ Report of_payment(const KnownPayment& known, const Transaction& t, const Reader&
 
 base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, const Reader& reader) {
     client::Coverages coverage;
-    auto events = client.timeline(xid, &coverage);
+    client::ClusterInfo info;
+    auto events = batch::read_timeline(client, xid, info, coverage);
     if (!events) return events.error();
-    const auto info = client.info();
-    if (!info) return info.error();
     View alone;
     for (const auto& event : *events) alone.fold(event);
     KnownPayment known;
@@ -247,7 +246,7 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     known.events = *events;
     known.attempts = batch::add_other_attempts(client, *events);
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
-    known.view = batch::known_of(client, std::move(*events), *info);
+    known.view = batch::known_of(client, std::move(*events), info);
     const auto payment = known.view.find(xid);
     if (!payment) return base::failed_precondition(msg("no reachable node has a record of this payment"));
     known.broken = batch::broken_around(client, coverage, {payment});
