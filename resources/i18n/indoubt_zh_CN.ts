@@ -603,6 +603,22 @@
         <source>%1 stuck, %2 to review</source>
         <translation>%1 笔滞留，%2 笔待核对</translation>
     </message>
+    <message>
+        <source>%1 unreachable since %2</source>
+        <translation>%1 自 %2 起不可达</translation>
+    </message>
+    <message>
+        <source>Next step: check host %1 and the network.</source>
+        <translation>下一步：检查主机 %1 和网络。</translation>
+    </message>
+    <message>
+        <source>%1 may still be running.</source>
+        <translation>%1 可能仍在运行。</translation>
+    </message>
+    <message>
+        <source>%1 reachable again since %2</source>
+        <translation>%1 自 %2 起恢复可达</translation>
+    </message>
 </context>
 <context>
     <name>CountRow</name>
@@ -1664,6 +1680,10 @@
         <source>%1 of them were aborted.</source>
         <translation>其中 %1 笔已中止。</translation>
     </message>
+    <message>
+        <source>%1 unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
 </context>
 <context>
     <name>News</name>
@@ -1727,10 +1747,6 @@
         <translation>内置集群的环境：sandbox、test、drill 或 production。</translation>
     </message>
     <message>
-        <source>Name of the bundled cluster.</source>
-        <translation>内置集群的名称。</translation>
-    </message>
-    <message>
         <source>Start with the guided tour.</source>
         <translation>启动时打开导览。</translation>
     </message>
@@ -1789,6 +1805,14 @@
     <message>
         <source>Show stuck transactions in your own PostgreSQL, MySQL and MariaDB servers.</source>
         <translation>显示您自己的 PostgreSQL、MySQL 和 MariaDB 服务器中滞留的事务。</translation>
+    </message>
+    <message>
+        <source>Connect with TLS to the gateways in this cluster file (default: $INDOUBT_CLUSTER). A value that does not end in .json names the bundled cluster.</source>
+        <translation>通过 TLS 连接此集群文件中的网关（默认：$INDOUBT_CLUSTER）。不以 .json 结尾的值用作内置集群的名称。</translation>
+    </message>
+    <message>
+        <source>a cluster file cannot be used with --data or --databases</source>
+        <translation>集群文件不能与 --data 或 --databases 同时使用</translation>
     </message>
 </context>
 <context>
@@ -2376,6 +2400,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>acceptor</source>
         <translation>接受者</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
     </message>
 </context>
 <context>
@@ -7306,6 +7334,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>cut</source>
         <translation>切断</translation>
     </message>
+    <message>
+        <source>Kill host</source>
+        <translation>终止主机</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::lab::PhaseCanvas</name>
@@ -9976,6 +10012,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Nothing is stuck.</source>
         <translation>没有滞留项。</translation>
     </message>
+    <message>
+        <source>its host is unreachable</source>
+        <translation>其主机不可达</translation>
+    </message>
+    <message>
+        <source>Kill the host of %1</source>
+        <translation>终止 %1 所在的主机</translation>
+    </message>
+    <message>
+        <source>The host of %1 was killed. Its nodes return when indoubtd is started there again.</source>
+        <translation>%1 所在的主机已终止。在该主机上重新启动 indoubtd 后，其节点将恢复。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ClusterConnection</name>
@@ -10151,6 +10199,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 of %2 up</source>
         <translation>%1 / %2 正常</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <translation>%1 不可达</translation>
     </message>
 </context>
 <context>
@@ -10376,6 +10428,29 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 released %2 and mentioned you: %3</source>
         <translation>%1 取消认领了 %2，并提到了您：%3</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::HostsBar</name>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Hosts:</source>
+        <translation>主机：</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>Host problems</source>
+        <translation>主机问题</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -11291,6 +11366,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>data in %1</source>
         <translation>数据位于 %1</translation>
+    </message>
+    <message>
+        <source>You need the cluster file, its ca.pem and your token (--token-file). To test the hosts, run indoubtctl cluster check.</source>
+        <translation>需要集群文件、其 ca.pem 和你的令牌（--token-file）。如需检查主机，请运行 indoubtctl cluster check。</translation>
     </message>
 </context>
 <context>
@@ -13202,6 +13281,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>suspended</source>
         <translation>已挂起</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
     </message>
 </context>
 <context>

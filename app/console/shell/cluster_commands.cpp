@@ -18,6 +18,7 @@ using feed::qs;
 
 ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context), m_many(context) {
     connect(context.feed, &feed::Feed::arrived, this, &ClusterCommands::follow);
+    connect(context.feed, &feed::Feed::secondPassed, this, &ClusterCommands::follow);
     connect(&m_many, &feed::ManyOrders::finished, this, &ClusterCommands::sayOrdered);
     connect(context.navigator, &feed::Navigator::remedyRequested, this, &ClusterCommands::remedy);
     auto* commands = context.commands;
@@ -53,7 +54,9 @@ QString ClusterCommands::past() const {
 void ClusterCommands::follow() {
     std::vector<base::NodeId> nodes;
     for (const auto& row : m_context.feed->newest().nodes()) nodes.push_back(row.node);
-    if (nodes == m_nodes) return;
+    const bool hasHosts = !m_context.feed->hosts().empty();
+    if (nodes == m_nodes && hasHosts == m_hasHosts) return;
+    m_hasHosts = hasHosts;
     m_nodes = nodes;
     delete m_nodeCommands;
     m_nodeCommands = new QObject(this);
@@ -70,8 +73,9 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
     const auto add = [&](const char* word, const QString& text, theme::Glyph glyph, NodeAction action, const QString& done, std::function<QString()> whyNot) {
         m_context.commands->add(m_nodeCommands, {QStringLiteral("node.%1.%2").arg(QLatin1String(word), id), text.arg(id), title, {}, glyph,
                                        [this, node, action, done, id] { actOnNode(node, action, done.arg(id)); },
-                                       [this, whyNot] {
+                                       [this, whyNot, state] {
                                            const QString gone = past();
+                                           if (gone.isEmpty() && state() == view::NodeState::unreachable) return tr("its host is unreachable");
                                            return gone.isEmpty() ? whyNot() : gone;
                                        }});
     };
@@ -83,6 +87,9 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
     add("pause", tr("Suspend %1"), theme::Glyph::Suspended, NodeAction::pause, tr("%1 is suspended."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("the node is not running") : QString(); });
     add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 resumed."), [=] { return state() != NodeState::suspended ? tr("the node is not suspended") : QString(); });
+    if (m_hasHosts)
+        add("kill-host", tr("Kill the host of %1"), theme::Glyph::Crash, NodeAction::kill_host,
+            tr("The host of %1 was killed. Its nodes return when indoubtd is started there again."), sandbox);
 }
 
 void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QString& done) {

@@ -28,6 +28,7 @@ class ClusterCommands : public QObject {
     QString past() const;  // why nothing can be done now; empty: it can
     feed::Context m_context;
     std::vector<base::NodeId> m_nodes;
+    bool m_hasHosts = false;
     QObject* m_nodeCommands = nullptr;  // owns the commands for m_nodes, which another sandbox may not have
     feed::ManyOrders m_many;
     client::Action m_ordered = client::Action::retry;  // of them

@@ -13,6 +13,7 @@
 #include "places/desk/queues_pane.h"
 #include "places/watch/watch_place.h"
 #include "shell/frame/cluster_status.h"
+#include "shell/frame/hosts_bar.h"
 #include "shell/frame/layout_keeper.h"
 #include "shell/frame/place_stack.h"
 #include "shell/frame/time_bar_link.h"
@@ -43,6 +44,7 @@ Workspace::Workspace(Parts& parts, ClusterConnection& cluster, QMainWindow* wind
     noContact->setButtonsVisible(false);
     noContact->hide();
     outer->addWidget(noContact);
+    outer->addWidget(new HostsBar(*m_context.feed, *m_context.session, root));
     m_front = new QStackedWidget(root);
     outer->addWidget(m_front, 1);
     m_startPage = new StartPage(m_front);

@@ -220,6 +220,7 @@ class FeedCauseWordsTest : public QObject {
         lost_vote.payments = missed_vote.payments = {s.xid(1)};
         std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "is down"},
                                     {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
+                                    {causeOf(Kind::node_unreachable), "B unreachable", "is unreachable"},
                                     {causeOf(Kind::no_answer), "B not responding", "is up but not responding"},
                                     {late, "B slow", "is responding slowly"},
                                     {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
@@ -239,6 +240,7 @@ class FeedCauseWordsTest : public QObject {
         // What was mended and is still waited for; and what is over.
         for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is up again"},
                                              {Kind::node_suspended, "B up again", "%1 has resumed"},
+                                             {Kind::node_unreachable, "B reachable again", "%1 is reachable again"},
                                              {Kind::cut_link, "Link B - C restored", "the link between B and C is restored"}}) {
             Cause repaired = kind == Kind::cut_link ? cut : causeOf(kind);
             repaired.repaired_hlc = repaired.since_hlc + 1;

@@ -23,6 +23,7 @@ class ShellOptionsTest : public QObject {
         row("unknown theme", {"--theme", "pink"}, "pink");
         row("unknown environment", {"--environment", "moon"}, "moon");
         row("two clusters", {"--connect", "localhost:1", "--data", "/tmp/x"}, "--connect");
+        row("a cluster file and data", {"--cluster", "cluster.json", "--data", "/tmp/x"}, "cluster file");
         row("stray argument", {"file.xml"}, "file.xml");
         row("unknown option", {"--colour"}, "colour");
     }
@@ -32,6 +33,14 @@ class ShellOptionsTest : public QObject {
         const auto parsed = shell::parseOptions(arguments);
         QVERIFY(!parsed.ok());
         QVERIFY2(QString::fromStdString(parsed.error().message).contains(named), parsed.error().message.c_str());
+    }
+    void the_cluster_option_takes_a_file_or_a_name() {
+        const auto remote = shell::parseOptions({"indoubt", "--cluster", "pay/cluster.json"});
+        QVERIFY(remote.ok() && remote->clusterName.isEmpty());
+        QCOMPARE(remote->remote(), QStringLiteral("pay/cluster.json"));
+        const auto bundled = shell::parseOptions({"indoubt", "--cluster", "Payments EU"});
+        QVERIFY(bundled.ok() && bundled->remote().isEmpty());
+        QCOMPARE(bundled->clusterName, QStringLiteral("Payments EU"));
     }
     void defaults_are_the_sandbox_with_three_participants() {
         const auto parsed = shell::parseOptions({QStringLiteral("indoubt")});

@@ -19,7 +19,8 @@ void AskAgain::look() {
     if (!m_missing() || m_feed->outOfTouch()) return;
     std::set<base::NodeId> away;
     for (const view::NodeRow& node : m_feed->newest().nodes())
-        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended) away.insert(node.node);
+        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended || node.state == view::NodeState::unreachable)
+            away.insert(node.node);
     const std::set<base::NodeId> before = std::exchange(m_away, away);
     if (!std::includes(away.begin(), away.end(), before.begin(), before.end())) m_wait = m_patience = 0;  // one of them is back
     if (--m_wait > 0) return;

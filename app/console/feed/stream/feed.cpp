@@ -24,6 +24,7 @@ Feed::Feed(std::size_t eventsMax, QObject* parent) : QObject(parent), m_inside(s
     m_inside->second.setInterval(1000);
     connect(&m_inside->ask, &QTimer::timeout, this, &Feed::askClock);
     connect(&m_inside->second, &QTimer::timeout, this, &Feed::secondPassed);
+    connect(&m_inside->second, &QTimer::timeout, this, &Feed::askHosts);
     connect(&m_inside->second, &QTimer::timeout, this, &Feed::askSpan);
     m_inside->second.start();
     connect(&m_inside->play, &QTimer::timeout, this, &Feed::playOn);
@@ -44,6 +45,9 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     m_span = {};
     m_behind = m_rejectedPayments = false;
     m_oldMarks.clear();
+    m_hosts.clear();
+    m_hostedNodes.clear();
+    inside->pollsHosts = true;
     inside->ask.start();
     inside->pool.start([inside, client] {
         inside->subscription.reset();
@@ -73,6 +77,7 @@ void Feed::drain() {
         m_marks.clear();
         m_activity.clear();
         m_watermark = {};
+        m_inside->newStream = true;
         askClock();
         m_mode = TimeMode::Live;
         m_far = m_loading = false;

@@ -96,6 +96,11 @@ void FeedEngine::told(const base::Xid& xid, std::vector<events::Event>&& events)
     m_something.notify_one();
 }
 
+bool FeedEngine::start_over() {
+    restart();
+    return true;
+}
+
 void FeedEngine::restart() {
     {
         const std::lock_guard lock(m_mutex);

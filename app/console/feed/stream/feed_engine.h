@@ -57,6 +57,7 @@ class FeedEngine : public client::EventSink {
     void events(std::vector<events::Event>&& batch) override;   // any thread, never blocks
     void connection(const Text& text) override;
     void whole(bool all) override;
+    bool start_over() override;
     void told(const base::Xid& xid, std::vector<events::Event>&& events);  // all of a payment, because somebody asked; any thread
     void restart();                                             // forget everything
     // The latest wins. `generation`: of the rows that `events` counts; one that is over is dropped, for its asker hears of the new one.

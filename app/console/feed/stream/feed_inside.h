@@ -36,7 +36,9 @@ struct Feed::Inside {
     std::unique_ptr<client::Subscription> subscription;  // touched on the pool's one thread only, and at the end
     SerialQueue pool{"feed calls"}, clock{"feed clock"};
     QTimer second, play, ask;
-    bool asks = false;  // what time it is there: one call at a time
+    bool asks = false;        // what time it is there: one call at a time
+    bool pollsHosts = false;  // false while a call is in progress, and for a cluster in one process
+    bool newStream = false;   // its start has not been dated by the gateway's clock yet
     base::Xid playing;
     bool held = false;  // the replay of it stands still
     void endReplay() {

@@ -17,7 +17,7 @@ std::vector<base::NodeId> silentNodes(const Feed& feed) {
     using Kind = view::Cause::Kind;
     std::vector<base::NodeId> silent;
     for (const auto& cause : feed.causes()) {
-        const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;
+        const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended || cause.kind == Kind::node_unreachable;
         if (cause.repaired_hlc == 0 && (away || (cause.kind == Kind::no_answer && !cause.late))) silent.push_back(cause.node);
     }
     std::sort(silent.begin(), silent.end());

@@ -294,6 +294,11 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.steps = {{Causes::tr("Resume %1").arg(id), QStringLiteral("node.resume.") + id}};
             break;
         case Kind::node_unreachable:
+            words.glyph = theme::Glyph::Partition;
+            words.title = Causes::tr("%1 unreachable since %2").arg(id, since);
+            if (const auto* row = view.node(cause.node)) words.best = Causes::tr("Next step: check host %1 and the network.").arg(qs(row->host));
+            words.setRemark(Causes::tr("%1 may still be running.").arg(id));
+            break;
         case Kind::no_answer:
             words.glyph = theme::Glyph::Undetermined;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("%1 not responding since %2").arg(id, since);
@@ -386,6 +391,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     } else if (cause.repaired_hlc) {
         words.glyph = theme::Glyph::Restart;
         words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 restored at %3").arg(id, peer, since) : Causes::tr("%1 up again since %2").arg(id, since);
+        if (cause.kind == Kind::node_unreachable) words.title = Causes::tr("%1 reachable again since %2").arg(id, since);
         words.best = Causes::tr("They are retried automatically within seconds.");
         words.setRemark({});
         words.steps = {retry(Causes::tr("Retry now"))};

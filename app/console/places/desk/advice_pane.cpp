@@ -286,7 +286,7 @@ void AdvicePane::refresh() {
     m_request->show(*transaction, untouchable);
     const QString off = untouchable.isEmpty() ? m_context.session->whyNot(&view::Person::act) : untouchable;
     // What could have been said then is not what holds now: it is not told and not copied.
-    const bool past = !m_context.feed->actable();
+    const bool past = !m_context.feed->actable() || (m_context.feed->behind() && !m_context.feed->hosts().empty());
     m_customerHead->setText(past ? tr("MESSAGE AT THE TIME") : tr("CUSTOMER MESSAGE"));
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());

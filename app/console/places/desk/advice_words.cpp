@@ -17,6 +17,7 @@
 #include "view/fold/node_names.h"
 #include "view/queries/same_payer.h"
 #include "view/fold/why.h"
+#include "view/fold/reachability.h"
 
 namespace indoubt::console::desk {
 
@@ -36,7 +37,8 @@ AdviceAction deliver(const commit::Advice& advice, bool commits) {
 // Who is down answers nobody and hears nothing. Each of them may be the one that knows, or that has to be told.
 void offerStart(AdviceWords& words, const view::View& view, const std::vector<base::NodeId>& nodes, bool faultsAllowed) {
     if (!faultsAllowed) return;
-    for (const auto node : nodes) words.actions << AdviceAction{Act::Restart, startLabel(view, node), node};
+    for (const auto node : nodes)
+        if (!view::is_unreachable(view, node)) words.actions << AdviceAction{Act::Restart, startLabel(view, node), node};
 }
 
 // A coordinator that is not there answers nobody, and nobody can read its log. Branches that cooperate ask each other, too.

@@ -55,7 +55,8 @@ NodesPane::NodesPane(const feed::Context& context, QWidget* parent) : Surface(pa
     const struct {
         const char* word;
         QString label;
-    } actions[] = {{"crash", tr("Crash")}, {"restart", tr("Restart")}, {"pause", tr("Suspend")}, {"resume", tr("Resume")}};
+    } actions[] = {{"crash", tr("Crash")}, {"restart", tr("Restart")}, {"pause", tr("Suspend")}, {"resume", tr("Resume")},
+                   {"kill-host", tr("Kill host")}};
     for (const auto& action : actions) {
         auto* button = widgets::secondaryButton(action.label, bar);
         button->setObjectName(QStringLiteral("lab.") + QLatin1String(action.word));
@@ -108,10 +109,13 @@ void NodesPane::refresh() {
         name.text = feed::nodeTitle(view, node.node);
         if (const QString role = tr("coordinator"); node.leads_term > 0) name.tail = tr("leader, term %1").arg(node.leads_term);
         else if (view.shape() && view.shape()->coordinator == node.node && name.text.compare(role, Qt::CaseInsensitive) != 0) name.tail = role;
+        for (const auto& hosted : m_context.feed->hostedNodes())
+            if (hosted.node == node.node) name.tail = (qs(hosted.host) + u' ' + name.tail).trimmed();
         switch (node.state) {
             case view::NodeState::up: state.text = tr("up", "a node"), state.glyph = theme::Glyph::Check; break;
             case view::NodeState::down: state.text = tr("down"), state.glyph = theme::Glyph::Crash; break;
             case view::NodeState::suspended: state.text = tr("suspended"), state.glyph = theme::Glyph::Suspended; break;
+            case view::NodeState::unreachable: state.text = tr("unreachable"), state.glyph = theme::Glyph::Partition; break;
             default: state.text = tr("unknown"), state.glyph = theme::Glyph::Undetermined;
         }
         row.key = plate.plate;
@@ -138,6 +142,7 @@ void NodesPane::showActions() {
         feed::allow(button, command ? feed::whyNotRun(m_context, wanted) : tr("select a node"));
         button->setAccessibleName(command ? command->text : button->text());
     }
+    m_actions.last()->setVisible(!m_context.feed->hosts().empty());
 }
 
 void NodesPane::buildLinks(const std::vector<base::NodeId>& nodes) {

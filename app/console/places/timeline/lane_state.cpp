@@ -59,6 +59,7 @@ LaneState laneState(const view::TimelineModel& model, const view::TimelineLane& 
     // What happens to a node after a payment has finished does not belong to that payment.
     const bool finished = model.state == view::PaymentState::committed || model.state == view::PaymentState::aborted;
     const view::NodeState now = node && !finished ? node->state : view::NodeState::unknown;
+    if (now == view::NodeState::unreachable) return {Glyph::Partition, LaneWords::tr("unreachable")};
     if (now == view::NodeState::down || inBand(model, index, view::BandKind::down)) return {Glyph::Crash, LaneWords::tr("down")};
     if (now == view::NodeState::suspended || inBand(model, index, view::BandKind::suspended)) return stateOfGlyph(Glyph::Suspended);
     const LaneState state = branchState(model, lane, index);

@@ -166,7 +166,7 @@ int ClusterMap::at(QPoint pos) const {
 void ClusterMap::paintLink(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QRectF& from, const QRectF& to) const {
     const bool away = node.state == view::NodeState::down || m_nodes[m_leader].state == view::NodeState::down;
     const bool broken = away || node.cut == MapNode::Cut::Both, half = !away && (node.cut == MapNode::Cut::NotHeard || node.cut == MapNode::Cut::Deaf);
-    const bool unknown = node.state == view::NodeState::unknown;
+    const bool unknown = node.state == view::NodeState::unknown || node.state == view::NodeState::unreachable;
     QPen pen(broken ? tokens.blocked : tokens.muted, broken ? 1.5 : 1.2);
     if (broken || unknown) pen.setDashPattern({3, 3});
     painter.setPen(pen);
@@ -183,7 +183,7 @@ void ClusterMap::paintLink(QPainter& painter, const theme::Tokens& tokens, const
 
 void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QRectF& box) const {
     const bool down = node.state == view::NodeState::down, suspended = node.state == view::NodeState::suspended;
-    const bool unknown = node.state == view::NodeState::unknown;
+    const bool unknown = node.state == view::NodeState::unknown || node.state == view::NodeState::unreachable;
     const bool selected = node.node == m_selected;
     painter.setBrush(selected ? tokens.selection : tokens.panel);
     const bool first = m_managers > 1 && node.leads;

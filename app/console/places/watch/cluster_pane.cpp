@@ -187,11 +187,16 @@ void ClusterPane::refresh() {
             // As of then it was up or down; now nobody here knows.
             node.first = tr("unknown");
             node.second = row.state == view::NodeState::down ? tr("was down") : row.state == view::NodeState::suspended ? tr("was suspended") : tr("was up");
+            if (row.state == view::NodeState::unreachable) node.second = tr("unreachable");
         } else if (partly) {
             node.first = tr("loading");
         } else if (past && row.state == view::NodeState::unknown) {
             node.first = tr("unknown");  // its log tells what it wrote, and not whether it answered
             node.second = row.coordinator ? QString() : feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
+        } else if (row.state == view::NodeState::unreachable) {
+            node.first = node.word = tr("unreachable");
+            node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
+            node.second = tr("seen %1").arg(feed::timeText(row.since_hlc, zone, feed::Precision::Seconds));
         } else if (row.state == view::NodeState::down) {
             node.word = tr("down");
             node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
@@ -210,7 +215,7 @@ void ClusterPane::refresh() {
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
             node.second = syncText(row);
         }
-        if (!row.coordinator) {
+        if (!row.coordinator && row.state != view::NodeState::unreachable) {
             const auto counted = m_counted.find(row.node);
             if (counted != m_counted.end() && counted->second.rate >= 0 && m_context.feed->actable()) {
                 const double rate = counted->second.rate;

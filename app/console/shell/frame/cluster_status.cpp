@@ -12,6 +12,7 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/rail.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/reachability.h"
 
 namespace indoubt::console::shell {
 
@@ -39,7 +40,7 @@ void ClusterStatus::showEnvironment() {
     m_band->setEnvironment(m_session.environment());
     if (m_cluster.choosing() || (!m_cluster.live() && !m_cluster.bundled())) {
         // The environment and the user are unknown until a cluster answers.
-        const QString& target = m_cluster.options().connectTarget;
+        const QString target = m_cluster.options().remote();
         m_band->setUnknown(tr("NOT CONNECTED"));
         m_band->setCluster(target, {});
         m_band->setPerson({}, {});
@@ -76,13 +77,16 @@ QString ClusterStatus::answersText() const {
     if (!past && m_feed.behind()) return tr("this view is %1 s behind the cluster").arg(m_feed.lagNs() / 1'000'000'000);
     QStringList silent;
     bool down = true;  // all of them are known to be; otherwise the common fact is that they do not respond
+    bool unreachable = true;
     for (const auto node : feed::silentNodes(m_feed)) {
+        unreachable = unreachable && view::is_unreachable(m_feed.view(), node);
         silent << qs(node.name());
         down = down && std::ranges::any_of(nodes, [&](const auto& row) { return row.node == node && row.state == view::NodeState::down; });
     }
     const QString names = feed::listed(silent);
     if (!past) {
         if (silent.isEmpty()) return nodes.size() == 1 ? tr("node up") : tr("all %1 nodes up").arg(nodes.size());
+        if (unreachable) return tr("%1 unreachable").arg(names);
         if (down) return silent.size() == 1 ? tr("%1 is down").arg(names) : tr("%1 are down").arg(names);
         return silent.size() == 1 ? tr("%1 is not responding").arg(names) : tr("%1 are not responding").arg(names);
     }

@@ -288,6 +288,7 @@ QString TimeBarLink::behindOthers() const {
     const auto zone = m_context.session->zone();
     std::map<std::int64_t, QStringList> stopped;  // by the second
     for (const auto& node : feed.newest().nodes()) {
+        if (node.state == view::NodeState::unreachable) stopped[node.since_hlc / s_ns] << feed::qs(node.node.name());
         if ((node.state != view::NodeState::down && node.state != view::NodeState::suspended) || !node.last_hlc) continue;
         stopped[node.last_hlc / s_ns] << feed::qs(node.node.name());
     }

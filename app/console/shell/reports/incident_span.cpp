@@ -39,7 +39,8 @@ bool ends(const Event& begun, const Event& later) {
 bool lasts(const Event& begun, const view::View& newest) {
     if (begun.kind != EventKind::fault_on) {
         const auto* row = newest.node(begun.node);
-        return row && (row->state == view::NodeState::down || row->state == view::NodeState::suspended);
+        return row && (row->state == view::NodeState::down || row->state == view::NodeState::suspended ||
+                       row->state == view::NodeState::unreachable);
     }
     const auto faults = newest.faults();
     return std::any_of(faults.begin(), faults.end(), [&](const auto& fault) { return fault.active && fault.id == begun.note()->count; });

@@ -70,6 +70,7 @@ void ClusterConnection::connectTo(const client::Connection& running) {
 void ClusterConnection::openElsewhere() {
     if (!bundled()) {
         m_options.connectTarget.clear();
+        m_options.clusterFile.clear();
         m_options.tokenFile.clear();
         return offerOrStart();
     }
@@ -85,7 +86,7 @@ void ClusterConnection::showProgress() {
         std::error_code error;
         return std::filesystem::equivalent(cluster.data_directory, defaultDataDirectory().toStdString(), error) && !error;
     };
-    const QString& target = m_options.connectTarget;
+    const QString target = m_options.remote();
     if (m_failure)
         m_page->showFailure(*m_failure, target, m_host->dataDirectory(), m_host->heldBy().has_value());
     else if (choosing())

@@ -30,7 +30,7 @@ ClusterHost::~ClusterHost() {
 base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa) {
     auto up = std::make_shared<Up>();
     client::Connection connection;
-    if (options.connectTarget.isEmpty()) {
+    if (options.remote().isEmpty()) {
         cluster::ClusterOptions wanted;
         wanted.data_directory = dataDirectory.toStdString();
         if (options.participantsGiven) wanted.participants = options.participants;
@@ -49,7 +49,7 @@ base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options&
         up->cluster = std::move(cluster.value());
         connection = {up->cluster->address(), up->cluster->token_file().string()};
     } else {
-        connection = {options.connectTarget.toStdString(), options.tokenFile.toStdString()};
+        connection = {options.connectTarget.toStdString(), options.tokenFile.toStdString(), options.clusterFile.toStdString()};
     }
     auto client = client::connect({connection});
     if (!client.ok()) return client.error();
@@ -66,7 +66,7 @@ void ClusterHost::start(const Options& options, const std::shared_ptr<recovery::
     m_dataDirectory = options.dataDirectory.isEmpty() ? defaultDataDirectory() : options.dataDirectory;
     m_pool.start([this, options, xa, dataDirectory = m_dataDirectory] {
         auto up = std::make_shared<base::Result<std::shared_ptr<Up>>>(bring(options, dataDirectory, xa));
-        const auto heldBy = up->ok() || !options.connectTarget.isEmpty() ? std::nullopt : client::running_on(dataDirectory.toStdString());
+        const auto heldBy = up->ok() || !options.remote().isEmpty() ? std::nullopt : client::running_on(dataDirectory.toStdString());
         QMetaObject::invokeMethod(this, [this, up, heldBy] {
             m_busy = false;
             m_heldBy = heldBy;

@@ -58,7 +58,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     const QCommandLineOption language(QStringLiteral("language"), OptionTexts::tr("Language: en, zh_CN (Simplified Chinese) or system."), QStringLiteral("LANGUAGE"));
     const QCommandLineOption environment(QStringLiteral("environment"), OptionTexts::tr("Environment of the bundled cluster: sandbox, "
                                                                                         "test, drill or production."), QStringLiteral("NAME"), QStringLiteral("sandbox"));
-    const QCommandLineOption name(QStringLiteral("cluster"), OptionTexts::tr("Name of the bundled cluster."), QStringLiteral("NAME"));
+    const QCommandLineOption name(QStringLiteral("cluster"), OptionTexts::tr("Connect with TLS to the gateways in this cluster file (default: $INDOUBT_CLUSTER). "
+                                                                             "A value that does not end in .json names the bundled cluster."), QStringLiteral("FILE"));
     const QCommandLineOption story(QStringLiteral("first-payment"), OptionTexts::tr("Start with the guided tour."));
     const QCommandLineOption memory(QStringLiteral("memory"), OptionTexts::tr("Memory budget of the console in MB, at least %1. A "
                                                                               "bundled cluster gets the same amount again. Older data "
@@ -76,7 +77,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.dataDirectory = parser.value(data);
     options.connectTarget = parser.value(connect);
     options.tokenFile = parser.value(token);
-    options.clusterName = parser.value(name);
+    (parser.value(name).endsWith(QLatin1String(".json")) ? options.clusterFile : options.clusterName) = parser.value(name);
     options.databases = parser.isSet(databases);
     options.environmentGiven = parser.isSet(environment);
     options.ownCluster = options.databases;
@@ -122,7 +123,10 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     if (!QStringList{QStringLiteral("sandbox"), QStringLiteral("test"), QStringLiteral("drill"), QStringLiteral("production")}.contains(options.environment))
         return wrong(OptionTexts::tr("--environment must be sandbox, test, drill or production, not '%1'").arg(options.environment));
     if (!options.connectTarget.isEmpty() && !options.dataDirectory.isEmpty()) return wrong(OptionTexts::tr("--connect and --data cannot be used together: a running cluster has its own data directory"));
-    if (const auto shell = client::named_by_shell(); shell && options.connectTarget.isEmpty() && options.dataDirectory.isEmpty()) {
+    const bool local = options.databases || !options.dataDirectory.isEmpty();
+    if (local && !options.clusterFile.isEmpty()) return wrong(OptionTexts::tr("a cluster file cannot be used with --data or --databases"));
+    if (!local && !parser.isSet(name)) options.clusterFile = qEnvironmentVariable(client::cluster_variable);
+    if (const auto shell = client::named_by_shell(); shell && options.remote().isEmpty() && options.dataDirectory.isEmpty()) {
         options.connectTarget = QString::fromStdString(shell->target);
         if (options.tokenFile.isEmpty()) options.tokenFile = QString::fromStdString(shell->token_file);
     }

@@ -25,6 +25,12 @@ StartFailure connectFailure(const base::Error& error, const QString& target) {
     using Code = base::ErrorCode;
     StartFailure failure;
     failure.elsewhere = StartPage::tr("Start a local cluster");
+    if (target.endsWith(QLatin1String(".json"))) {
+        failure.title = StartPage::tr("Not connected to %1").arg(target);
+        failure.advice = StartPage::tr("You need the cluster file, its ca.pem and your token (--token-file). To test the hosts, run "
+                                       "indoubtctl cluster check.");
+        return failure;
+    }
     const bool silent = error.code == Code::unavailable || error.code == Code::deadline_exceeded;
     failure.title = silent ? StartPage::tr("%1 is not responding").arg(target) : StartPage::tr("Not connected to %1").arg(target);
     if (silent) failure.advice = StartPage::tr("Check that the cluster is running and that the address is correct, then retry.");
