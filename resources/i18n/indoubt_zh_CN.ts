@@ -11369,7 +11369,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>You need the cluster file, its ca.pem and your token (--token-file). To test the hosts, run indoubtctl cluster check.</source>
-        <translation>需要集群文件、其 ca.pem 和你的令牌（--token-file）。如需检查主机，请运行 indoubtctl cluster check。</translation>
+        <translation>需要集群文件、其 ca.pem 和您的令牌（--token-file）。如需检查主机，请运行 indoubtctl cluster check。</translation>
     </message>
 </context>
 <context>

@@ -90,25 +90,32 @@ base::Result<> open_accounts(client::OperatorClient& client, const workload::Ben
     return base::Ok{};
 }
 
-// Every account read back: what was opened is what is there, however it moved, and nothing is on hold. Empty: it agrees.
-std::string check_sums(client::OperatorClient& client, const workload::BenchTransfers& transfers,
-                       const std::vector<base::NodeId>& participants) {
-    std::int64_t posted = 0, held = 0;
+struct AccountTotals {
     std::uint64_t accounts = 0;
+    std::int64_t posted = 0, held = 0;
+};
+
+base::Result<AccountTotals> account_totals(client::OperatorClient& client, const std::vector<base::NodeId>& participants) {
+    AccountTotals totals;
     auto found = client.accounts("", std::numeric_limits<std::size_t>::max());
-    if (!found) return found.error().message;
+    if (!found) return found.error();
     for (const auto& row : found->accounts) {
         const bool ours = std::find(participants.begin(), participants.end(), row.node) != participants.end() && row.account.starts_with(row.node.name() + "-");
         if (!ours) continue;
-        posted += row.posted_minor;
-        held += row.held_minor;
-        ++accounts;
+        totals.posted += row.posted_minor;
+        totals.held += row.held_minor;
+        ++totals.accounts;
     }
+    return totals;
+}
+
+// Every account read back: what was opened is what is there, however it moved, and nothing is on hold. Empty: it agrees.
+std::string check_sums(const AccountTotals& expected, const base::Result<AccountTotals>& found) {
+    if (!found) return found.error().message;
     const auto eur = base::Currency::of("EUR");
-    if (accounts < std::uint64_t{transfers.accounts_each()} * participants.size())  // an earlier run on that cluster may have opened more
-        return fmt::format("only {} accounts were found", count_text(accounts));
-    if (held != 0) return money(held, eur) + " is still on hold";
-    const std::int64_t difference = posted - static_cast<std::int64_t>(accounts) * transfers.opening_minor();
+    if (found->accounts != expected.accounts) return fmt::format("only {} accounts were found", count_text(found->accounts));
+    if (found->held != 0) return money(found->held, eur) + " is still on hold";
+    const std::int64_t difference = found->posted - expected.posted;
     return difference == 0
                ? ""
                : fmt::format("the account total is {} too {}", money(std::abs(difference), eur), difference > 0 ? "high" : "low");
@@ -196,6 +203,10 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     context.message(fmt::format("opening {} accounts per participant ...", count_text(options.accounts)));
     auto opened = open_accounts(client, accounts, participants);
     if (!context.take(opened)) return;
+    const std::uint64_t count = std::uint64_t{options.accounts} * participants.size();
+    base::Result<AccountTotals> expected = AccountTotals{count, static_cast<std::int64_t>(count) * accounts.opening_minor()};
+    if (!info->hosts.empty()) expected = account_totals(client, participants);  // The accounts may have existed, with other balances.
+    if (!context.take(expected)) return;
 
     Counter counter;
     const auto subscription = client.watch(counter, 1);
@@ -211,7 +222,7 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     LoadResult load = loop.run(options.seconds);
     const auto after = settled_counts(client);
     if (!after) return context.fail(after.error());
-    const std::string sums = check_sums(client, accounts, participants);
+    const std::string sums = check_sums(*expected, account_totals(client, participants));
     report(context, options, load, *after - *before, counter.since(heard_before), sums, here);
 }
 
