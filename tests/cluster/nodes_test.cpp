@@ -39,6 +39,7 @@ class NodesTest : public QObject {
         QVERIFY(shown);
         QVERIFY(shown->decision == events::Outcome::none);
         QVERIFY(shown->branch(NodeId::of("B"))->vote == events::Vote::none);
+        QCOMPARE(live.client().node(NodeId::of("B"), NodeAction::kill_host, "Ana").error().code, ErrorCode::failed_precondition);
         auto twice = live.client().node(NodeId::of("B"), NodeAction::pause, "Ana");
         QCOMPARE(twice.error().code, ErrorCode::failed_precondition);
         auto records = live.client().records(NodeId::of("B"), 1, 10);
@@ -204,6 +205,7 @@ class NodesTest : public QObject {
         QVERIFY(!refused.ok());
         QCOMPARE(refused.error().code, ErrorCode::permission_denied);
         QCOMPARE(live.client().node(NodeId::of("B"), NodeAction::crash, "Ana").error().code, ErrorCode::permission_denied);
+        QCOMPARE(live.client().node(NodeId::of("B"), NodeAction::kill_host, "Ana").error().code, ErrorCode::permission_denied);
         QVERIFY(live.client().node(NodeId::of("B"), NodeAction::restart, "Ana").ok());  // in order: nothing is broken on purpose
         const auto ending = [&] {
             for (const auto& event : sink.seen())

@@ -100,6 +100,7 @@ class ConvertTest : public QObject {
         for (int round = 0; round < 200; ++round) {
             arrives<v1::AccountRow>(make.make<view::AccountRow>());
             arrives<v1::NodeStatus>(make.make<view::NodeFacts>());
+            arrives<v1::HostStatus>(make.make<view::HostFacts>());
             arrives<v1::ClusterInfo>(make.make<view::ClusterFacts>());
             arrives<v1::Fault>(make.make<view::FaultFacts>());
             arrives<v1::Posting>(make.make<view::Posting>());
@@ -111,7 +112,8 @@ class ConvertTest : public QObject {
     void fields_have_the_numbers_and_names_that_other_clients_read() {
         const std::string wrong = against_schema<v1::Transaction, view::Transaction>() + against_schema<v1::Branch, view::Branch>() +
                                   against_schema<v1::AcceptedVote, view::Accepted>() + against_schema<v1::AccountRow, view::AccountRow>() +
-                                  against_schema<v1::NodeStatus, view::NodeFacts>() +
+                                  against_schema<v1::NodeStatus, view::NodeFacts>() + against_schema<v1::HostStatus, view::HostFacts>() +
+                                  against_schema<v1::BrokenLink, view::BrokenLink>() +
                                   against_schema<v1::ClusterInfo, view::ClusterFacts>() + against_schema<v1::Fault, view::FaultFacts>() +
                                   against_schema<v1::Posting, view::Posting>() + against_schema<v1::ParkedPayment, view::ParkedPayment>() +
                                   against_schema<v1::GivenOrder, view::GivenOrder>();

@@ -64,7 +64,7 @@ Result<Endpoint*> Endpoints::choose(std::size_t skip, const std::function<bool()
     const auto connected = first_connected(current + skip, cancelled);
     const auto found = connected ? Result<std::size_t>(*connected) : diagnose(cancelled);
     if (found) {
-        if (m_all[current].channel->GetState(false) != GRPC_CHANNEL_READY) m_current.compare_exchange_strong(current, *found);
+        if (skip == 0 || m_all[current].channel->GetState(false) != GRPC_CHANNEL_READY) m_current.compare_exchange_strong(current, *found);
         return &m_all[*found];
     }
     if (cancelled()) return base::unavailable(msg("the request was cancelled"));
