@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/damage.h"
+#include "view/fold/reachability.h"
 #include "view/queries/same_payer.h"
 
 namespace indoubt::advice {
@@ -39,8 +40,8 @@ Hold hold_at_payer(const view::View& view, const view::Transaction& t) {
     Hold hold = t.payment ? Hold::none : Hold::unknown;
     for (const auto& branch : t.branches) {
         if (!t.payment || !takes_from_payer(*t.payment, branch.node)) continue;
-        if (branch.locked) return Hold::on;
-        if (branch_fact(view, t, branch) == commit::Fact::unknown) hold = Hold::unknown;
+        if (branch.locked && !view::is_unreachable(view, branch.node)) return Hold::on;
+        if (branch.locked || branch_fact(view, t, branch) == commit::Fact::unknown) hold = Hold::unknown;
     }
     return hold;
 }
@@ -100,7 +101,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
     if (attempt_open) return msg("Another attempt is still in progress: please do not pay again until we confirm.");
     if (const auto scheduled = view.scheduled(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
         return msg("It is still scheduled and will be retried: please do not pay again.");
-    if (attempts.unknown)
+    if (attempts.unknown || !view::unreachable_for(view, t).empty())
         return msg("We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.");
     return {};
 }
@@ -190,8 +191,11 @@ bool was_held_at_payer(const view::Transaction& t) {
 }
 
 Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
-    if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
-    return not_carried_out(view, t, attempts, false);
+    if (t.decision != events::Outcome::commit && t.state != view::PaymentState::committed) return not_carried_out(view, t, attempts, false);
+    Sentences words = committed(view, t);
+    if (std::ranges::any_of(t.branches, [&](const view::Branch& branch) { return view::is_unreachable(view, branch.node); }))
+        words.push_back(msg("Recent charges or refunds may not be included."));
+    return words;
 }
 
 Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {

@@ -6,6 +6,7 @@
 #include "engine/commit/machine.h"
 #include "view/fold/damage.h"
 #include "view/fold/decision_record.h"
+#include "view/fold/reachability.h"
 
 namespace indoubt::advice {
 
@@ -29,7 +30,7 @@ Fact coordinator_fact(const view::View& view, const view::Transaction& t) {
     // too, or keep the decision, its having none says nothing.
     if (t.ended || later) return presumes ? Fact::nothing : Fact::unknown;
     // With every vote cast, COMMIT may already be in etcd.
-    const auto unvoted = [](const view::Branch& branch) { return branch.updater && branch.vote != events::Vote::yes; };
+    const auto unvoted = [&](const view::Branch& branch) { return branch.updater && branch.vote != events::Vote::yes && !view::is_unreachable(view, branch.node); };
     if (protocol && (*protocol)->declared.uses_store && std::ranges::none_of(t.branches, unvoted)) return Fact::unknown;
     // Acceptors decide without it once they have the votes: an abort there may come too late.
     const bool others_decide = protocol && (*protocol)->opens && view.shape() && view.shape()->managers().size() > 1;

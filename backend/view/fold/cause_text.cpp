@@ -8,6 +8,7 @@
 #include "engine/commit/declared.h"
 #include "view/fold/causes.h"
 #include "view/fold/obstacles.h"
+#include "view/fold/reachability.h"
 #include "view/fold/text_match.h"
 #include "view/fold/xa.h"
 
@@ -122,7 +123,8 @@ Text text(const View& view, const Cause& cause) {
 
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc) {
     const bool link = cause.kind == Cause::Kind::cut_link && cause.repaired_hlc == 0;
-    const bool node = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
+    const bool node =
+        cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended || cause.kind == Cause::Kind::node_unreachable;
     if (!cause.payments.empty() || cause.over() || (!link && !node)) return false;
     const auto open = view.open_transactions();
     return std::ranges::any_of(open, [&](const Xid& xid) {
@@ -143,12 +145,12 @@ bool lacks_votes(const View& view, const Cause& cause) {
 
 WaitsBesides waits_besides(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
-    const bool node = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;
+    const bool node = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended || cause.kind == Kind::node_unreachable;
     WaitsBesides besides;
     if (cause.repaired_hlc != 0 || (!node && cause.kind != Kind::cut_link)) return besides;
     std::vector<NodeId> away;
     for (const NodeRow& row : view.nodes())
-        if (view.is_away(row.node) && !(node && row.node == cause.node)) away.push_back(row.node);
+        if ((view.is_away(row.node) || row.state == NodeState::unreachable) && !(node && row.node == cause.node)) away.push_back(row.node);
     std::vector<CutLink> cuts = view.cuts();
     std::erase_if(cuts, [&](const CutLink& cut) {
         return !node && ((cut.from == cause.node && cut.to == cause.peer) || (cut.from == cause.peer && cut.to == cause.node));
@@ -183,7 +185,8 @@ AlsoWait also_wait(const View& view, std::string_view written, std::int64_t now_
         return kind == word(Cause::Kind::cut_link) && node && peer &&
                ((one.from == *node && one.to == *peer) || (one.from == *peer && one.to == *node));
     });
-    const bool away = (kind == word(Cause::Kind::node_down) || kind == word(Cause::Kind::node_suspended)) && node && view.is_away(*node);
+    const bool stopped = (kind == word(Cause::Kind::node_down) || kind == word(Cause::Kind::node_suspended)) && node && view.is_away(*node);
+    const bool away = stopped || (kind == word(Cause::Kind::node_unreachable) && node && is_unreachable(view, *node));
     if (cut == cuts.end() && !away) return also;
     std::set<Xid> waiting;  // one payment may have several causes
     for (const Cause& cause : view.causes(now_hlc)) {

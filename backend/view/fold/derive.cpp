@@ -77,6 +77,18 @@ void blame_refusal(Transaction& tx) {
     tx.reason = msg("%1 voted NO: %2", first->node.name(), first->reason);
 }
 
+// A COMMIT proves that every branch has prepared. If a reachable node shows nothing of it, then its branch finished and left the view before
+// the late events of an unreachable node arrived.
+bool rest_was_evicted(const Transaction& tx, const NodeTable& nodes, const NodeLogs& logs) {
+    const auto delayed = [&](const NodeRow& row) { return row.state == NodeState::unreachable || tx.begun_hlc < row.reachable_hlc; };
+    const auto awaited = [&](const Branch& branch) {
+        if (!branch.updater || branch.decided_hlc != 0) return false;
+        const NodeRow* row = nodes.find(branch.node);
+        return (row && row->state == NodeState::unreachable) || logs.may_have_lost(branch.node, tx.xid);
+    };
+    return std::ranges::any_of(nodes.rows(), delayed) && std::ranges::none_of(tx.branches, awaited);
+}
+
 }  // namespace
 
 void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
@@ -105,6 +117,7 @@ void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
     tx.damage = std::any_of(tx.branches.begin(), tx.branches.end(), [](const Branch& branch) { return branch.damage; });
     if (tx.damage && tx.payment) tx.damage_minor = events::in(tx.damages(), tx.payment->amount.currency);
     tx.state = state_of(tx, any_in_doubt, any_blocked, never);
+    if (tx.state == PaymentState::committing && !any_in_doubt && rest_was_evicted(tx, m_nodes, m_logs)) tx.state = PaymentState::committed;
     judge_request(tx, m_nodes.rows(), hlc);
     if (tx.decision_durable || !tx.open()) m_causes.drop_late_vote(slot);
     if (was_in_doubt != 0 && tx.in_doubt_hlc == 0) m_flow.count_doubt(was_in_doubt, hlc);

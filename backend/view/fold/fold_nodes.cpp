@@ -109,7 +109,7 @@ void NodeFold::fold_unreachable(const Event& event) {
     row.host = event.note()->detail().english();
     row.state = NodeState::unreachable;
     row.since_hlc = event.note()->count != 0 ? static_cast<std::int64_t>(event.note()->count) : event.hlc;
-    row.unreachable_hlc = std::min(row.since_hlc, event.hlc);
+    row.unreachable_hlc = std::min({row.since_hlc, event.hlc, row.last_hlc + 1});  // anything after its last event may be missing
     m_causes.node_away(m_diagnosis, event.node, row.state, CauseBegin::known, row.since_hlc);
     m_lifecycle.node_changed(event.node, event.hlc);
 }

@@ -59,6 +59,7 @@ Evidence reach_facts(const Transaction& tx, const std::vector<NodeRow>& nodes) {
         if (row.state == NodeState::down)
             facts.push_back({msg("%1 down after start %2", name, row.incarnation), EvidenceFact::Kind::down, row.node, row.incarnation});
         if (row.state == NodeState::suspended) facts.push_back({msg("%1 suspended", name), EvidenceFact::Kind::suspended, row.node});
+        if (row.state == NodeState::unreachable) facts.push_back({msg("%1 unreachable", name), EvidenceFact::Kind::unreachable, row.node});
     }
     return facts;
 }
@@ -66,6 +67,7 @@ Evidence reach_facts(const Transaction& tx, const std::vector<NodeRow>& nodes) {
 bool is_back(const EvidenceFact& fact, const std::vector<NodeRow>& nodes) {
     const auto row = std::ranges::find_if(nodes, [&](const NodeRow& one) { return one.node == fact.node; });
     if (row == nodes.end()) return false;
+    if (fact.kind == EvidenceFact::Kind::unreachable) return row->state != NodeState::unreachable;
     return fact.kind == EvidenceFact::Kind::suspended ? row->state == NodeState::up : row->incarnation > fact.incarnation;
 }
 
@@ -76,7 +78,8 @@ std::pair<Text, ForceRequest::Change> changed_since(const Evidence& before, cons
     for (const EvidenceFact& fact : now)
         if (!includes_fact(before, fact)) return {fact.text, Change::records};
     for (const EvidenceFact& fact : before) {
-        const bool away = fact.kind == EvidenceFact::Kind::down || fact.kind == EvidenceFact::Kind::suspended;
+        const bool away = fact.kind == EvidenceFact::Kind::down || fact.kind == EvidenceFact::Kind::suspended ||
+                          fact.kind == EvidenceFact::Kind::unreachable;
         if (away && is_back(fact, nodes)) return {msg("%1 came back", fact.node.name()), Change::reach};
         if (!away && !includes_fact(now, fact)) return {msg("no longer %1", fact.text), Change::records};  // a crash lost the record
     }
@@ -84,6 +87,7 @@ std::pair<Text, ForceRequest::Change> changed_since(const Evidence& before, cons
     for (const EvidenceFact& fact : reach_facts(tx, nodes)) {
         if (includes_fact(before, fact)) continue;
         if (fact.kind == EvidenceFact::Kind::suspended) return {msg("%1 was suspended", fact.node.name()), Change::reach};
+        if (fact.kind == EvidenceFact::Kind::unreachable) return {msg("%1 became unreachable", fact.node.name()), Change::reach};
         return {msg("%1 went down", fact.node.name()), Change::reach};
     }
     return {};

@@ -71,13 +71,31 @@ void PaymentTable::evict(AccountTable& accounts) {
         if (!alive(slot)) continue;
         const Transaction& tx = *get(slot);
         if (tx.open() || is_among(m_forced, slot)) continue;  // It was reopened after a crash.
-        if (tx.payment)
-            for (const auto& leg : tx.payment->legs)
-                if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);
-        omit(tx.changed_hlc());
-        erase(slot);
-        ++m_dropped;
+        drop(accounts, slot);
     }
+}
+
+void PaymentTable::drop(AccountTable& accounts, Slot slot) {
+    const Transaction& tx = *get(slot);
+    if (tx.payment)
+        for (const auto& leg : tx.payment->legs)
+            if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);
+    omit(tx.changed_hlc());
+    erase(slot);
+    ++m_dropped;
+}
+
+void PaymentTable::drop_fragments(AccountTable& accounts, std::int64_t until_hlc) {
+    const auto unseen = [](const Branch& branch) { return branch.updater && branch.prepared_hlc == 0 && branch.decided_hlc == 0; };
+    std::vector<Slot> fragments;
+    for (std::size_t i = 0; i < size(); ++i) {
+        const FoldedTransaction& tx = *at(i);
+        if (tx.begun_hlc > until_hlc || tx.in_doubt_hlc != 0 || tx.waiting() || tx.forced_open()) continue;
+        if (tx.open() && tx.decision_durable) continue;  // It waits for a node that is still unreachable.
+        if (tx.open() || !tx.seen.begin || std::ranges::any_of(tx.branches, unseen)) fragments.push_back(find(tx.xid));
+    }
+    std::erase_if(m_open, [&](Slot slot) { return is_among(fragments, slot); });
+    for (const Slot slot : fragments) drop(accounts, slot);
 }
 
 void PaymentTable::set_handed_over(Slot slot, bool handed_over) { keep_among(m_handed_over, slot, handed_over); }

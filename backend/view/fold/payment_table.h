@@ -22,6 +22,8 @@ class PaymentTable : private TransactionTable {
     void set_handed_over(Slot slot, bool handed_over);  // It was released with a remark, and has not been claimed since.
     // Drops the oldest finished payments beyond the limit, and their postings.
     void evict(AccountTable& accounts);
+    // Late events may describe a payment that has been evicted. This drops such fragments if they began up to that time and need no action.
+    void drop_fragments(AccountTable& accounts, std::int64_t until_hlc);
     void set_retained_max(std::size_t count) { m_retained_max = count; }
 
     // Both lists are in ascending order.
@@ -33,6 +35,8 @@ class PaymentTable : private TransactionTable {
     std::int64_t omitted_hlc() const { return m_omitted_hlc; }
 
   private:
+    void drop(AccountTable& accounts, Slot slot);
+
     static constexpr Slot gone = Slot{1} << 63;  // Marks closed entries of m_open, which are removed in batches.
 
     std::vector<Slot> m_open, m_forced, m_handed_over;

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "events/fields.h"
 #include "events/replication.h"
+#include "view/fold/reachability.h"
 #include "view/store/payload_codec.h"
 
 namespace indoubt::view {
@@ -156,7 +157,7 @@ bool is_node_life(const Event& event) {
     using events::EventKind;
     const EventKind kind = event.kind;
     return kind == EventKind::crash || kind == EventKind::restart || kind == EventKind::suspend || kind == EventKind::resume || kind == EventKind::fault_on ||
-           kind == EventKind::fault_off || (kind == EventKind::gap && event.xid.empty());
+           kind == EventKind::fault_off || (kind == EventKind::gap && event.xid.empty()) || changes_reachability(event);
 }
 
 // What lists and filters ask of a payload, without decoding it.

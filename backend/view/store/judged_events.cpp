@@ -47,7 +47,7 @@ std::vector<Event> judged_events(const EventRows& rows, std::span<const base::Xi
     }
     const std::size_t own = all.size();
     for (const RowId id : rows.node_rows()) {
-        if (rows.row(id).hlc < begin) continue;
+        if (rows.row(id).hlc < begin && rows.row(id).kind != EventKind::note) continue;  // a node may still be unreachable
         if (all.size() >= own + most) break;
         all.push_back(rows.event(id));
     }
