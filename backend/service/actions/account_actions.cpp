@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/aliases.h"
+#include "service/host/barrier.h"
 #include "service/payments/account_resolver.h"
 #include "view/fold/account_choice.h"
 #include "view/fold/account_line.h"
@@ -58,7 +59,7 @@ Result<> is_nowhere_else(const view::View& view, NodeId node, const std::string&
 
 // Normalises the lines, and rejects mistyped numbers and names that are already in use. Existing accounts pass.
 Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& lines) {
-    host.hub().catch_up();
+    if (auto current = await_barrier(host); !current) return current;
     const view::View view = host.hub().snapshot();
     for (std::size_t i = 0; i < lines.size(); ++i) {
         events::AccountLine& line = lines[i];
@@ -144,6 +145,7 @@ Result<view::AccountRow> set_account(Host& host, const Requester& by, const std:
     if (!row) return row.error();
     if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return fits.error();
     if (auto fits = fits_its_kind(*row, settings); !fits) return fits.error();
+    if (auto heard = require_reachable(host, row->node); !heard) return heard.error();
     if (closes(settings))
         if (auto none = has_nothing_authorised(host, *row, from_ns); !none) return none.error();
     if (auto free = host.hub().with_view([&](const view::View& view) { return check_new_identity(view, *row, settings); }); !free)

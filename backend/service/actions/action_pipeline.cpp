@@ -12,6 +12,7 @@
 #include "service/actions/remarks.h"
 #include "service/history/past.h"
 #include "service/history/payment_history.h"
+#include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 
 namespace indoubt::operators {
@@ -95,6 +96,7 @@ class ActionPipeline::Job {
     Result<> serialise() {
         m_received_ns = m_host.now_ns();
         if (m_action != Action::note) m_lock.emplace(m_serializer, m_xid, order_answer_most);
+        if (auto current = await_barrier(m_host); !current) return current;
         if (m_action == Action::approve_request && !m_host.hub().catch_up())
             return base::unavailable(msg("the cluster is busy and the payment's state may be out of date; try again in a moment"));
         if (auto loaded = load_payment(); !loaded) return loaded;
@@ -113,7 +115,6 @@ class ActionPipeline::Job {
 
     // A finished payment may be only in the logs. It can still get a note, and other actions report its outcome.
     Result<> load_payment() {
-        m_host.hub().catch_up();
         auto payment = m_host.hub().find(m_xid);
         // The replay at the start may have lacked the log that holds a claim.
         const bool replayed = payment && !payment->open() && payment->begun_hlc < m_started_ns && events::is_remark(m_action);

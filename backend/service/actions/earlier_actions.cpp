@@ -41,6 +41,10 @@ Result<std::vector<events::Event>> records_with_key(Host& host, const Xid& xid, 
             of_earlier_incarnations.push_back(event);
         else if (node == nodes.end() || (node->incarnation == event.incarnation && event.lsn <= node->synced_lsn))
             found.push_back(event);
+        else if (node->state == "unreachable")
+            return base::Error{
+                base::ErrorCode::deadline_exceeded,
+                msg("node %1 is unreachable and may have logged this action; try again when it is reachable", event.node.name())};
         else if (node->state == "down" || node->incarnation < event.incarnation)
             return perhaps_written(event.node);
         else

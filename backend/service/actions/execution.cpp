@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <future>
 
+#include "events/notes.h"
 #include "service/host/act_parts.h"
 #include "view/fold/xa.h"
 
@@ -43,6 +44,15 @@ Sent send(Host& host, const events::OperatorNote& by, const view::Transaction& t
     return {step, std::move(first.future), std::move(sent)};
 }
 
+// A forced outcome may proceed without unreachable nodes, although they may know the decision. Its record names them.
+events::OperatorNote naming_unreachable(Host& host, events::OperatorNote note, const view::Transaction& transaction) {
+    auto facts = host.hub().with_view([&](const view::View& view) { return view::evidence_of(transaction, view.nodes()); });
+    std::erase_if(facts, [](const events::EvidenceFact& fact) { return fact.kind != events::EvidenceFact::Kind::unreachable; });
+    note.evidence = events::text(facts);
+    note.facts.evidence = std::move(facts);
+    return note;
+}
+
 }  // namespace
 
 ActionReply executed_reply(Action action, const std::vector<OrderStep>& done, const std::vector<NodeId>& missed) {
@@ -63,7 +73,8 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     const bool proved = std::ranges::any_of(plan.steps, [](const OrderStep& step) { return step.proof_lsn > 0; });
     if (proved) (void)host.hub().catch_up();  // events reach the history after the view, from which the plan was made
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
-    for (const auto& step : plan.steps) sent.push_back(send(host, note, transaction, step, proofs));
+    const events::OperatorNote logged = forces_outcome(action) ? naming_unreachable(host, note, transaction) : note;
+    for (const auto& step : plan.steps) sent.push_back(send(host, logged, transaction, step, proofs));
     std::vector<OrderStep> done;
     Text refused, warning;
     std::optional<base::Error> worst;
@@ -95,6 +106,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     host.hub().catch_up();
     ActionReply reply = executed_reply(action, done, missed);
     if (!refused.empty()) reply.text = msg("%1; %2", reply.text, refused);
+    if (!logged.evidence.empty()) reply.text = msg("%1; the evidence was incomplete: %2", reply.text, logged.evidence);
     if (!warning.empty()) reply.text = msg("%1; %2", reply.text, warning);
     return reply;
 }

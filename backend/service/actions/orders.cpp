@@ -19,6 +19,8 @@ base::Error unreachable(const std::vector<NodeFacts>& nodes, NodeId node, const 
     const NodeFacts* facts = facts_of(nodes, node);
     const std::string name = node.name() + (facts && !facts->title.empty() ? " (" + facts->title + ")" : "");
     if (!facts) return base::unavailable(msg("node %1 is not in this cluster; %2", name, what));
+    if (facts->state == "unreachable")
+        return base::unavailable(msg("node %1 on host %2 is unreachable and may still be running: %3", name, facts->host, what));
     if (facts->state == "suspended") return base::unavailable(msg("node %1 is suspended; resume it first: %2", name, what));
     return base::unavailable(msg("node %1 is down; start it first: %2", name, what));
 }
@@ -53,6 +55,17 @@ std::optional<base::Error> over(Action action, const view::Transaction& transact
 bool up(const std::vector<NodeFacts>& nodes, NodeId node) {
     const NodeFacts* facts = facts_of(nodes, node);
     return facts && facts->state == "up";
+}
+
+bool is_stale(const std::vector<NodeFacts>& nodes, NodeId node) {
+    const NodeFacts* facts = facts_of(nodes, node);
+    return facts && facts->state == "unreachable";
+}
+
+// The branch may have prepared since its node became unreachable.
+bool may_be_in_doubt(const std::vector<NodeFacts>& nodes, const view::Branch& branch) {
+    const bool unvoted = branch.phase == view::BranchPhase::none || branch.phase == view::BranchPhase::active;
+    return branch.in_doubt() || (unvoted && branch.updater && is_stale(nodes, branch.node));
 }
 
 std::optional<OrderStep> proof_of(const view::Transaction& transaction) {
@@ -121,6 +134,7 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
     if (branch && !transaction.branch(*branch))
         return base::invalid_argument(msg("branch: %1 is not a participant in payment %2", branch->name(), transaction.xid.short_text()));
     if (action == Action::abort) return abort_plan(transaction, nodes);
+    if (branch && is_stale(nodes, *branch)) return unreachable(nodes, *branch, msg("the action runs on the node that owns the branch"));
 
     if (branch && action != Action::retry && !(forces_outcome(action) && reason.empty()) && transaction.branch(*branch)->updater)
         if (auto ended = over(action, transaction, *transaction.branch(*branch))) return *ended;
@@ -132,7 +146,7 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
         for (const auto& part : transaction.branches)
             if (branch ? part.node == *branch : fits(part)) steps.push_back({part.node, kind});
     };
-    const auto in_doubt = [](const view::Branch& part) { return part.phase == view::BranchPhase::prepared; };
+    const auto in_doubt = [&](const view::Branch& part) { return may_be_in_doubt(nodes, part); };
     switch (action) {
         case Action::force_commit:
         case Action::force_rollback:
@@ -158,6 +172,8 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
             break;
         case Action::deliver: {
             auto proof = proof_of(transaction);
+            if (!proof && is_stale(nodes, transaction.xid.coordinator))
+                return unreachable(nodes, transaction.xid.coordinator, msg("it may have decided, but no decision record has been received"));
             if (!proof)
                 return base::failed_precondition(msg("no decision record for this payment was found on disk, so there is no decision to "
                                                      "deliver"));

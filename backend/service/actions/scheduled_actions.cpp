@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "events/references.h"
+#include "service/host/barrier.h"
 
 namespace indoubt::operators {
 namespace {
@@ -54,11 +55,10 @@ Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, con
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
     const auto note = note_of(by, msg("withdraw parked"));
     if (!note) return note.error();
-    const auto named = [&] {
-        host.hub().catch_up();
-        return host.hub().with_view([&](const view::View& view) { return scheduled_named(view, name); });
-    };
-    auto row = named();
+    if (const auto current = await_barrier(host); !current) return current.error();
+    auto row = host.hub().with_view([&](const view::View& view) { return scheduled_named(view, name); });
+    if (!row)  // An unreachable coordinator may have it.
+        if (const auto heard = require_reachable(host, &view::NodeRow::coordinator); !heard) return heard.error();
     if (!row) return row.error();
     if (row->end() == events::ParkedEnd::started) return paid_already(row->xid());
     const view::View payments = host.hub().snapshot();

@@ -91,7 +91,12 @@ std::string metrics_text(Host& host, const rules::Totals& totals) {
     page.gauge("indoubt_payments_blocked", "In-doubt payments whose outcome no reachable node knows.", counters.blocked);
     page.gauge("indoubt_payments_damaged", "Payments with a forced outcome that contradicts the decision.", counters.damage);
     page.metric("indoubt_node_up", "gauge", "Whether the node is up (1) or not (0).");
-    for (const auto& node : host.nodes()) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
+    const auto nodes = host.nodes();
+    for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
+    if (!host.hosts().empty()) {
+        page.metric("indoubt_node_unreachable", "gauge", "1 if this gateway cannot reach the node, which may still be running.");
+        for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "unreachable" ? 1U : 0U);
+    }
     page.metric("indoubt_log_syncs_total", "counter", "Number of times the node's log was synced to disk.");
     for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");

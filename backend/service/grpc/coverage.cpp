@@ -3,23 +3,27 @@
 
 #include <algorithm>
 
+#include "view/fold/reachability.h"
+
 namespace indoubt::operators {
 namespace {
 
 template <class Wanted>
 void cover_those(Host& host, const Wanted& wanted, CoverageList& coverage) {
-    const std::int64_t now = host.now_ns();
+    const std::int64_t now = host.hosts().empty() ? host.now_ns() : host.hub().watermark();
     const auto nodes = host.nodes();
     host.hub().with_view([&](const view::View& view) {
         for (const auto& facts : nodes) {
             const std::string name = facts.node.name();
             const bool told = std::any_of(coverage.begin(), coverage.end(), [&](const v1::Coverage& entry) { return entry.node() == name; });
             if (!wanted(facts.node) || told) continue;
-            const bool up = facts.state == "up";
             const view::NodeRow* row = view.node(facts.node);
+            const bool unreachable = facts.state == "unreachable" || view::is_unreachable(view, facts.node);
+            const bool up = facts.state == "up" && !unreachable;
             auto* entry = coverage.Add();
             entry->set_node(name);
             entry->set_reached(up);
+            if (unreachable) entry->set_unreachable_host(facts.host);
             entry->set_as_of_ns(up ? now : row ? row->last_hlc : 0);
         }
     });
@@ -29,6 +33,15 @@ void cover_those(Host& host, const Wanted& wanted, CoverageList& coverage) {
 
 void cover(Host& host, CoverageList& coverage) {
     cover_those(host, [](NodeId) { return true; }, coverage);
+}
+
+void cover_unreachable(Host& host, CoverageList& coverage) {
+    std::vector<NodeId> unreachable;
+    host.hub().with_view([&](const view::View& view) {
+        for (const view::NodeRow& row : view.nodes())
+            if (row.state == view::NodeState::unreachable) unreachable.push_back(row.node);
+    });
+    if (!unreachable.empty()) cover(host, unreachable, coverage);
 }
 
 void cover(Host& host, std::span<const NodeId> only, CoverageList& coverage) {

@@ -15,6 +15,8 @@ using CoverageList = google::protobuf::RepeatedPtrField<v1::Coverage>;
 // Every node hosted here; with `only`, those named; not those the answer has told of already. A node that is up is known up to now, any other up to its last event.
 void cover(Host& host, CoverageList& coverage);
 void cover(Host& host, std::span<const NodeId> only, CoverageList& coverage);
+// Call it before the answer is computed, because a node may become reachable in the meantime.
+void cover_unreachable(Host& host, CoverageList& coverage);
 // Completes a reply that rests on all nodes.
 template <class Reply>
 grpc::Status covered(Host& host, Reply& reply) {

@@ -9,6 +9,7 @@
 #include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"
 #include "service/grpc/handlers.h"
+#include "service/host/barrier.h"
 #include "service/host/page_token.h"
 #include "service/history/past.h"
 #include "view/fold/account_choice.h"
@@ -59,6 +60,7 @@ Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1:
     const auto found = find_payment(host, *xid);
     if (!found.transaction) return to_status(found.complete ? unknown_payment(*xid) : not_all_asked(host));
     for (const NodeId node : found.missing) {
+        if (std::ranges::any_of(reply.coverage(), [&](const v1::Coverage& one) { return one.node() == node.name(); })) continue;
         auto* entry = reply.add_coverage();
         entry->set_node(node.name());
         entry->set_reached(false);
@@ -74,6 +76,8 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     host.hub().catch_up();
     auto events = host.hub().events_of(*xid);
     if (!tells_beginning(events)) add_past(host, *xid, events);
+    if (events.empty())
+        if (const auto heard = require_reachable(host, xid->coordinator); !heard) return to_status(heard.error());
     if (events.empty()) return to_status(base::not_found(msg("no events of payment %1 are available", xid->short_text())));
     std::size_t first = 0;
     if (!request.page_token().empty()) {

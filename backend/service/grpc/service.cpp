@@ -21,6 +21,7 @@
 #include "service/actions/once.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
+#include "service/host/barrier.h"
 #include "service/host/worker.h"
 
 namespace indoubt::operators {
@@ -323,7 +324,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     template <class Request, class Work>
     ServerUnaryReactor* query(Worker& worker, CallbackServerContext* context, const Request* request, Work work, CoverageList& coverage) {
         return on(worker, context, request, [this, &coverage, work = std::move(work)]() mutable {
-            m_host.hub().catch_up();  // an answer knows whatever its asker was told before
+            if (const auto current = await_barrier(m_host); !current) return to_status(current.error());  // an answer knows whatever its asker was told before
+            cover_unreachable(m_host, coverage);
             Status status = work();
             cover(m_host, coverage);
             return status;

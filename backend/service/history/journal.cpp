@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "service/host/host.h"
 #include "view/fold/history_gaps.h"
+#include "view/fold/reachability.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::operators {
@@ -55,7 +56,8 @@ events::Event end_of_fault(const events::Event& fault, std::int64_t hlc) {
 }
 
 // The events that close the previous run of the daemon: its outage, and the end of its nodes and faults.
-std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journal::Start& start, std::int64_t now_hlc) {
+std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journal::Start& start, const Host& host) {
+    const std::int64_t now_hlc = host.now_ns();
     LastRun run;
     (void)file.read(JournalFile::Table::node_events, 0, Journal::end_of_time,
                     [&run](events::Event&& event) { run.take(std::move(event)); });
@@ -69,6 +71,11 @@ std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journa
     if (released)
         for (const auto& outage : run.inferred) closing.push_back(view::outage_event(run.last->node, outage));
     if (end >= std::min(start.hlc, now_hlc)) return closing;  // The clock was set back, so the length of the outage is unknown.
+    if (!host.hosts().empty()) {                              // The nodes may have kept running while this gateway was stopped.
+        for (const NodeFacts& node : host.nodes()) closing.push_back(view::unreachable_event(node.node, node.host, end, end));
+        for (const auto& [id, fault] : run.faults) closing.push_back(end_of_fault(fault, end));
+        return closing;
+    }
     closing.push_back(view::outage_event(run.last->node, {end, now_hlc, clean}));
     const Text why = closing.back().note()->text;
     // Without a heartbeat, the nodes may have run for long after their last record.
@@ -107,7 +114,7 @@ void Journal::open(const Start& start) {
     if (start.last_record_hlc != 0 && m_file->state_at_open().beat == JournalFile::Beat::none)
         if (const auto imported = node_events(); imported && imported->empty())
             m_unwritten.lost_until_hlc = m_lost_until_hlc = m_host.now_ns();
-    m_unwritten.node_events = end_of_last_run(*m_file, start, m_host.now_ns());
+    m_unwritten.node_events = end_of_last_run(*m_file, start, m_host);
     write(When::always);
 }
 

@@ -48,6 +48,7 @@ class Keyframes::Builder {
 
   private:
     void look();  // checks for new records and node events
+    bool drop_outdated();
     void resume();
     void open_cursor();
     std::vector<storage::Keyframe::Place> places() const;
@@ -64,6 +65,9 @@ class Keyframes::Builder {
     std::uint64_t m_records = 0, m_since = 0, m_state_bytes = 0;
     std::int64_t m_hlc = 0, m_edge = 0;  // of the last record; everything up to the edge was read
     std::int64_t m_marks_hlc = 0;        // the marks up to this time are folded, or in m_marks
+
+    std::map<NodeId, std::int64_t> m_unreachable;  // since when, according to the marks
+    events::Position m_checked;                    // the last mark that drop_outdated() has examined
 };
 
 std::vector<storage::Keyframe::Place> Keyframes::Builder::places() const {
@@ -104,6 +108,22 @@ void Keyframes::Builder::resume() {
     open_cursor();
 }
 
+// The keyframes from the time in which a node was unreachable lack its late events, such as a crash. True: the fold must be resumed.
+bool Keyframes::Builder::drop_outdated() {
+    bool dropped = false;
+    for (const events::Event& mark : m_marks) {
+        if (events::position(mark) <= m_checked) continue;
+        m_checked = events::position(mark);
+        if (mark.topic() == events::NoteTopic::unreachable) m_unreachable.emplace(mark.node, mark.hlc);
+        if (mark.topic() != events::NoteTopic::reachable) continue;
+        if (const auto outage = m_unreachable.extract(mark.node)) {
+            (void)m_file.drop_behind(outage.mapped() - 1);
+            dropped = true;
+        }
+    }
+    return dropped;
+}
+
 void Keyframes::Builder::look() {
     const std::int64_t edge = std::min(m_host.now_ns() - m_settings.behind_ns, m_host.appended_hlc());
     m_host.journal().flush();
@@ -136,6 +156,10 @@ void Keyframes::Builder::take(events::Event&& record) {
 
 bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
     look();
+    if (drop_outdated()) {
+        resume();
+        return false;
+    }
     const std::int64_t edge = std::exchange(m_edge, m_hlc);
     for (std::uint64_t work = 0; work < most && !due();) {
         const events::Event* next = m_cursor->peek();

@@ -5,6 +5,8 @@
 #include <iterator>
 #include <utility>
 
+#include "view/fold/reachability.h"
+
 namespace indoubt::operators {
 namespace {
 
@@ -187,7 +189,12 @@ Text LogCursor::missing() const {
         say(one.first == one.last ? msg("record %1 of node %2 is damaged and was skipped", one.first, one.node.name())
                                   : msg("records %1 to %2 of node %3 are damaged and were skipped", one.first, one.last, one.node.name()));
     std::vector<Text> names;
-    for (const NodeId node : m_unread) names.push_back(base::verbatim(node.name()));
+    for (const NodeId node : m_unread) {
+        if (m_host.hub().with_view([node](const view::View& view) { return view::is_unreachable(view, node); }))
+            say(msg("records are missing from node %1, which is unreachable", node.name()));
+        else
+            names.push_back(base::verbatim(node.name()));
+    }
     if (!names.empty()) say(msg("records are missing from nodes that are not up: %1", base::join(names)));
     return words;
 }

@@ -16,6 +16,8 @@ base::Error unknown_payment(const Xid& xid) { return base::not_found(msg("paymen
 std::string utc_second(std::int64_t hlc) { return view::utc_text(hlc).substr(0, 19).replace(10, 1, " ") + " UTC"; }
 
 Text whose_log_is_missing(const Host& host) {
+    for (const auto& node : host.nodes())
+        if (node.state == view::word(view::NodeState::unreachable)) return msg("not all logs could be searched: host %1 is unreachable", node.host);
     std::vector<NodeId> away;
     for (const auto& node : host.nodes())
         if (node.state != view::word(view::NodeState::up)) away.push_back(node.node);

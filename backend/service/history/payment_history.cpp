@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "service/history/follower.h"
+#include "view/fold/reachability.h"
 
 namespace indoubt::operators {
 
@@ -117,6 +118,14 @@ Result<LiveSet> live_set(const view::View& view, read_model::Snapshot* file, std
     return live;
 }
 
+// The file must have passed this time before it can be combined with the view. Late records have old times, so the file is known to have
+// them only after it has passed the time at which their node became reachable.
+std::int64_t required_hlc(const HistoryRun* run, const view::View& view) {
+    std::int64_t hlc = std::max(run ? run->started_hlc : 0, view.omitted_hlc());
+    for (const view::NodeRow& node : view.nodes()) hlc = std::max(hlc, node.reachable_hlc);
+    return hlc;
+}
+
 // Why the file has only reached `reached_hlc`.
 view::CompleteUntil lag_of(const FollowerStatus& status, std::int64_t reached_hlc) {
     using Reason = view::CompleteUntil::Reason;
@@ -201,7 +210,7 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     }
 
     m_complete_until = {m_now_hlc};
-    const std::int64_t needed_hlc = std::max({m_run ? m_run->started_hlc : 0, m_view.omitted_hlc(), live->fragment_hlc});
+    const std::int64_t needed_hlc = std::max(required_hlc(m_run.get(), m_view), live->fragment_hlc);
     if (watermark_hlc < std::min(needed_hlc, m_now_hlc - 1))
         m_complete_until = lag_of(status, watermark_hlc);
     else if (needs_actions && m_file_hlc < m_now_hlc - 1)
@@ -209,6 +218,13 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     m_caught_up = m_complete_until.exact();
     m_has_every_payment = m_caught_up && status.coordinators_readable;
     if (!status.unreadable.exact()) m_complete_until = view::earlier_of(m_complete_until, status.unreadable);
+    for (const view::NodeRow& node : m_view.nodes()) {
+        if (node.state != view::NodeState::unreachable) continue;
+        const view::CompleteUntil stale{node.unreachable_hlc - 1, view::CompleteUntil::Reason::unreachable, 0,
+                                        view::unreachable_text(node)};
+        m_complete_until = view::earlier_of(m_complete_until, stale);
+        m_has_every_payment = m_has_every_payment && !node.coordinator;
+    }
     return base::Ok{};
 }
 
@@ -247,7 +263,7 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
     HistoryRun* const run = reading.m_run.get();
     const bool needs_actions = needs == Needs::actions;
     const std::int64_t present_hlc = reading.m_now_hlc - 1;
-    std::int64_t needed_hlc = std::min(present_hlc, std::max(run ? run->started_hlc : 0, reading.m_view.omitted_hlc()));
+    std::int64_t needed_hlc = std::min(present_hlc, required_hlc(run, reading.m_view));
     const auto reached = [&](const FollowerStatus& status) {
         return status.usable && status.watermark_hlc >= needed_hlc && (!needs_actions || status.read_hlc >= present_hlc);
     };

@@ -113,6 +113,7 @@ std::int64_t RowFollower::look(std::int64_t appended_hlc) {
     std::int64_t edge = appended_hlc;
     for (const NodeFacts& node : nodes) {
         const std::uint64_t durable = m_cursor->last_lsn(node.node);
+        if (node.state == "unreachable") continue;  // its records are read late, and queries report that they may be missing
         if (node.state == "down" || node.last_lsn <= durable || std::ranges::count(m_cursor->unread(), node.node) > 0) continue;
         const auto last = m_host.stored_records(node.node, std::max<std::uint64_t>(durable, 1), 1);
         edge = std::min(edge, durable > 0 && last && !last->events.empty() ? last->events.front().hlc : 0);

@@ -164,7 +164,9 @@ void Folded::settle(const base::Xid& xid, bool at_last) {
     for (const auto& part : list) fold_durable(alone, part);
     const auto payment = alone.find(xid);
     // A coordinator that crashed early has no record of it: what was forced there stands all the same until it is forgotten or compensated.
-    const bool last_words = !payment || (!is_managed(list) && !in_doubt(*payment) && !payment->forced_open());
+    // Late events may belong to a payment whose other events were folded long ago.
+    const bool late = !list.empty() && view::was_unreachable(m_view.node(list.front().node), list.front().hlc);
+    const bool last_words = !payment || ((late || !is_managed(list)) && !in_doubt(*payment) && !payment->forced_open());
     if (!last_words && (payment->open() || payment->forced_open())) return;
     if (!at_last && !last_words && may_still_vote(*payment)) {
         m_fresh.emplace_back(xid, m_folded);
@@ -204,8 +206,9 @@ void Folded::thin_node_events() {
         const events::Record* record = event->record();
         const bool fault = event->kind == events::EventKind::fault_on || event->kind == events::EventKind::fault_off;
         const auto kind = record ? record->kind : events::RecordKind::order;
-        const bool news =
-            seen.emplace(fault ? base::NodeId{} : event->node, event->kind, kind, fault && event->note() ? event->note()->count : 0).second;
+        std::uint64_t variant = fault && event->note() ? event->note()->count : 0;
+        if (view::changes_reachability(*event)) variant = static_cast<std::uint64_t>(event->topic());
+        const bool news = seen.emplace(fault ? base::NodeId{} : event->node, event->kind, kind, variant).second;
         const auto down = went_down.find(event->node);
         if (news || kind == events::RecordKind::lost || (down != went_down.end() && down->second == &*event))
             last.push_back(std::move(*event));
@@ -251,6 +254,12 @@ void Folded::fold(events::Event&& event) {
     if (event.xid.empty()) {
         m_view.fold(event);
         if (!is_node_state(event)) return;
+        if (event.topic() == events::NoteTopic::reachable) {  // no further late events will complete these payments
+            std::vector<base::Xid> late;
+            for (const auto& [xid, open] : m_open)
+                if (open->fresh.empty() || open->fresh.front().node == event.node) late.push_back(xid);
+            for (const base::Xid& xid : late) settle(xid, true);
+        }
         m_node_events.push_back(std::move(event));
         if (m_node_events.size() >= m_thin_at) thin_node_events();
         return;

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "service/accounts/aliases.h"
 #include "service/host/act_parts.h"
+#include "service/host/barrier.h"
 
 namespace indoubt::operators {
 namespace {
@@ -130,6 +131,7 @@ Result<> settle_bank(Host& host, const view::AccountRow& account, const std::str
         return now && view::banks_of(*now).empty();
     };
     if (!still_open()) return base::Ok{};
+    if (auto heard = require_reachable(host, account.node); !heard) return heard;
     auto found = host.banks_named(account.node, account.account);
     if (!found) return found.error();
     if (!still_open()) return base::Ok{};  // an operator has said it meanwhile

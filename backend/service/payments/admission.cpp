@@ -11,6 +11,7 @@
 #include "service/accounts/aliases.h"
 #include "service/accounts/client_legs.h"
 #include "service/payments/account_resolver.h"
+#include "view/fold/reachability.h"
 
 namespace indoubt::operators {
 namespace {
@@ -70,6 +71,9 @@ Result<ledger::Verdict> predict_vote(const view::View& view, const events::Payme
         const auto account = view.account(leg.node, leg.name());
         if (!account) {
             const view::NodeRow* node = view.node(leg.node);
+            if (node && node->state == view::NodeState::unreachable)
+                return base::unavailable(msg("%1, so the account %2 cannot be checked; the payment was not accepted",
+                                             view::unreachable_text(*node), leg.name()));
             if (!node || node->state == view::NodeState::down || node->state == view::NodeState::unknown)
                 return base::unavailable(msg(
                     "node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up",

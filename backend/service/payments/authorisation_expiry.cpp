@@ -8,6 +8,7 @@
 
 #include "payments/types/bank_books.h"
 #include "service/history/past.h"
+#include "service/host/barrier.h"
 
 namespace indoubt::operators {
 
@@ -88,7 +89,7 @@ bool AuthorisationExpiry::load() {
 }
 
 bool AuthorisationExpiry::expire(const Entry& entry) {
-    m_host.hub().catch_up();
+    if (!await_barrier(m_host)) return false;
     const auto found = payment_with_key(m_host, entry.key);
     if (!found) return false;
     if (!*found) return entry.attempts >= unknown_key_attempts;

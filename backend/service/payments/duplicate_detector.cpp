@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "service/host/barrier.h"
 #include "service/payments/corrected_rows.h"
 
 namespace indoubt::operators {
@@ -263,6 +264,10 @@ DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow
     LookedUp result;
     for (const auto& [payer, likes] : by_payer) {
         if (payer.empty()) continue;  // nobody pays: the coordinator says what is wrong with it
+        if (const auto heard = require_reachable(m_host, payer); !heard) {
+            result.unknown.emplace(payer, heard.error());
+            continue;
+        }
         auto found = m_host.paid_like(payer, likes);
         auto settled = found ? settle_undecided(payer, *found) : base::Result<>(found.error());
         if (settled)

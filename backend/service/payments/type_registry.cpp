@@ -17,6 +17,7 @@
 #include "service/accounts/client_legs.h"
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
+#include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/account_choice.h"
@@ -311,6 +312,9 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
     if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
+    // The banks reject a second follow-up with the same number. Without a number, an unreachable coordinator may be running one.
+    const auto concerned = [&](const view::NodeRow& row) { return (*before)->branch(row.node) || (row.coordinator && !number); };
+    if (auto heard = require_reachable(m_host, concerned); !heard) return heard;
     const auto follow_ups = follow_ups_of(m_host, **before, m_started_ns);
     if (!follow_ups) return follow_ups.error();
     const auto types = book();

@@ -18,6 +18,7 @@
 #include "service/accounts/client_legs.h"
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
+#include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "service/settlement/positions.h"
 #include "view/fold/account_line.h"
@@ -77,6 +78,11 @@ const Progress* first_unpaid(const SettlementPayments& made) {
     return nullptr;
 }
 
+// Positions are computed from the balances of all banks.
+Result<> require_all_banks(Host& host) {
+    return require_reachable(host, [](const view::NodeRow& row) { return !row.coordinator; });
+}
+
 }  // namespace
 
 // Of a bank that was down, or in a currency that is new here.
@@ -108,6 +114,7 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
 }
 
 Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
+    if (auto heard = require_all_banks(m_host); !heard) return heard;
     const NodeId now = m_host.hub().with_view(clearing::agent_of);
     if (!now.empty() && now != agent)
         return base::failed_precondition(msg("the settlement accounts are already at %1 and hold funds", now.name()));
@@ -231,6 +238,7 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     const auto amount = amount_to_move(order);
     if (!amount) return amount.error();
     const Currency currency = amount->currency;
+    if (auto heard = require_reachable(m_host, bank); !heard) return heard;
     m_host.hub().catch_up();
     const auto view = m_host.hub().snapshot();
     if (clearing::agent_of(view).empty()) return not_set_up();
@@ -370,6 +378,7 @@ void SettlementScheduler::close_by_itself(bool first_try) {
 }
 
 Result<view::View> SettlementScheduler::view_to_act_on() {
+    if (auto heard = require_all_banks(m_host); !heard) return heard.error();
     if (!m_host.hub().catch_up()) return base::unavailable(msg("the cluster is busy and the positions may be out of date; try again"));
     auto view = m_host.hub().snapshot();
     if (clearing::agent_of(view).empty()) return not_set_up();

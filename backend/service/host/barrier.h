@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// On a gateway, a missing record proves something only if its node has been heard since the question was asked. These calls may wait
+// for several seconds, so they run on workers.
+#pragma once
+#include <functional>
+
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+// Brings the hub's view up to date. On a gateway, it waits until every node has been heard or is marked unreachable, and fails if that
+// takes too long. In a single process it never fails.
+Result<> await_barrier(Host& host);
+
+// Fails unless the view is up to date for all concerned nodes. It does nothing in a single process.
+Result<> require_reachable(Host& host, const std::function<bool(const view::NodeRow&)>& concerned);
+Result<> require_reachable(Host& host, NodeId node);
+
+}  // namespace indoubt::operators
