@@ -32,6 +32,20 @@ const Written* Story::heuristic_at(NodeId node) const {
     return nullptr;
 }
 
+// The ranges of the trace in which a node was unreachable. Its messages of that time may never be delivered.
+static std::vector<std::pair<Index, Index>> unreachable_spans(const std::vector<const Event*>& events) {
+    std::vector<std::pair<Index, Index>> spans;
+    std::map<NodeId, Index> open;
+    for (Index i = 0; i < events.size(); ++i) {
+        if (events[i]->topic() == events::NoteTopic::unreachable) open.emplace(events[i]->node, i);
+        if (events[i]->topic() != events::NoteTopic::reachable) continue;
+        const auto start = open.extract(events[i]->node);
+        spans.emplace_back(start ? start.mapped() : 0, i);
+    }
+    for (const auto& [node, start] : open) spans.emplace_back(start, never);
+    return spans;
+}
+
 Trace::Trace(const std::vector<Event>& events, Holds holds) {
     m_events.reserve(events.size());
     for (const Event& event : events) m_events.push_back(&event);
@@ -44,7 +58,11 @@ Trace::Trace(const std::vector<Event>& events, Holds holds) {
     if (holds == Holds::everything) return;
     m_whole = nothing_missing();
     if (m_whole) return;
-    for (Story& story : m_stories) story.told = fully_told(story);
+    const auto outages = unreachable_spans(m_events);
+    for (Story& story : m_stories) {
+        const auto overlaps = [&](const auto& outage) { return outage.first <= story.events.back() && story.events.front() <= outage.second; };
+        story.told = std::ranges::none_of(outages, overlaps) && fully_told(story);
+    }
 }
 
 std::size_t Trace::node_index(NodeId node) const {
@@ -189,7 +207,11 @@ bool Trace::nothing_missing() const {
         for (const Life& life : lives)
             if (life.events.back().first != life.events.size()) return false;
     }
-    return std::none_of(m_events.begin(), m_events.end(), [](const Event* event) { return event->kind == EventKind::gap; });
+    // The numbers do not show that the newest events of an unreachable node are missing.
+    const auto missing = [this](const EventRef& cause) { return cause.seq != 0 && find(cause) == never; };
+    return std::none_of(m_events.begin(), m_events.end(), [&](const Event* event) {
+        return event->kind == EventKind::gap || event->topic() == events::NoteTopic::unreachable || std::ranges::any_of(event->causes, missing);
+    });
 }
 
 // Nodes keep the messages of a payment from some moment on or not at all, so a part that is missing leaves a mark: an event whose cause is not

@@ -49,6 +49,27 @@ class ExploreAdvisorTest : public QObject {
     Q_OBJECT
 
   private slots:
+    void treating_an_unreachable_node_as_down_is_caught() {
+        using namespace indoubt::events;
+        ClusterSetup setup;
+        setup.protocol.name = "2pc-pa";
+        setup.participants = 2;
+        setup.crashes = setup.restarts = 0;
+        QCOMPARE(check_advisor(setup, {}).unsound, std::uint64_t{0});
+        const auto as_crash = [](Event& event) {
+            if (event.topic() != NoteTopic::unreachable) return;
+            auto note = std::make_shared<Note>();
+            note->text = "no response";
+            event.kind = EventKind::crash;
+            event.payload = std::shared_ptr<const Note>(note);
+        };
+        const AdvisorReport report = check_advisor(setup, {}, {.distort = as_crash});
+        for (const Verdict verdict : {Verdict::settled, Verdict::safe_once_fenced})
+            QVERIFY(std::ranges::any_of(report.flaws, [&](const AdvisorFlaw& flaw) {
+                return flaw.unsound && flaw.verdict == indoubt::commit::word(verdict) && !flaw.steps.empty();
+            }));
+    }
+
     void advice_is_safe_and_says_all_that_can_be_known_data() {
         QTest::addColumn<Checked>("one");
         for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc"}) {

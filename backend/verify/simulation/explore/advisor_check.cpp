@@ -21,7 +21,9 @@ constexpr std::uint32_t commits = did_commit | led_commit | told_commit, aborts 
 // What looks the same, and what may come of it: for each outcome a state that shows it, if any.
 struct Outlook {
     std::uint32_t commit = StateSet::none, abort = StateSet::none;
+    std::map<NodeId, std::uint32_t> prepared = {};  // for each node, a state in which it has logged PREPARED
     void join(const Outlook& other) {
+        prepared.insert(other.prepared.begin(), other.prepared.end());
         commit = std::min(commit, other.commit);
         abort = std::min(abort, other.abort);
     }
@@ -70,7 +72,7 @@ std::string words_of(const Evidence& evidence) {
 
 class Check {
   public:
-    Check(WatchedCluster& watched, const Advisor& advisor) : m_watched(watched), m_cluster(watched.cluster()), m_model(watched.model()), m_seen(m_model.words()), m_advisor(advisor) {}
+    Check(WatchedCluster& watched, const Advisor& advisor, const Distortion& distort) : m_watched(watched), m_cluster(watched.cluster()), m_model(watched.model()), m_seen(m_model.words()), m_advisor(advisor), m_distort(distort) {}
 
     AdvisorReport run(const Bounds& bounds, const std::function<bool(const Progress&)>& progress) {
         const Report searched = search(m_model, bounds, m_seen, progress);
@@ -121,7 +123,10 @@ class Check {
             for (std::uint32_t node = 0; node < m_cluster.nodes(); ++node) row[node] = m_watched.shows(state, node);
             rows[row].join({(m_futures[id] & may_commit) != 0 ? id : StateSet::none, (m_futures[id] & may_abort) != 0 ? id : StateSet::none});
         }
-        for (const auto& [sets_seen, outlook] : rows) {
+        for (auto& [sets_seen, outlook] : rows) {
+            for (std::uint32_t node = 0; node < m_cluster.nodes(); ++node)
+                if (std::ranges::any_of(m_watched.sights_of(sets_seen[node]), [&](std::uint32_t sight) { return m_watched.sights().shows_prepared(sight); }))
+                    outlook.prepared.emplace(m_cluster.node(node), std::min(outlook.commit, outlook.abort));
             std::vector<std::size_t> at(sets_seen.size(), 0);
             for (std::size_t node = 0; node < at.size();) {  // every choice of one sight for each node
                 for (std::size_t i = 0; i < at.size(); ++i) row[i] = m_watched.sights_of(sets_seen[i])[at[i]];
@@ -133,7 +138,7 @@ class Check {
     }
 
     void evaluate(const std::vector<std::uint32_t>& sights, const Outlook& outlook) {
-        const view::View known = m_watched.together(sights);
+        const view::View known = m_watched.sights().together(sights, m_distort);
         const auto payment = known.find(m_cluster.xid());
         if (!payment || payment->branches.empty()) return;  // nobody knows that there is one, or who takes part
         Evidence evidence{advice::readings_of(known, *payment), advice::quorum_of(known, *payment)};
@@ -154,7 +159,12 @@ class Check {
             const Outlook& outlook = one.outlook;
             m_report.outcomes[key] = (outlook.commit != StateSet::none ? may_commit : 0) | (outlook.abort != StateSet::none ? may_abort : 0);
             const bool one_way = advice.ground == Ground::one_way_left;
-            if (advice.verdict == Verdict::safe_to_commit || (one_way && advice.toward == events::Outcome::commit)) {
+            const auto overlooked = std::ranges::find_if(one.evidence.readings, [&](const commit::Reading& reading) {
+                return !reading.coordinator && !reading.reached && reading.fact == Fact::nothing && outlook.prepared.contains(reading.node);
+            });
+            if (overlooked != one.evidence.readings.end()) {
+                flaw(true, one, advice, "a branch that is said to have no record may have prepared", outlook.prepared.at(overlooked->node));
+            } else if (advice.verdict == Verdict::safe_to_commit || (one_way && advice.toward == events::Outcome::commit)) {
                 if (outlook.abort != StateSet::none) flaw(true, one, advice, "it may still end in ABORT", outlook.abort);
             } else if (advice.verdict == Verdict::safe_to_roll_back || (one_way && advice.toward == events::Outcome::abort)) {
                 if (outlook.commit != StateSet::none) flaw(true, one, advice, "it may still end in COMMIT", outlook.commit);
@@ -197,6 +207,7 @@ class Check {
     Model& m_model;
     StateSet m_seen;
     const Advisor& m_advisor;
+    const Distortion& m_distort;
     std::vector<std::uint8_t> m_futures;
     std::map<std::uint32_t, std::uint32_t> m_weak;  // orders that were not enough, and a state after them
     std::map<std::vector<std::uint64_t>, Class> m_classes;
@@ -210,7 +221,7 @@ AdvisorReport check_advisor(const ClusterSetup& setup, const Bounds& bounds, con
     const auto began = std::chrono::steady_clock::now();
     WatchedCluster watched(setup, how.memory);
     AdvisorReport report;
-    if (how.exact || watched.reduce(how.steps_max, how.patient_steps_max, bounds.memory_bytes_max / 2, progress)) report = Check(watched, advisor).run(bounds, progress);
+    if (how.exact || watched.reduce(how.steps_max, how.patient_steps_max, bounds.memory_bytes_max / 2, progress)) report = Check(watched, advisor, how.distort).run(bounds, progress);
     else report.why_not = "cancelled";
     report.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
     return report;

@@ -4,6 +4,7 @@
 // the console uses, and the advice is held against everything that may still happen in any state that looks the same.
 //
 //   sound     nothing that may still happen contradicts a safe verdict; and once a fence that was named is carried out, nothing commits
+//             An unreachable node shows any prefix of its log, and is never said to have no record if it has prepared.
 //   complete  undetermined only where both outcomes may still come
 //
 // Nobody forces an outcome here. "May still happen" is within the budget of the exploration, which therefore has to be complete.
@@ -51,6 +52,7 @@ struct Proving {
     bool exact = false;  // every state as it is
     // Cores are stepped so often at most for the reductions: as they are, and then patiently. Where neither is enough the search is exact.
     std::uint64_t steps_max = 200'000, patient_steps_max = 20'000'000;
+    std::function<void(events::Event&)> distort = {};  // tests only: falsifies events before the view folds them
 };
 
 AdvisorReport check_advisor(const ClusterSetup& setup, const Bounds& bounds, const Proving& how = {}, const Advisor& advisor = commit::advise, const std::function<bool(const Progress&)>& progress = {});

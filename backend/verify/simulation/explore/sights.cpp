@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "view/fold/reachability.h"
+
 namespace indoubt::simulation::explore {
 
 using events::Event;
@@ -46,6 +48,7 @@ class Telling {
         event.payload = record;
     }
     void synced() { add(EventKind::sync).lsn = m_lsn; }
+    void unreachable() { events.push_back(view::unreachable_event(m_node, m_node.name(), 0, 0)); }
     void read_only(const Xid& xid) {
         auto note = std::make_shared<events::Note>();
         note->vote = events::Vote::read_only;
@@ -71,7 +74,7 @@ class Telling {
 
 }  // namespace
 
-Sights::Seen Sights::seen(const LocalState& local, std::size_t records, bool reached) const {
+Sights::Seen Sights::seen(const LocalState& local, std::size_t records, view::NodeState contact) const {
     Telling telling(local.self);
     for (std::size_t i = 0; i < records; ++i) telling.record(local.log[i]);
     telling.synced();
@@ -79,7 +82,8 @@ Sights::Seen Sights::seen(const LocalState& local, std::size_t records, bool rea
         for (const auto& record : local.unsynced) telling.record(record);
         if ((local.deeds & said_read_only) != 0) telling.read_only(m_xid);  // a vote without a record
     }
-    if (!reached) telling.add(EventKind::crash);
+    if (contact == view::NodeState::down) telling.add(EventKind::crash);
+    if (contact == view::NodeState::unreachable) telling.unreachable();
     return std::move(telling.events);
 }
 
@@ -99,17 +103,22 @@ std::uint32_t Sights::number(Seen&& seen) {
 std::vector<std::uint32_t> Sights::of(const LocalState& local, bool remembers) {
     std::vector<std::uint32_t> all;
     Telling lost(local.self);
-    lost.add(EventKind::crash);
+    lost.unreachable();
     all.push_back(number(std::move(lost.events)));
-    if (local.core) all.push_back(number(seen(local, local.log.size(), true)));
+    if (local.core) all.push_back(number(seen(local, local.log.size(), view::NodeState::up)));
+    else if (remembers) all.push_back(number(seen(local, local.log.size(), view::NodeState::down)));
     if (remembers)
-        for (std::size_t records = 1; records <= local.log.size(); ++records) all.push_back(number(seen(local, records, false)));
+        for (std::size_t records = 1; records <= local.log.size(); ++records) all.push_back(number(seen(local, records, view::NodeState::unreachable)));
     std::sort(all.begin(), all.end());
     all.erase(std::unique(all.begin(), all.end()), all.end());
     return all;
 }
 
-view::View Sights::together(const std::vector<std::uint32_t>& sights) const {
+bool Sights::shows_prepared(std::uint32_t sight) const {
+    return std::ranges::any_of(m_seen[sight], [](const Event& event) { return event.record() && event.record()->kind == RecordKind::prepared; });
+}
+
+view::View Sights::together(const std::vector<std::uint32_t>& sights, const Distortion& distort) const {
     view::View known;
     std::int64_t hlc = 0;
     auto shape = std::make_shared<events::Record>();
@@ -126,6 +135,9 @@ view::View Sights::together(const std::vector<std::uint32_t>& sights) const {
         for (Event event : m_seen[sight]) {
             event.hlc = ++hlc;
             event.seq = static_cast<std::uint64_t>(hlc);
+            // If the mirror has nothing of the payment, contact may have been lost before the payment began.
+            if (view::changes_reachability(event) && std::ranges::count(m_seen[sight], m_xid, &Event::xid) == 0) event.hlc = first.hlc;
+            if (distort) distort(event);
             known.fold(event);
         }
     return known;

@@ -2,6 +2,7 @@
 // What an operator may see of a node in a state: all that it has on disk and says now, or, when it is out of reach, what was seen of its disk at
 // any time before, or nothing. Told as the events that a live cluster would send, so that it is read by the fold that everybody uses.
 #pragma once
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -10,6 +11,8 @@
 
 namespace indoubt::simulation::explore {
 
+using Distortion = std::function<void(events::Event&)>;
+
 class Sights {
   public:
     Sights(std::shared_ptr<const events::ClusterShape> shape, const Xid& xid) : m_shape(std::move(shape)), m_xid(xid) {}
@@ -17,11 +20,12 @@ class Sights {
     // Numbers of all that may be seen of it; sorted. `remembers`: also what was seen before it was lost.
     std::vector<std::uint32_t> of(const LocalState& local, bool remembers);
     // What somebody knows who sees so much of each node.
-    view::View together(const std::vector<std::uint32_t>& sights) const;
+    view::View together(const std::vector<std::uint32_t>& sights, const Distortion& distort = {}) const;
+    bool shows_prepared(std::uint32_t sight) const;
 
   private:
     using Seen = std::vector<events::Event>;
-    Seen seen(const LocalState& local, std::size_t records, bool reached) const;
+    Seen seen(const LocalState& local, std::size_t records, view::NodeState contact) const;
     std::uint32_t number(Seen&& seen);
 
     std::shared_ptr<const events::ClusterShape> m_shape;

@@ -48,7 +48,7 @@ class WatchedCluster {
     // A number for all that may be seen of the node; equal where the same may be seen.
     std::uint32_t shows(const std::uint32_t* state, std::uint32_t node);
     const std::vector<std::uint32_t>& sights_of(std::uint32_t shows) const { return *m_sets[shows]; }
-    view::View together(const std::vector<std::uint32_t>& sights) const { return m_sights->together(sights); }
+    const Sights& sights() const { return *m_sights; }
 
     // Actions of cluster() that lead to this state of the search. Only an exact search makes it a shortest way.
     std::vector<std::uint32_t> trace_to(const StateSet& seen, std::uint32_t id);
