@@ -108,7 +108,7 @@ struct GatewayPair {
     GatewayPair() {
         const std::int64_t now = security::system_time_ns(), hour = 3'600'000'000'000;
         const security::Authority authority{tls.ca_file, directory.filePath("ca.key").toStdString()};
-        authority.create("Test", now - hour, now + hour).value();
+        authority.create("Test", now - hour, now + 2 * hour).value();
         authority.issue("gateway", {{"gateway.test"}, now - hour, now + hour}, tls.identity_file).value();
         first.promote();
         second.follow(first.address);
