@@ -29,11 +29,13 @@ struct Waiting {
     Xid begun = {};  // as which payment it began last
 };
 
+bool commit_may_be_missing(const Story& story) { return !story.told && !story.decided(Outcome::abort); }
+
 bool committed(const Trace& trace, const Xid& xid) {
     const Story* story = trace.story(xid);
     if (!story || !story->heuristics.empty())
         return true;  // before what the trace tells; or forced, which counts as paid, and its damage is reported
-    return committed_at(*story) != never || commit_announced(trace, *story);
+    return committed_at(*story) != never || commit_announced(trace, *story) || commit_may_be_missing(*story);
 }
 
 bool lacked_funds(const Trace& trace, const Story& attempt) {

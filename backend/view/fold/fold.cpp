@@ -34,8 +34,10 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
     PaymentLifecycle lifecycle(*this, changed);
     RecordFold records(*this, lifecycle, changed);
     NodeFold(*this, lifecycle, records).fold_node(event);
-    if (event.topic() == events::NoteTopic::reachable)
+    if (event.topic() == events::NoteTopic::reachable) {
         payments.drop_fragments(accounts, std::max(watermark_hlc, payments.dropped() != 0 ? payments.omitted_hlc() : 0));
+        payments.drop_unlogged(*nodes.find(event.node));
+    }
     if (!event.xid.empty() && !(is_remark(event) && payments.find(event.xid) == TransactionTable::none))
         TraceFold(*this, lifecycle, records, changed).fold_payment(event, payments.find_or_add(event.xid, event.hlc));
     else if (!event.xid.empty() && event.kind == events::EventKind::append)

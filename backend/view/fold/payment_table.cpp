@@ -98,6 +98,18 @@ void PaymentTable::drop_fragments(AccountTable& accounts, std::int64_t until_hlc
     for (const Slot slot : fragments) drop(accounts, slot);
 }
 
+void PaymentTable::drop_unlogged(const NodeRow& coordinator) {
+    for (const Slot slot : open_slots()) {
+        const FoldedTransaction& tx = *get(slot);
+        const bool crashed = tx.xid.incarnation < coordinator.incarnation || coordinator.state == NodeState::down;
+        const bool unprepared = tx.state == PaymentState::active || tx.state == PaymentState::preparing;
+        if (tx.xid.coordinator != coordinator.node || !crashed || !unprepared || tx.seen.begin || tx.waiting()) continue;
+        std::erase(m_open, slot);
+        erase(slot);
+        ++m_dropped;
+    }
+}
+
 void PaymentTable::set_handed_over(Slot slot, bool handed_over) { keep_among(m_handed_over, slot, handed_over); }
 
 std::int64_t PaymentTable::in_doubt_since() const {

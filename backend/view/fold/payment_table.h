@@ -24,6 +24,8 @@ class PaymentTable : private TransactionTable {
     void evict(AccountTable& accounts);
     // Late events may describe a payment that has been evicted. This drops such fragments if they began up to that time and need no action.
     void drop_fragments(AccountTable& accounts, std::int64_t until_hlc);
+    // Drops the undecided payments without a prepared branch whose BEGIN the coordinator lost while it was unreachable.
+    void drop_unlogged(const NodeRow& coordinator);
     void set_retained_max(std::size_t count) { m_retained_max = count; }
 
     // Both lists are in ascending order.
