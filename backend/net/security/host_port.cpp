@@ -13,7 +13,8 @@ namespace indoubt::security {
 base::Result<HostPort> HostPort::parse(std::string_view address, std::optional<int> default_port) {
     HostPort parsed{std::string(address), default_port.value_or(-1)};
     const auto colon = address.rfind(':');
-    if (colon != std::string_view::npos && !address.ends_with(']') && !is_ip_address(parsed.host)) {
+    if (colon != std::string_view::npos && !address.ends_with(']') && address.find('/') == std::string_view::npos &&
+        !is_ip_address(parsed.host)) {
         parsed.host.resize(colon);
         const char* last = address.data() + address.size();
         const auto [end, error] = std::from_chars(address.data() + colon + 1, last, parsed.port);

@@ -33,8 +33,9 @@ constexpr Keepalive server_keepalive{10'000, 20'000};
 void filter_tls_log() {
     if (std::getenv("GRPC_VERBOSITY")) return;
     gpr_set_log_function([](gpr_log_func_args* entry) {
-        if (!std::strstr(entry->file, "/tsi/") && !std::strstr(entry->file, "/security/"))
-            std::cerr << "gRPC: " + std::string(entry->message) + "\n";
+        for (const char* source : {"/tsi/", "/security/", "/stat_posix"})
+            if (std::strstr(entry->file, source)) return;
+        std::cerr << "gRPC: " + std::string(entry->message) + "\n";
     });
 }
 
