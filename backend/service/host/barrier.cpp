@@ -6,7 +6,7 @@
 namespace indoubt::operators {
 
 Result<> await_barrier(Host& host) {
-    constexpr int retries = 9;  // Each takes half a second, and a silent host is marked after three seconds.
+    constexpr int retries = 9;  // Each takes at least half a second, and a silent host is marked after three seconds.
     if (host.hub().catch_up() || host.hosts().empty()) return base::Ok{};
     for (int retry = 0; retry < retries; ++retry)
         if (host.hub().catch_up()) return base::Ok{};
