@@ -28,8 +28,9 @@ base::Result<> PaymentHost::start() {
     if (auto done = prepare(); !done) return done;
     if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
     operators::Journal::Start start{.hlc = m_clock.host_ns()};
-    if (auto done = m_node_control.open(); !done) return done;
+    if (auto done = m_opening.open(); !done) return done;
     m_facts.shape = m_members.shape();  // now with its identity
+    m_roster = static_cast<const Roster&>(m_members);
     m_history_replay.tell_history();
     m_hub.start();
     for (const auto& node : m_members)
@@ -39,10 +40,9 @@ base::Result<> PaymentHost::start() {
     m_node_control.run();
     for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
     if (auto done = open_first_accounts(); !done) return done;
-    if (m_members.shape().managers().size() > 1)
-        m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
+    start_routing();
     if (auto done = serve(); !done) return done;
-    m_repairer = std::make_unique<LogRepairer>(m_members, m_lost_records, m_log);
+    m_repairer = std::make_unique<LogRepairer>(m_members, m_log);
     m_journal.flush();
     m_directory.remove_obsolete_files(m_facts.shape);
     m_directory.remember(m_started);  // what was refused is no preference
@@ -61,24 +61,15 @@ base::Result<> PaymentHost::prepare() {
     const auto sockets = prepare_service(shares);
     if (!sockets) return sockets.error();
     for (const auto& member : m_members.shape().members) add_node(member, *sockets, shares.trace_events);
-    m_desk = std::make_unique<LeaderDesk>(m_members.managers(), m_options.prepare_timeout_ms);
     return base::Ok{};
 }
 
 void PaymentHost::add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t trace_events) {
     const base::NodeId id = member.node;
-    LifeSettings settings{{}, m_directory.database(id), security::socket_address(sockets / (id.name() + ".sock")), m_token, nullptr, m_clock, m_faults, {}, {}, {}};
-    settings.core.self = id;
-    settings.core.shape = m_members.shared_shape();
-    settings.core.prepare_timeout_ms = m_options.prepare_timeout_ms;
-    settings.core.lock_timeout_ms = m_options.lock_timeout_ms;
-    settings.core.inquiry_first_ms = m_options.inquiry_first_ms;
-    settings.core.retry_first_ms = m_options.retry_first_ms;
-    settings.snapshot_records = share_out(m_options.memory_mb, m_members.shape().members.size()).snapshot_records;
-    if (m_options.disk) settings.disk = m_options.disk(id);
-    settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
-    settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
-    settings.log_line = [this](const std::string& line) { m_log(Remark::trouble, line); };
+    LifeSettings settings = m_node_control.settings_for(id, m_options, m_clock, m_faults);
+    settings.database = m_directory.database(id);
+    settings.listen = security::socket_address(sockets / (id.name() + ".sock"));
+    settings.token = m_token;
     Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, trace_events);
     m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));
 }
@@ -94,7 +85,7 @@ base::Result<> PaymentHost::open_first_accounts() {
     for (auto& node : m_members) {
         if (!m_members.shape().participates(node->id()) || !node->is_new()) continue;
         const auto reached = node->reach();  // it may have failed already, with its very first record
-        if (!reached && !m_node_control.is_young()) continue;
+        if (!reached && !m_opening.is_young()) continue;
         if (!reached) return failed(reached.error());
         auto lines = first_accounts(m_options, node->id());
         if (lines.empty()) continue;
@@ -113,8 +104,7 @@ void PaymentHost::stop() {
     if (m_stopped) return;
     m_stopped = true;
     stop_serving();
-    if (m_admission) m_admission->stop();
-    if (m_desk) m_desk->stop();
+    stop_routing();
     if (m_repairer) m_repairer->stop();
     m_node_control.stop();
     m_rejections.stop();

@@ -19,14 +19,14 @@ bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId st
     order->action = std::move(action);
     if (!struck.empty()) order->facts.target = struck;
     if (!order->facts.target.empty()) order->facts.kind = events::NoteKind::action;
-    std::vector<Node*> candidates;
+    std::vector<Member*> candidates;
     for (const auto& node : m_members)
-        if (node->id() != struck) candidates.push_back(node.get());
-    if (Node* last = m_members.find(struck)) candidates.push_back(last);
-    for (Node* node : candidates) {
-        auto life = node->life();
-        if (!life || life->paused()) continue;
-        const auto written = life->ask(runtime::AuditOrder{0, order});
+        if (node->id() != struck) candidates.push_back(node);
+    if (Member* last = m_members.find(struck)) candidates.push_back(last);
+    for (Member* node : candidates) {
+        const auto life = node->reach();
+        if (!life) continue;
+        const auto written = (*life)->ask(runtime::AuditOrder{0, order});
         if (!written) continue;
         if (written->wait_for(audit_most) != std::future_status::ready)
             m_log(Remark::trouble,

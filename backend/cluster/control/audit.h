@@ -10,12 +10,12 @@ namespace indoubt::cluster {
 
 class Audit {
   public:
-    Audit(const Members& members, ProgramLog log) : m_members(members), m_log(std::move(log)) {}
+    Audit(const Roster& members, ProgramLog log) : m_members(members), m_log(std::move(log)) {}
     // `struck`: the node it is done to. False: no node is up that could write it down.
     bool write(Text action, const events::OperatorNote& note, base::NodeId struck = {}) const;
 
   private:
-    const Members& m_members;
+    const Roster& m_members;
     const ProgramLog m_log;
 };
 

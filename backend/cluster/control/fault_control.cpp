@@ -9,7 +9,6 @@
 
 namespace indoubt::cluster {
 
-namespace {
 operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::FaultBox& box) {
     return {.id = rule.id,
             .rule = rule.text,
@@ -17,22 +16,42 @@ operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::Fa
             .hits = rule.hits,
             .held = static_cast<std::uint32_t>(box.held(rule.id))};
 }
-}  // namespace
 
 // One node makes the event: the first of these that is up, else any other. Null: no node is up.
-std::shared_ptr<Life> FaultControl::tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const {
-    for (const auto& node : m_members) candidates.push_back(node->id());
+static std::shared_ptr<Life> tell_one(const Members& members, std::vector<base::NodeId> candidates, const runtime::DriverInput& input) {
+    for (const auto& node : members) candidates.push_back(node->id());
     for (const auto& candidate : candidates) {
-        Node* node = m_members.find(candidate);
+        Node* node = members.find(candidate);
         auto life = node ? node->life() : nullptr;
         if (life && !life->paused() && life->post(input)) return life;
     }
     return nullptr;
 }
 
+base::Result<runtime::FaultRule> checked_fault(const std::string& text, const Roster& members, bool full) {
+    auto rule = runtime::parse_fault(text);
+    if (!rule) return rule.error();
+    if (full)
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           msg("the limit of %1 fault rules is reached; remove some, then try again", runtime::fault_rules_max)};
+    for (const base::NodeId named : rule->nodes())
+        if (auto node = members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
+    if (!rule->xid.empty() && rule->xid.cluster != members.shape().tag()) return operators::of_another_cluster(rule->xid, members.shape());
+    return rule;
+}
+
+void release_held(const Members& members, runtime::FaultBox& faults, std::uint64_t rule) {
+    for (const auto& envelope : faults.release(rule)) {
+        Node* node = members.find(envelope.message->to);
+        auto life = node ? node->life() : nullptr;
+        // A message for a node that is down is lost, as on any network. The sender reports that, or else another node.
+        if (!life || !life->post(runtime::Released{envelope})) tell_one(members, {envelope.message->from}, runtime::Lost{envelope, rule});
+    }
+}
+
 void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const {
     const auto order = std::make_shared<const events::OperatorNote>(note);
-    if (const auto life = tell_one({rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order})) {
+    if (const auto life = tell_one(m_members, {rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order})) {
         life->wait_until_published();
         return;
     }
@@ -42,15 +61,8 @@ void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::O
 }
 
 base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, const events::OperatorNote& note) {
-    auto rule = runtime::parse_fault(text);
+    auto rule = checked_fault(text, m_members, m_faults.full());
     if (!rule) return rule.error();
-    if (m_faults.full())
-        return base::Error{base::ErrorCode::resource_exhausted,
-                           msg("the limit of %1 fault rules is reached; remove some, then try again", runtime::fault_rules_max)};
-    for (const base::NodeId named : rule->nodes())
-        if (auto node = m_members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
-    if (!rule->xid.empty() && rule->xid.cluster != m_members.shape().tag())
-        return operators::of_another_cluster(rule->xid, m_members.shape());
     events::OperatorNote audited = note;
     audited.facts.target = rule->at;
     m_audit.write(msg("add fault: %1", base::fault_rule(rule->text)), audited);
@@ -73,12 +85,7 @@ base::Result<std::size_t> FaultControl::clear(std::optional<std::uint64_t> id, c
     const auto rules = m_faults.clear(id);
     for (const auto& rule : rules) {
         tell(rule, false, note);
-        for (const auto& envelope : m_faults.release(rule.id)) {
-            Node* node = m_members.find(envelope.message->to);
-            auto life = node ? node->life() : nullptr;
-            // A message for a node that is down is lost, as on any network. The sender reports that, or else another node.
-            if (!life || !life->post(runtime::Released{envelope})) tell_one({envelope.message->from}, runtime::Lost{envelope, rule.id});
-        }
+        release_held(m_members, m_faults, rule.id);
     }
     return rules.size();
 }

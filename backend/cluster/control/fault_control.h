@@ -11,6 +11,11 @@
 
 namespace indoubt::cluster {
 
+// Parses a rule and checks that it fits the cluster. `full`: the limit of rules is reached.
+base::Result<runtime::FaultRule> checked_fault(const std::string& text, const Roster& members, bool full);
+void release_held(const Members& members, runtime::FaultBox& faults, std::uint64_t rule);
+operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::FaultBox& box);
+
 class FaultControl {
   public:
     FaultControl(const Members& members, runtime::FaultBox& faults, const Audit& audit, operators::Host& host)
@@ -22,7 +27,6 @@ class FaultControl {
     base::Result<std::size_t> clear(std::optional<std::uint64_t> id, const events::OperatorNote& note);
 
   private:
-    std::shared_ptr<Life> tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const;
     void tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const;
 
     const Members& m_members;

@@ -30,7 +30,7 @@ template <class Answer>
 class NodeQuestion {
   public:
     template <class Input>
-    NodeQuestion(const Node& node, Input input) : m_node(&node) {
+    NodeQuestion(const Member& node, Input input) : m_node(&node) {
         input.answer = [promise = m_promise](Answer answer) { promise->set_value(std::move(answer)); };
         if (const auto life = node.reach(); life && (*life)->post(std::move(input))) m_incarnation = (*life)->incarnation();
     }
@@ -48,7 +48,7 @@ class NodeQuestion {
 
   private:
     static constexpr std::chrono::milliseconds poll_every{20};
-    const Node* m_node;
+    const Member* m_node;
     base::Incarnation m_incarnation = 0;
     std::shared_ptr<std::promise<Answer>> m_promise = std::make_shared<std::promise<Answer>>();
 };
@@ -73,14 +73,14 @@ base::Error key_undecided(const std::string& key) {
 
 }  // namespace
 
-bool key_is_unused_at(const Node& coordinator, const std::string& key) {
+bool key_is_unused_at(const Member& coordinator, const std::string& key) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(1);
     const auto too_late = [&] { return std::chrono::steady_clock::now() > deadline; };
     const auto use = NodeQuestion<runtime::KeyUse>(coordinator, runtime::KeyQuery{key, {}}).wait(too_late);
     return use && !use->paid && !use->undecided && !use->scheduled;
 }
 
-KeyAdmission::KeyAdmission(const Members& members, const HostClock& clock, Begin begin)
+KeyAdmission::KeyAdmission(const Roster& members, const HostClock& clock, Begin begin)
     : m_members(members), m_clock(clock), m_begin(std::move(begin)) {
     const std::lock_guard lock(m_mutex);
     for (const auto& node : m_members) m_unloaded.insert(node->id());
@@ -93,6 +93,13 @@ void KeyAdmission::stop() {
     m_stopping = true;
     m_checker.stop();
     m_loader.stop();
+}
+
+void KeyAdmission::reload(base::NodeId node) {
+    const std::lock_guard lock(m_mutex);
+    ++m_reloads;
+    m_unloaded.insert(node);
+    plan_loading();
 }
 
 bool KeyAdmission::filters_exclude(const base::Digest128& key) const {
@@ -236,6 +243,7 @@ base::Result<std::optional<ports::Paid>> KeyAdmission::judge(const Request& requ
         return paid;
     }
     if (auto free = check_open_payments(request, answers); !free) return free.error();
+    if (auto certain = check_other_hosts(request, answers); !certain) return certain.error();
     if (auto certain = check_silent_nodes(request, answers); !certain) return certain.error();
     return paid;
 }
@@ -259,17 +267,44 @@ base::Result<> KeyAdmission::check_open_payments(const Request& request, const A
     return base::Ok{};
 }
 
+// A host fails with a coordinator and a bank at once. A second attempt elsewhere would then abort for lack of that bank's vote, and its
+// client would take the payment for aborted, although the first attempt can still commit.
+base::Result<> KeyAdmission::check_other_hosts(const Request& request, const Answers& answers) const {
+    if (!m_members.coordinator().mirror()) return base::Ok{};
+    const events::Payment& payment = *request.submission.payment;
+    const base::NodeId preferred = m_members.managers()[m_members.place_for(payment.idempotency_key)]->id();
+    bool a_voter_answered = false;
+    for (const auto& [node, use] : answers) {
+        a_voter_answered = a_voter_answered || votes_now(node, payment, false);
+        const base::Xid first = use.undecided ? use.undecided->xid : use.branch;
+        if (first.empty()) continue;
+        const auto coordinator = answers.find(first.coordinator);
+        if (coordinator == answers.end() || (m_members.all_coordinate() && (first.coordinator != preferred || !coordinator->second.leads)))
+            return key_undecided(payment.idempotency_key);
+    }
+    const std::lock_guard lock(m_mutex);
+    for (const Member* manager : m_members.beginners()) {
+        if (answers.contains(manager->id())) continue;
+        if ((!a_voter_answered && !filters_exclude(request.key)) ||
+            (m_members.all_coordinate() && manager->mirror()->is_scheduled(request.key)))
+            return key_unknown_without(payment.idempotency_key, manager->id());
+    }
+    return base::Ok{};
+}
+
 // No node that answered knows the key. Could one of the others?
 base::Result<> KeyAdmission::check_silent_nodes(const Request& request, const Answers& answers) const {
     const events::Payment& payment = *request.submission.payment;
-    const base::NodeId coordinator = m_members.coordinator().id();
+    const auto coordinators = m_members.all_coordinate() ? m_members.managers() : std::vector{&m_members.coordinator()};
     const std::lock_guard lock(m_mutex);
     // A concurrent submission of the key was interrupted, perhaps after the nodes had answered.
     if (m_claims.at(request.key).interruptions != request.interruptions) return key_undecided(payment.idempotency_key);
 
     // Every bank that moved money knows the key, and so does the coordinator unless the key is unconfirmed.
     const bool coordinated = m_coordinated.may_hold(request.key);
-    const bool coordinator_may_know = !answers.contains(coordinator) && (coordinated || m_unloaded.contains(coordinator));
+    const bool coordinator_may_know = std::ranges::any_of(coordinators, [&](const Member* node) {
+        return !answers.contains(node->id()) && (coordinated || m_unloaded.contains(node->id()));
+    });
     for (const auto& node : m_members) {
         const base::NodeId bank = node->id();
         if (!m_members.shape().participates(bank) || answers.contains(bank) || votes_now(bank, payment, request.scheduled)) continue;
@@ -288,34 +323,37 @@ base::Result<> KeyAdmission::check_silent_nodes(const Request& request, const An
 
 void KeyAdmission::plan_loading() {
     if (m_loading || m_unloaded.empty()) return;
-    std::vector<Node*> nodes = m_members.all();
-    std::erase_if(nodes, [this](const Node* node) { return !m_unloaded.contains(node->id()) || !node->reach(); });
+    std::vector<Member*> nodes = m_members.all();
+    std::erase_if(nodes, [this](const Member* node) { return !m_unloaded.contains(node->id()) || (!node->reach() && !node->mirror()); });
     if (nodes.empty()) return;
     // Managers come first: a key of a bank is unconfirmed if none of them has it.
-    std::stable_partition(nodes.begin(), nodes.end(), [this](const Node* node) { return !m_members.shape().participates(node->id()); });
-    m_loading = m_loader.run([this, nodes] {
-        for (const Node* node : nodes) {
+    std::stable_partition(nodes.begin(), nodes.end(), [this](const Member* node) { return !m_members.shape().participates(node->id()); });
+    m_loading = m_loader.run([this, nodes, reloads = m_reloads] {
+        for (const Member* node : nodes) {
             if (!load(*node)) continue;
             const std::lock_guard lock(m_mutex);
-            m_unloaded.erase(node->id());
+            if (reloads == m_reloads) m_unloaded.erase(node->id());
         }
         const std::lock_guard lock(m_mutex);
         m_loading = false;
+        if (reloads != m_reloads) plan_loading();
     });
 }
 
 // False: the node went down before it had listed all its keys.
-bool KeyAdmission::load(const Node& node) {
+bool KeyAdmission::load(const Member& node) {
     const bool is_bank = m_members.shape().participates(node.id());
     for (std::optional<base::Digest128> after; !m_stopping;) {
         const auto keys =
-            NodeQuestion<std::vector<base::Digest128>>(node, runtime::KeyScan{after, {}}).wait([this] { return m_stopping.load(); });
+            node.mirror()
+                ? node.mirror()->keys(after)
+                : NodeQuestion<std::vector<base::Digest128>>(node, runtime::KeyScan{after, {}}).wait([this] { return m_stopping.load(); });
         if (!keys) return false;
         if (after && keys->empty()) return true;
         after = after ? keys->back() : base::Digest128{};
         const std::lock_guard lock(m_mutex);
         for (const base::Digest128& key : *keys) {
-            if (!is_bank) m_coordinated.add(key);
+            if (!is_bank && !m_coordinated.may_hold(key)) m_coordinated.add(key);
             if (m_coordinated.may_hold(key)) continue;
             m_unconfirmed.add(key);
             m_unconfirmed.add(key_at_bank(key, node.id()));

@@ -41,7 +41,7 @@ struct Submission {
 };
 
 // Asks the only coordinator of a cluster. False also if it does not answer within a second.
-bool key_is_unused_at(const Node& coordinator, const std::string& key);
+bool key_is_unused_at(const Member& coordinator, const std::string& key);
 
 class KeyAdmission {
   public:
@@ -49,7 +49,7 @@ class KeyAdmission {
     using Begin = std::function<base::Result<>(Submission)>;
 
     // The nodes must be running. `members` and `clock` must outlive this object, and this object must outlive the nodes' incarnations.
-    KeyAdmission(const Members& members, const HostClock& clock, Begin begin);
+    KeyAdmission(const Roster& members, const HostClock& clock, Begin begin);
     ~KeyAdmission();
     KeyAdmission(const KeyAdmission&) = delete;
     KeyAdmission& operator=(const KeyAdmission&) = delete;
@@ -57,6 +57,7 @@ class KeyAdmission {
     // Does not block. After an error no progress is reported.
     base::Result<> submit(Submission submission);
     bool is_unused(const std::string& key) const;  // false: it may have been used
+    void reload(base::NodeId node);                // another gateway may have submitted payments to it
     void stop();
 
   private:
@@ -85,12 +86,13 @@ class KeyAdmission {
     // Returns what was paid under the key, if anything, or why the submission must not reach a coordinator.
     base::Result<std::optional<ports::Paid>> judge(const Request& request, const Answers& answers) const;
     base::Result<> check_open_payments(const Request& request, const Answers& answers) const;
+    base::Result<> check_other_hosts(const Request& request, const Answers& answers) const;
     base::Result<> check_silent_nodes(const Request& request, const Answers& answers) const;
 
     void plan_loading();  // m_mutex
-    bool load(const Node& node);
+    bool load(const Member& node);
 
-    const Members& m_members;
+    const Roster& m_members;
     const HostClock& m_clock;
     const Begin m_begin;
     std::atomic<bool> m_stopping{false};
@@ -99,6 +101,7 @@ class KeyAdmission {
     storage::KeyFilter m_coordinated;   // keys of payments that a coordinator knows
     storage::KeyFilter m_unconfirmed;   // keys that perhaps only branches know, alone and combined with each of those banks
     std::set<base::NodeId> m_unloaded;  // nodes whose keys are not in the filters yet
+    std::uint64_t m_reloads = 0;
     std::map<base::Digest128, Claim> m_claims;
     std::deque<Request> m_queue;
     bool m_checking = false, m_loading = false;

@@ -11,13 +11,13 @@ namespace {
 constexpr std::chrono::milliseconds between_offers{20};
 }  // namespace
 
-LeaderDesk::LeaderDesk(std::vector<Node*> managers, std::int64_t patience_ms) : m_managers(std::move(managers)), m_patience(patience_ms) {}
+LeaderDesk::LeaderDesk(std::vector<Member*> managers, std::int64_t patience_ms) : m_managers(std::move(managers)), m_patience(patience_ms) {}
 
 base::Result<> LeaderDesk::submit(Payment payment) { return offer(std::make_shared<Payment>(std::move(payment))); }
 
 base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
     base::Result<> result = base::Error{base::ErrorCode::unavailable, msg("no replica is up")};
-    const std::size_t first = m_leader;
+    const std::size_t first = payment->place.value_or(m_leader);
     for (std::size_t i = 0; i < m_managers.size(); ++i) {
         const std::size_t place = (first + i) % m_managers.size();
         auto life = m_managers[place]->reach();
@@ -39,6 +39,7 @@ base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
 // On the loop thread of the node that turned it away: only queues.
 bool LeaderDesk::again(const std::shared_ptr<Payment>& payment, std::size_t first, std::size_t not_this) {
     if (std::chrono::steady_clock::now() - payment->since > m_patience) return false;
+    if (payment->place) payment->place = not_this + 1;
     // From where this offer began, for whoever was asked first may be down: else the one after it would be asked for ever.
     m_leader.compare_exchange_strong(first, (not_this + 1) % m_managers.size());
     std::lock_guard lock(m_mutex);

@@ -22,9 +22,10 @@ class LeaderDesk {
         std::optional<events::ProtocolChoice> protocol;
         operators::ProgressCallback progress;
         std::optional<ports::Paid> paid = {};  // as Life::submit
+        std::optional<std::size_t> place = {};  // where all managers coordinate: the one to ask next, instead of the leader
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
-    LeaderDesk(std::vector<Node*> managers, std::int64_t patience_ms);
+    LeaderDesk(std::vector<Member*> managers, std::int64_t patience_ms);
 
     // Errors: no manager is up. All else comes by `progress`.
     base::Result<> submit(Payment payment);
@@ -35,7 +36,7 @@ class LeaderDesk {
     bool again(const std::shared_ptr<Payment>& payment, std::size_t first, std::size_t not_this);
     void offer_all();
 
-    const std::vector<Node*> m_managers;
+    const std::vector<Member*> m_managers;
     const std::chrono::milliseconds m_patience;
     std::atomic<std::size_t> m_leader = 0;               // place of the one that took the last payment, as far as is known
     std::mutex m_mutex;

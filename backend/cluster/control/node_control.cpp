@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "base/text.h"
+#include "cluster/config/memory.h"
 
 namespace indoubt::cluster {
 
@@ -17,15 +18,23 @@ constexpr int silent_most_ms = 100;
 constexpr auto promote_most = 100ms;
 }  // namespace
 
-NodeControl::NodeControl(Members& members, Links& links, LostRecords& lost_records, HistoryReplay& history_replay, const Audit& audit,
-                         const ClusterOptions& options, ProgramLog log)
-    : m_members(members),
-      m_links(links),
-      m_lost_records(lost_records),
-      m_history_replay(history_replay),
-      m_audit(audit),
-      m_options(options),
-      m_log(std::move(log)) {}
+NodeControl::NodeControl(Members& members, Links& links, Checks checks, const Audit& audit, ProgramLog log)
+    : m_members(members), m_links(links), m_checks(std::move(checks)), m_audit(audit), m_log(std::move(log)) {}
+
+LifeSettings NodeControl::settings_for(base::NodeId id, const ClusterOptions& options, HostClock& clock, runtime::FaultBox& faults) {
+    LifeSettings settings{{}, {}, {}, {}, options.disk ? options.disk(id) : nullptr, clock, faults, {}, {}, {}};
+    settings.core.self = id;
+    settings.core.shape = m_members.shared_shape();
+    settings.core.prepare_timeout_ms = options.prepare_timeout_ms;
+    settings.core.lock_timeout_ms = options.lock_timeout_ms;
+    settings.core.inquiry_first_ms = options.inquiry_first_ms;
+    settings.core.retry_first_ms = options.retry_first_ms;
+    settings.snapshot_records = share_out(options.memory_mb, m_members.shape().members.size()).snapshot_records;
+    settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { ended(id, incarnation, why, broken); };
+    settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
+    settings.log_line = [this](const std::string& line) { m_log(Remark::trouble, line); };
+    return settings;
+}
 
 void NodeControl::launch(Node& node) {
     std::map<base::NodeId, std::string> addresses;
@@ -44,13 +53,32 @@ void NodeControl::run() {
 
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
     if (auto opened = node.open(accepted != nullptr); !opened) {
-        m_history_replay.tell_refused(node);
+        m_checks.refused(node);
         return base::Error{opened.error().code, msg("node %1: %2", node.id().name(), node.facts().problem), opened.error().reason};
     }
-    m_lost_records.tell(node, accepted);
+    if (auto checked = m_checks.opened(node, accepted); !checked) {
+        node.put_away(checked.error());
+        return checked;
+    }
+    return begin(node);
+}
+
+base::Result<> NodeControl::admit(Node& node) {
+    const std::lock_guard lock(m_mutex);
+    return begin(node);
+}
+
+void NodeControl::replace(Node& node, const Text& problem) {
+    const std::lock_guard lock(m_mutex);
+    if (!node.life()) return;
+    take_down(node, problem, true, problem);
+    if (!problem.empty()) return;
+    if (const auto up = bring_up(node); !up) m_log(Remark::trouble, up.error().message.english());
+}
+
+base::Result<> NodeControl::begin(Node& node) {
     if (auto begun = node.begin(m_members.shared_shape()); !begun) return begun;
-    tell_searches({&node});
-    m_history_replay.tell_books(node);
+    m_checks.begun(node);
     launch(node);
     m_links.wait(relink_most_ms, &node);
     m_log(Remark::progress, "node " + node.id().name() + " is up");
@@ -63,7 +91,7 @@ void NodeControl::take_down(Node& node, const Text& why, bool gently, Text probl
     report_failure(node.id());
 }
 
-// The failure detector: this process hosts every node and knows which of them has ended, so nobody guesses by time-outs, a node that is
+// The failure detector: this process knows which of its nodes has ended, so nobody guesses by time-outs, a node that is
 // suspended or cut off is never taken for a dead one, and the report comes before that node can be back. What it had sent is read first. It
 // is not perfect: frames that were on their way when the streams were cut are lost, and a death of the whole process is never reported.
 void NodeControl::report_failure(base::NodeId id) {
@@ -102,7 +130,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
                                                         std::optional<base::Incarnation> seen) {
     auto known_node = m_members.known(id);
     if (!known_node) return known_node.error();
-    Node& node = **known_node;
+    Node& node = *m_members.find(id);
     std::lock_guard lock(m_mutex);
     auto life = node.life();
     const std::string name = id.name();

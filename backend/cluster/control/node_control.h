@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The life of the nodes: all of them open and begin together, then one at a time is started, stopped, crashed, suspended or resumed, or
+// The life of the nodes: one at a time is started, stopped, crashed, suspended or resumed, or
 // goes down by itself. It also tells the others when one has ended, and asks nodes to keep the trace of a payment.
 //
-// Threads: open(), run() and stop() on the thread that starts and stops the cluster; control() and keep_trace() on any that may wait;
+// Threads: run() and stop() on the thread that starts and stops the cluster; control() and keep_trace() on any that may wait;
 // ended() and announce() on a node's loop thread, where they only enqueue.
 #pragma once
 #include <functional>
@@ -15,9 +15,7 @@
 
 #include "base/text.h"
 #include "cluster/control/audit.h"
-#include "cluster/history/history_replay.h"
 #include "cluster/node/links.h"
-#include "cluster/repair/lost_records.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
 
@@ -25,12 +23,20 @@ namespace indoubt::cluster {
 
 class NodeControl {
   public:
-    NodeControl(Members& members, Links& links, LostRecords& lost_records, HistoryReplay& history_replay, const Audit& audit,
-                const ClusterOptions& options, ProgramLog log);
+    // Called around each restart of a node. `accepted` is the operator action that accepts lost records, or null.
+    struct Checks {
+        std::function<void(Node&)> refused;                                                 // its log could not be opened
+        std::function<base::Result<>(Node&, const events::OperatorNote* accepted)> opened;  // after an error it stays down
+        std::function<void(Node&)> begun;                                                   // it does not run yet
+    };
+    NodeControl(Members& members, Links& links, Checks checks, const Audit& audit, ProgramLog log);
 
-    // Every log is opened and read, and every node that can begins; none runs yet: opening.cpp.
-    base::Result<> open();
-    bool is_young() const { return m_young; }  // no log was there before this start: all of it must come up
+    // The settings of a node that reports to this object. The caller adds its database and address.
+    LifeSettings settings_for(base::NodeId id, const ClusterOptions& options, HostClock& clock, runtime::FaultBox& faults);
+    // These two act without an operator. admit() starts a node whose log is open. replace() ends its incarnation, and starts the next
+    // unless there is a `problem`.
+    base::Result<> admit(Node& node);
+    void replace(Node& node, const Text& problem = {});
     void run();
     // `gently`: where nothing may be broken on purpose, a restart is a stop and a start. `seen`: it is for no later life than this one.
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
@@ -43,10 +49,7 @@ class NodeControl {
     void keep_trace(const base::Xid& xid);  // a person has; returns when the nodes have handed over what they had, or after a moment
 
   private:
-    std::vector<Node*> opened() const;  // their logs are open, and nothing was written yet
-    bool accepts_loss(const Node& node) const;
-    base::Result<> identify();
-    void tell_searches(const std::vector<Node*>& started) const;
+    base::Result<> begin(Node& node);                                                     // m_mutex
     void launch(Node& node);                                                              // an open node begins to run; m_mutex
     base::Result<> bring_up(Node& node, const events::OperatorNote* accepted = nullptr);  // m_mutex
     void take_down(Node& node, const Text& why, bool gently, Text problem = {});
@@ -56,12 +59,9 @@ class NodeControl {
 
     Members& m_members;
     Links& m_links;
-    LostRecords& m_lost_records;
-    HistoryReplay& m_history_replay;
+    const Checks m_checks;
     const Audit& m_audit;
-    const ClusterOptions& m_options;
     const ProgramLog m_log;
-    bool m_young = false;
     std::mutex m_mutex;                                // one node is started or ended at a time
     std::map<base::NodeId, std::string> m_started_by;  // whoever began its present life; nobody: it began with the cluster. m_mutex
     operators::Worker m_worker{"cluster-shell"};       // takes down nodes that ended by themselves

@@ -7,7 +7,7 @@
 #include <map>
 
 #include "base/text.h"
-#include "cluster/control/node_control.h"
+#include "cluster/control/opening.h"
 #include "net/security/token.h"
 
 namespace indoubt::cluster {
@@ -33,17 +33,17 @@ const base::Result<>* first_failure(const std::vector<base::Result<>>& results) 
 
 }  // namespace
 
-std::vector<Node*> NodeControl::opened() const {
+std::vector<Node*> Opening::opened() const {
     std::vector<Node*> nodes = m_members.all();
     std::erase_if(nodes, [](const Node* node) { return !node->is_open(); });
     return nodes;
 }
 
-bool NodeControl::accepts_loss(const Node& node) const {
+bool Opening::accepts_loss(const Node& node) const {
     return std::find(m_options.accept_loss.begin(), m_options.accept_loss.end(), node.id()) != m_options.accept_loss.end();
 }
 
-base::Result<> NodeControl::open() {
+base::Result<> Opening::open() {
     const std::vector<Node*> all = m_members.all();
     const auto read = each(all, [&](Node& node) { return node.open(accepts_loss(node)); });
     for (std::size_t i = 0; i < all.size(); ++i)
@@ -73,8 +73,22 @@ base::Result<> NodeControl::open() {
     return base::Ok{};
 }
 
+NodeControl::Checks Opening::checks(HistoryReplay& replay) {
+    NodeControl::Checks checks;
+    checks.refused = [&replay](Node& node) { replay.tell_refused(node); };
+    checks.opened = [this](Node& node, const events::OperatorNote* accepted) -> base::Result<> {
+        m_lost_records.tell(node, accepted);
+        return base::Ok{};
+    };
+    checks.begun = [this, &replay](Node& node) {
+        tell_searches({&node});
+        replay.tell_books(node);
+    };
+    return checks;
+}
+
 // Only the first start of a copy, or of an older directory, has such logs.
-void NodeControl::tell_searches(const std::vector<Node*>& started) const {
+void Opening::tell_searches(const std::vector<Node*>& started) const {
     std::string names;
     for (Node* node : started)
         if (const auto life = node->life(); life && life->searches_log()) names += (names.empty() ? "" : ", ") + node->id().name();
@@ -85,7 +99,7 @@ void NodeControl::tell_searches(const std::vector<Node*>& started) const {
 
 // Whose the logs are: what most of them say. One that is new takes the name of the others, which is none where they were made before
 // clusters had one; where all are new, so is the cluster.
-base::Result<> NodeControl::identify() {
+base::Result<> Opening::identify() {
     std::map<std::uint64_t, std::vector<Node*>> reported;
     for (Node* node : opened())
         if (const auto own = node->opening().identity()) reported[*own].push_back(node);

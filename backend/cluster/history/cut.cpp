@@ -17,10 +17,10 @@ constexpr auto cut_most = 10s;
 constexpr auto look_again = 1ms;
 }  // namespace
 
-base::Result<std::int64_t> LogQueries::cut() const {
-    const std::int64_t moment = m_clock.host_ns();
+base::Result<std::int64_t> cut_of(const Members& members, const HostClock& clock) {
+    const std::int64_t moment = clock.host_ns();
     const auto until = std::chrono::steady_clock::now() + cut_most;
-    for (const auto& node : m_members) {
+    for (const auto& node : members) {
         const auto life = node->life();
         if (!life) continue;  // its log stands still, and its next life begins later
         auto passed = std::make_shared<std::atomic<bool>>(false);

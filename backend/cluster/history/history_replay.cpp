@@ -16,7 +16,7 @@ namespace indoubt::cluster {
 static constexpr std::size_t last_records = 5'000;  // of long logs this many are replayed with their payments
 
 // What it has written of people's orders for payments that the others know to be open.
-static std::vector<events::Event> late_orders(const Life& late, const operators::Hub& hub) {
+static std::vector<events::Event> late_orders(const RecoveredLog& late, const operators::Hub& hub) {
     const auto known = hub.with_view([](const view::View& now) { return now.open_transactions(); });
     const std::set<base::Xid> open(known.begin(), known.end());
     auto orders = open_orders(late, open);
@@ -33,7 +33,7 @@ void HistoryReplay::tell_history() {
     std::size_t total = 0;
     bool whole = true, lossy = false;
     for (const auto& node : m_members) {
-        auto life = node->life();
+        auto life = node->recovered_log();
         if (!life) continue;
         for (const auto& xid : life->core().open()) open.insert(xid);
         total += life->recovered().tail.size();
@@ -45,7 +45,7 @@ void HistoryReplay::tell_history() {
     const Xids last = whole || lossy ? Xids{} : last_payments(m_members, std::min(m_events_max, last_records));
     operators::HubSource& source = *(m_past = &m_hub.add_source());
     for (const auto& node : m_members) {
-        auto life = node->life();
+        auto life = node->recovered_log();
         if (!life) {
             tell_refused(*node);
             m_not_delivered.insert(node->id());
@@ -106,8 +106,8 @@ void HistoryReplay::tell_history() {
 
 // What its accounts were opened with, or their balances of today would count as that. Its payments are replayed from the others' records,
 // but for what people have said of them.
-void HistoryReplay::tell_books(const Node& late) {
-    const auto life = late.life();
+void HistoryReplay::tell_books(const Member& late) {
+    const auto life = late.recovered_log();
     if (m_not_delivered.erase(late.id()) == 0 || !life) return;
     std::vector<events::Event> delivered = late_orders(*life, m_hub);
     const bool whole = life->recovered().snapshot_lsn == 0;
@@ -120,7 +120,7 @@ void HistoryReplay::tell_books(const Node& late) {
 }
 
 // Who folds events must hear of a node that makes none: it has ended, in some life of before.
-void HistoryReplay::tell_refused(const Node& node) {
+void HistoryReplay::tell_refused(const Member& node) {
     const auto facts = node.facts();
     auto note = std::make_shared<events::Note>();
     note->text = msg("it did not start: %1", facts.problem);

@@ -12,15 +12,15 @@ namespace indoubt::cluster {
 class HistoryReplay {
   public:
     // If the logs hold more than `events_max` records together, only their last part and the open payments are replayed.
-    HistoryReplay(const Members& members, operators::Hub& hub, const HostClock& clock, std::size_t events_max)
+    HistoryReplay(const Roster& members, operators::Hub& hub, const HostClock& clock, std::size_t events_max)
         : m_members(members), m_hub(hub), m_clock(clock), m_events_max(events_max) {}
 
-    void tell_history();                  // of all that have begun; before the hub starts
-    void tell_refused(const Node& node);  // it did not start, and why
-    void tell_books(const Node& late);    // and what people said; it has begun now, and did not with the others; before it runs
+    void tell_history();                    // of all that have begun; before the hub starts
+    void tell_refused(const Member& node);  // it did not start, and why
+    void tell_books(const Member& late);    // and what people said; it has begun now, and did not with the others; before it runs
 
   private:
-    const Members& m_members;
+    const Roster& m_members;
     operators::Hub& m_hub;
     const HostClock& m_clock;
     const std::size_t m_events_max;

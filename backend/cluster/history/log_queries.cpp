@@ -41,6 +41,7 @@ operators::Host::Past LogQueries::payment(const base::Xid& xid, bool wait) const
         if (!life) {
             past.complete = false;
             past.missing.push_back(node->id());
+            if (const MirroredLog* mirror = node->mirror()) add(past, mirror->log().payment(xid), false);
             continue;
         }
         const bool before = std::exchange(past.complete, true);
@@ -142,7 +143,7 @@ base::Result<operators::Host::Records> LogQueries::records(base::NodeId id, std:
     if (!life) return base::Error{life.error().code, msg("%1 (a log can be read only while its node is up)", life.error().message)};
     auto events = (*life)->read(from_lsn, most);
     if (!events) return events.error();
-    return Records{std::move(*events), (*life)->figures().log.synced_lsn};
+    return Records{std::move(*events), (*life)->log().stats().synced_lsn};
 }
 
 }  // namespace indoubt::cluster

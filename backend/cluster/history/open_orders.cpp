@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t payments_at_once = 2'000;  // their records are in memory together
 
 // Past what cannot be read, as the node goes on without it, too.
-void read_behind_index(const Life& life, std::uint64_t from, std::uint64_t until, const std::set<base::Xid>& open,
+void read_behind_index(const RecoveredLog& life, std::uint64_t from, std::uint64_t until, const std::set<base::Xid>& open,
                        const std::function<void(events::Event&&)>& take) {
     auto log = storage::LogReader::open(life.log().path(), storage::LogReader::Beside::the_node);
     std::set<std::string, std::less<>> keys;
@@ -37,7 +37,8 @@ void read_behind_index(const Life& life, std::uint64_t from, std::uint64_t until
 
 }  // namespace
 
-std::vector<events::Event> open_orders(const Life& life, const std::set<base::Xid>& open, std::uint64_t most_read, RecordTimes* times) {
+std::vector<events::Event> open_orders(const RecoveredLog& life, const std::set<base::Xid>& open, std::uint64_t most_read,
+                                       RecordTimes* times) {
     const std::uint64_t until = life.recovered().snapshot_lsn;
     std::map<std::uint64_t, events::Event> found;
     const auto take = [&](events::Event&& event) {

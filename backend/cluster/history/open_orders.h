@@ -27,7 +27,7 @@ using RecordTimes = std::map<std::tuple<base::Xid, events::RecordKind, bool>, st
 // In the order of the log. Through the index as far as that goes, and from the records behind it: nobody waits for the index. Where a
 // damaged record keeps it far behind, only the newest `most_read` are read, about a second's work: else each start would read the whole
 // log. `times`: of the other records of these payments that it came by.
-std::vector<events::Event> open_orders(const Life& life, const std::set<base::Xid>& open, std::uint64_t most_read = orders_read_most,
-                                       RecordTimes* times = nullptr);
+std::vector<events::Event> open_orders(const RecoveredLog& life, const std::set<base::Xid>& open,
+                                       std::uint64_t most_read = orders_read_most, RecordTimes* times = nullptr);
 
 }  // namespace indoubt::cluster

@@ -11,7 +11,9 @@ namespace {
 
 constexpr std::size_t lines_per_event = 500;
 
-std::vector<events::Event> balances(base::NodeId node, const std::vector<events::AccountLine>& lines) {
+}  // namespace
+
+std::vector<events::Event> balance_events(base::NodeId node, const std::vector<events::AccountLine>& lines) {
     std::vector<events::Event> delivered;
     for (std::size_t at = 0; at < lines.size(); at += lines_per_event) {
         auto record = std::make_shared<events::Record>();
@@ -29,14 +31,12 @@ std::vector<events::Event> balances(base::NodeId node, const std::vector<events:
     return delivered;
 }
 
-}  // namespace
-
 // A start reads what stands behind each node's snapshot. Of a payment that has begun behind all of them every record is among that.
-Xids last_payments(const Members& members, std::size_t records) {
+Xids last_payments(const Roster& members, std::size_t records) {
     std::vector<std::int64_t> times;
     std::int64_t all_known = 0;
     for (const auto& node : members) {
-        const auto life = node->life();
+        const auto life = node->recovered_log();
         if (!life || (life->recovered().tail.empty() && life->recovered().snapshot_lsn > 0)) return {};
         for (const auto& event : life->recovered().tail) times.push_back(event->hlc);
         if (life->recovered().snapshot_lsn > 0) all_known = std::max(all_known, life->recovered().tail.front()->hlc);
@@ -47,7 +47,7 @@ Xids last_payments(const Members& members, std::size_t records) {
     std::nth_element(times.begin(), last, times.end(), std::greater<>());
     const std::int64_t since = std::max(*last, all_known);
     for (const auto& node : members) {
-        const auto life = node->life();
+        const auto life = node->recovered_log();
         for (const auto& event : life->recovered().tail)
             if (event->hlc >= since && event->record() && event->record()->kind == events::RecordKind::begin) xids.insert(event->xid);
     }
@@ -55,15 +55,15 @@ Xids last_payments(const Members& members, std::size_t records) {
 }
 
 // Today's balances less what the replayed payments have moved. What that is the view itself says: it will book them again.
-std::vector<events::Event> accounts_before(const Life& life, base::NodeId node, const std::vector<events::Event>& delivered) {
+std::vector<events::Event> accounts_before(const RecoveredLog& life, base::NodeId node, const std::vector<events::Event>& delivered) {
     std::vector<events::AccountLine> lines = life.core().books().lines();
     view::View booked;
-    for (const auto& event : balances(node, lines)) booked.fold(event);
+    for (const auto& event : balance_events(node, lines)) booked.fold(event);
     for (const auto& event : delivered)
         if (!event.xid.empty()) booked.fold(event);
     for (auto& line : lines)
         if (const auto row = booked.account(node, line.name())) line.posted_minor -= row->posted_minor - line.posted_minor;
-    return balances(node, lines);
+    return balance_events(node, lines);
 }
 
 }  // namespace indoubt::cluster

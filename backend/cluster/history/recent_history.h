@@ -13,9 +13,12 @@ namespace indoubt::cluster {
 using Xids = std::unordered_set<base::Xid, base::IdHash>;
 
 // Of the nodes that have begun and do not run yet.
-Xids last_payments(const Members& members, std::size_t records);
+Xids last_payments(const Roster& members, std::size_t records);
 
 // `delivered`: the replayed events of payments at this node. The lines come as balances.
-std::vector<events::Event> accounts_before(const Life& life, base::NodeId node, const std::vector<events::Event>& delivered);
+std::vector<events::Event> accounts_before(const RecoveredLog& life, base::NodeId node, const std::vector<events::Event>& delivered);
+
+// The lines as events of no incarnation, which precede all others.
+std::vector<events::Event> balance_events(base::NodeId node, const std::vector<events::AccountLine>& lines);
 
 }  // namespace indoubt::cluster

@@ -9,6 +9,7 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "base/turn.h"
+#include "engine/commit/etcd/store.h"
 #include "engine/commit/machine.h"
 #include "events/fetch_ahead.h"
 #include "engine/runtime/repair_records.h"
@@ -97,6 +98,12 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     peer.cluster = m_settings.core.shape->name;
     peer.token = m_settings.token;
     peer.listen = m_settings.listen;
+    if (const RemotePeers* remote = m_settings.remote) {
+        peer.tls = remote->tls;
+        peer.host_names = remote->host_names;
+        if (remote->open_store && m_settings.core.manages())
+            m_store = remote->open_store(peer.self, [this](events::Envelope answer) { post(std::move(answer)); });
+    }
     auto network = transport::PeerNetwork::start(std::move(peer), *this);
     if (!network) {
         finish(msg("it cannot listen: %1", network.error().message), false);
@@ -175,6 +182,7 @@ void Life::run() {
         publish_figures();
         for (const auto& done : after_batch) done();
         after_batch.clear();
+        if (m_store && m_driver->core().fenced()) break;
     }
     Text why, broken;
     {
@@ -183,12 +191,15 @@ void Life::run() {
         broken = m_broken;
     }
     const bool by_itself = !broken.empty() || m_driver->crashed();
+    const bool fenced = !by_itself && !m_ending.load();
+    if (fenced) why = m_driver->core().leadership().problem;
     tell_crash(broken.empty() ? why : msg("its log failed: %1", broken), broken.empty() ? m_end_topic.load() : events::NoteTopic::none);
     {
         std::lock_guard lock(m_state_mutex);
         m_loop_over = true;
     }
     m_state_changed.notify_all();
+    if (fenced) m_settings.remote->fenced(m_settings.core.self);
     if (by_itself) m_settings.ended(m_incarnation, broken.empty() ? why : broken, !broken.empty());
 }
 
@@ -265,6 +276,8 @@ void Life::publish_figures() {
 // ---- what comes in ----
 
 void Life::received(std::vector<events::Envelope>&& envelopes) {
+    // The sender's clock may be ahead, and this host's barriers must cover the events that its messages cause.
+    if (m_settings.remote && !envelopes.empty()) m_settings.clock.start_after(std::ranges::max(envelopes, {}, &events::Envelope::hlc).hlc);
     m_mailbox.push_all(std::move(envelopes));  // what does not fit is lost, as on any network
 }
 
@@ -278,7 +291,8 @@ void Life::rejected(const std::string& why) { m_settings.log_line("node " + m_na
 
 void Life::send(const events::Envelope& envelope) {
     if (envelope.keep_trace) m_sampler.keep(envelope.message->xid);
-    if (m_network) m_network->send(envelope);
+    if (m_store && envelope.message->to == commit::etcd::store_node()) m_store->send(envelope);
+    else if (m_network) m_network->send(envelope);
 }
 
 std::optional<base::Error> Life::broken() const {
@@ -294,6 +308,13 @@ base::Error Life::gone() const {
 bool Life::post(runtime::DriverInput input) { return m_mailbox.push_unbounded(Input(std::move(input))); }
 
 bool Life::after(std::function<void()> done) { return m_mailbox.push_unbounded(Input(Wake{std::move(done)})); }
+
+base::Result<> Life::request(NodeRequest input, operators::AnswerCallback answer) {
+    const std::uint64_t number = m_requests.add(std::move(answer));
+    if (std::visit([&](auto& one) { return one.request = number, post(std::move(one)); }, input)) return base::Ok{};
+    m_requests.remove(number);
+    return gone();
+}
 
 base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                             std::optional<ports::Paid> paid) {
@@ -354,6 +375,7 @@ void Life::finish(const Text& why, bool gently, events::NoteTopic topic) {
     m_mailbox.close();
     if (m_thread.joinable()) m_thread.join();
     else if (m_driver) tell_crash(why, topic);  // it started and never ran: its restart must not stand alone
+    m_store.reset();
     if (m_network && !m_network->stop(stop_streams_ms)) {  // under load
         m_settings.log_line("node " + m_name + ": its connections are slow to close");
         m_network->stop(stop_streams_most_ms);

@@ -22,6 +22,7 @@
 #include "base/turn.h"
 #include "cluster/node/clock.h"
 #include "cluster/config/log_shape.h"
+#include "cluster/node/member.h"
 #include "cluster/node/requests.h"
 #include "cluster/node/sampler.h"
 #include "engine/runtime/driver.h"
@@ -30,6 +31,15 @@
 #include "net/transport/peer_network.h"
 
 namespace indoubt::cluster {
+
+// What a node needs in a cluster on several hosts.
+struct RemotePeers {
+    security::TlsFiles tls;
+    std::map<base::NodeId, std::string> addresses, host_names;
+    // etcd-2pc only: connects a coordinator to the decision store, and reports on the loop thread that it needs a new incarnation.
+    std::function<std::unique_ptr<ports::Network>(base::NodeId, std::function<void(events::Envelope)>)> open_store;
+    std::function<void(base::NodeId)> fenced;
+};
 
 struct LifeSettings {
     runtime::CoreConfig core;
@@ -43,6 +53,7 @@ struct LifeSettings {
     std::function<void(const std::string&)> log_line;       // for the program's log; any thread
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
     std::uint64_t snapshot_records = base::limits::snapshot_records;  // between two snapshots; a smaller value saves memory at a start
+    const RemotePeers* remote = nullptr;                    // null: all nodes run in this process
 };
 
 struct LifeFigures {
@@ -52,7 +63,7 @@ struct LifeFigures {
     storage::LogStats log;
 };
 
-class Life : public std::enable_shared_from_this<Life>, private transport::Receiver, private ports::Network {
+class Life final : public Endpoint, public RecoveredLog, public std::enable_shared_from_this<Life>, private transport::Receiver, private ports::Network {
   public:
     // Opens the log and reads it; no record is written. `recovered` stays readable until go(). Errors: the log's; FAILED_PRECONDITION:
     // it is another node's.
@@ -74,46 +85,31 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::Result<> start(std::shared_ptr<const events::ClusterShape> shape);
 
     transport::PeerNetwork& network() { return *m_network; }  // connect() before go()
-    const ports::Recovered& recovered() const { return m_opened.recovered; }
-    const runtime::Core& core() const { return m_driver->core(); }  // before go() only
+    const ports::Recovered& recovered() const override { return m_opened.recovered; }
+    const runtime::Core& core() const override { return m_driver->core(); }  // before go() only
     const std::vector<std::string>& remarks() const { return m_opened.remarks; }
     bool searches_log() const { return m_opened.paid_unread > 0; }  // since its start, for payments of before
     void go();
 
-    bool post(runtime::DriverInput input);                     // false: it has ended
+    bool post(runtime::DriverInput input) override;            // false: it has ended
     // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
     bool after(std::function<void()> done);
     void wait_until_published();  // blocks until then, for at most two seconds
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
-                          std::optional<ports::Paid> paid = {});  // `paid`: what another node knows was paid under its key
-    // Posts a core input and fills in its `request` number. Unless this fails, there is exactly one answer, also if the node goes down.
-    template <class Request>
-    base::Result<> request(Request input, operators::AnswerCallback answer) {
-        const std::uint64_t number = input.request = m_requests.add(std::move(answer));
-        if (post(std::move(input))) return base::Ok{};
-        m_requests.remove(number);
-        return gone();
-    }
-    // The same for a caller that waits for the answer.
-    template <class Request>
-    base::Result<std::future<runtime::OutAnswer>> ask(Request input) {
-        auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
-        auto answer = promise->get_future();
-        if (auto sent = request(std::move(input), [promise](const runtime::OutAnswer& given) { promise->set_value(given); }); !sent) return sent.error();
-        return answer;
-    }
+                          std::optional<ports::Paid> paid = {}) override;
+    base::Result<> request(NodeRequest input, operators::AnswerCallback answer) override;
 
     // They return once it processes nothing any more, or goes on. False: it has ended meanwhile.
     bool pause(const Text& why);
     bool resume(const Text& why);
     bool paused() const { return m_paused.load(); }
-    base::Incarnation incarnation() const { return m_incarnation; }
-    const events::Losses& losses() const { return m_losses; }   // as this life began
-    std::int64_t whole_until() const { return m_whole_until; }  // engine/runtime/repair_records.h; from then on others may know what is lost here
+    base::Incarnation incarnation() const override { return m_incarnation; }
+    events::Losses losses() const override { return m_losses; }   // as this life began
+    std::int64_t whole_until() const override { return m_whole_until; }  // engine/runtime/repair_records.h; from then on others may know what is lost here
+    std::uint64_t unbooked() const override { return m_unbooked.load(std::memory_order_relaxed); }
     LifeFigures figures() const;
     std::optional<base::Error> broken() const;                 // its log has failed, and that ended it
-    const storage::SqliteLog& log() const { return *m_log; }   // its const calls: any thread
-    base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const { return m_log->read(from_lsn, most); }
+    const storage::SqliteLog& log() const override { return *m_log; }   // its const calls: any thread
 
     // Kills it: the last event is `crash` with `why`. `gently`: what is queued at the log is written first (a stop, not a crash).
     void finish(const Text& why, bool gently, events::NoteTopic topic = {});
@@ -148,6 +144,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     std::int64_t m_whole_until = 0;
     std::unique_ptr<storage::SqliteLog> m_log;
     std::unique_ptr<transport::PeerNetwork> m_network;
+    std::unique_ptr<ports::Network> m_store;
     std::unique_ptr<runtime::Driver> m_driver;
 
     std::atomic<bool> m_ending{false};

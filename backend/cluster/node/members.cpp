@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "engine/commit/machine.h"
+#include "engine/runtime/digest.h"
 
 namespace indoubt::cluster {
 
@@ -12,39 +13,58 @@ std::vector<Node*> Members::all() const {
     return nodes;
 }
 
-std::vector<Node*> Members::managers() const {
-    std::vector<Node*> nodes;
+void Members::add(std::unique_ptr<Node> node) {
+    enrol(*node);
+    m_nodes.push_back(std::move(node));
+}
+
+std::vector<Member*> Roster::managers() const {
+    std::vector<Member*> nodes;
     for (const auto manager : m_shape->managers()) nodes.push_back(find(manager));
     return nodes;
 }
 
-Node* Members::find(base::NodeId id) const {
-    for (const auto& node : m_nodes)
-        if (node->id() == id) return node.get();
+Member* Roster::find(base::NodeId id) const {
+    for (const auto& node : m_all)
+        if (node->id() == id) return node;
     return nullptr;
 }
 
-base::Result<Node*> Members::known(base::NodeId id) const {
-    if (Node* node = find(id)) return node;
+base::Result<Member*> Roster::known(base::NodeId id) const {
+    if (Member* node = find(id)) return node;
     std::string names;
-    for (const auto& node : m_nodes) names += (names.empty() ? "" : ", ") + node->id().name();
+    for (const auto& node : m_all) names += (names.empty() ? "" : ", ") + node->id().name();
     return base::not_found(msg("node '%1' is not in this cluster; the nodes are %2", id.name(), names));
 }
 
-base::Result<std::shared_ptr<Life>> Members::reach(base::NodeId id) const {
+base::Result<std::shared_ptr<Endpoint>> Roster::reach(base::NodeId id) const {
     const auto node = known(id);
     if (!node) return node.error();
     return (*node)->reach();
 }
 
-bool Members::replicated(const std::string& protocol) const {
+bool Roster::replicated(const std::string& protocol) const {
     const auto found = commit::find_protocol(protocol);
     return found && (*found)->make_group && m_shape->managers().size() > 1;
 }
 
-std::vector<Node*> Members::beginners() const {
-    if (!replicated(m_shape->protocol.name)) return {m_nodes.front().get()};
+std::vector<Member*> Roster::beginners() const {
+    if (!replicated(m_shape->protocol.name)) return {m_all.front()};
     return managers();
+}
+
+bool Roster::all_coordinate() const { return commit::declared_of(m_shape->protocol.name).uses_store; }
+
+std::size_t Roster::place_for(const std::string& key) const { return runtime::key_digest(key).low % m_shape->managers().size(); }
+
+// The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
+// single one knows all decisions, so every log is needed.
+std::vector<Member*> Roster::witnesses_of(base::NodeId lost) const {
+    const bool everyone = m_shape->managers().size() > 1 || lost == m_shape->coordinator;
+    std::vector<Member*> witnesses;
+    for (Member* node : m_all)
+        if (node->id() != lost && (everyone || node->id() == m_shape->coordinator)) witnesses.push_back(node);
+    return witnesses;
 }
 
 }  // namespace indoubt::cluster

@@ -62,7 +62,7 @@ base::Error Node::failed(const base::Error& error) {
 
 void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager) {
     auto own = life();
-    for (const auto& [node, address] : addresses)
+    for (const auto& [node, address] : m_settings.remote ? m_settings.remote->addresses : addresses)
         if (node != id() && !address.empty()) own->network().connect(node, address, eager(node));
     own->go();
 }
@@ -141,13 +141,17 @@ std::shared_ptr<Life> Node::life() const {
     return m_life;
 }
 
-base::Result<std::shared_ptr<Life>> Node::reach() const {
-    std::lock_guard lock(m_mutex);
-    if (m_life && !m_life->paused()) return m_life;
-    const std::string& title = m_member.title;
-    const Text name = title.empty() ? base::verbatim(id().name()) : id().name() + " (" + events::stored_name(title) + ")";
-    if (m_life) return base::unavailable(msg("node %1 is suspended; resume it first", name));
-    return base::unavailable(m_problem.empty() ? msg("node %1 is down; start it first", name) : msg("node %1 is down: %2", name, m_problem));
+base::Error not_running(const operators::NodeFacts& node) {
+    const Text name = node.title.empty() ? base::verbatim(node.node.name()) : node.node.name() + " (" + events::stored_name(node.title) + ")";
+    if (node.state == "suspended") return base::unavailable(msg("node %1 is suspended; resume it first", name));
+    return base::unavailable(node.problem.empty() ? msg("node %1 is down; start it first", name) : msg("node %1 is down: %2", name, node.problem));
+}
+
+base::Result<std::shared_ptr<Endpoint>> Node::reach() const {
+    for (;;) {  // It may come up between the two looks.
+        if (auto own = life(); own && !own->paused()) return std::shared_ptr<Endpoint>(std::move(own));
+        if (const auto now = facts(); now.state != "up") return not_running(now);
+    }
 }
 
 std::string Node::address() const {

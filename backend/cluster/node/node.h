@@ -15,14 +15,13 @@
 
 namespace indoubt::cluster {
 
-class Node {
+class Node final : public Member {
   public:
     // Each incarnation starts with a copy of `settings`.
     Node(events::ClusterShape::Member member, LifeSettings settings, Sampler sampler)
         : m_member(std::move(member)), m_settings(std::move(settings)), m_sampler(std::move(sampler)) {}
 
-    base::NodeId id() const { return m_settings.core.self; }
-    bool coordinator() const { return m_settings.core.is_coordinator(); }
+    base::NodeId id() const override { return m_settings.core.self; }
 
     // From down, in two steps: its log is read, which tells whose it is; then it begins an incarnation, and does not run yet.
     base::Result<> open(bool accept_loss = false);
@@ -42,12 +41,14 @@ class Node {
     std::shared_ptr<Life> life() const;                                // null: down
     std::optional<base::Error> broken() const;                         // its log has failed, and that ended its life, this one or the last
     bool is_new() const { return m_new; }                              // its log was empty when it was opened last
-    base::Result<std::shared_ptr<Life>> reach() const;                 // up, or UNAVAILABLE that names it and says what to do
+    base::Result<std::shared_ptr<Endpoint>> reach() const override;
+    std::shared_ptr<Endpoint> endpoint() const override { return life(); }
+    std::shared_ptr<const RecoveredLog> recovered_log() const override { return life(); }
     std::string address() const;
-    operators::NodeFacts facts() const;
+    operators::NodeFacts facts() const override;
     LifeFigures last_figures() const;                                  // of the last life in this process; none: zeroes
     // Reads the durable log in any state of the node. It waits for open(), begin() and end().
-    base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most);
+    base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most) override;
 
   private:
     base::Error failed(const base::Error& error);                      // remembered as its problem

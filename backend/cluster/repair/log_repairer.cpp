@@ -28,7 +28,7 @@ std::shared_ptr<const events::OperatorNote> note_of() {
 }
 
 // Returns the first record that is not before `hlc`. A log is ordered by time.
-std::uint64_t first_from(const Life& life, std::int64_t hlc) {
+std::uint64_t first_from(const Endpoint& life, std::int64_t hlc) {
     std::uint64_t low = 1, high = life.log().stats().synced_lsn + 1;
     while (low < high) {
         const std::uint64_t middle = low + (high - low) / 2;
@@ -53,16 +53,13 @@ bool settled(const storage::SqliteLog& log) {
 
 }  // namespace
 
-LogRepairer::LogRepairer(const Members& members, const LostRecords& lost_records, ProgramLog log)
-    : m_members(members),
-      m_lost_records(lost_records),
-      m_log(std::move(log)),
-      m_task(base::real_clock(), "log-repair", between_looks, [this] { run(); }) {
+LogRepairer::LogRepairer(const Roster& members, ProgramLog log)
+    : m_members(members), m_log(std::move(log)), m_task(base::real_clock(), "log-repair", between_looks, [this] { run(); }) {
     m_task.start();
 }
 
 void LogRepairer::run() {
-    for (Node* node : m_members.all()) {
+    for (Member* node : m_members.all()) {
         const auto life = node->reach();
         if (!life) continue;
         RepairState& state = m_states[node];
@@ -71,11 +68,11 @@ void LogRepairer::run() {
     }
 }
 
-void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
-    const std::uint64_t unbooked = life.figures().unbooked;  // lost payments that it was asked to commit
-    const auto known = m_lost_records.witnesses_of(node);
+void LogRepairer::repair(Member& node, Endpoint& life, RepairState& state) {
+    const std::uint64_t unbooked = life.unbooked();  // lost payments that it was asked to commit
+    const auto known = m_members.witnesses_of(node.id());
     bool asked = false;
-    for (Node* witness : m_members.all()) {
+    for (Member* witness : m_members.all()) {
         const bool is_witness = std::find(known.begin(), known.end(), witness) != known.end();
         if (!state.unread.contains(witness->id()) && !(is_witness && unbooked > state.unbooked[witness->id()])) continue;
         if (!ask(*witness, node, life, state)) continue;
@@ -96,7 +93,7 @@ void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
     m_log(Remark::trouble, what);
 }
 
-bool LogRepairer::ask(Node& witness, Node& node, Life& life, RepairState& state) {
+bool LogRepairer::ask(Member& witness, Member& node, Endpoint& life, RepairState& state) {
     const auto there = witness.reach();
     if (!there || !settled((*there)->log())) return false;
     for (std::uint64_t added = 1; added > 0;) {  // Repeat, because a restored in-doubt branch can end only in the next pass.
@@ -114,17 +111,18 @@ bool LogRepairer::ask(Node& witness, Node& node, Life& life, RepairState& state)
     return true;
 }
 
-std::vector<base::NodeId> LogRepairer::others_to_ask(const Life& witness, const Node& node, const Life& life,
+std::vector<base::NodeId> LogRepairer::others_to_ask(const Endpoint& witness, const Member& node, const Endpoint& life,
                                                      const RepairState& state) const {
     std::vector<base::NodeId> others;
     if (!witness.losses().any()) return others;
-    for (const Node* other : m_members.all())
+    for (const Member* other : m_members.all())
         if (other != &node && !life.losses().asked(other->id()) && !state.read.contains(other->id()) && !state.unread.contains(other->id()))
             others.push_back(other->id());
     return others;
 }
 
-std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life, base::NodeId lost, std::set<base::Xid>& unproved) {
+std::optional<std::uint64_t> LogRepairer::read_through(Endpoint& witness, Endpoint& life, base::NodeId lost,
+                                                       std::set<base::Xid>& unproved) {
     witness.log().catch_up(index_most_ms);
     runtime::Proofs proofs(
         lost, note_of(),
@@ -133,8 +131,8 @@ std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life
             return found ? std::move(found->events) : std::vector<events::Event>{};
         },
         [this](base::NodeId id) {
-            const Node* node = m_members.find(id);
-            const auto other = node ? node->life() : nullptr;
+            const Member* node = m_members.find(id);
+            const auto other = node ? node->endpoint() : nullptr;
             // One of several managers does not know all decisions.
             return other && !other->losses().any() && (m_members.shape().managers().size() == 1 || !m_members.shape().manages(id));
         });
@@ -158,12 +156,12 @@ std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life
     return added;
 }
 
-std::uint64_t LogRepairer::suppose(const Node& node, Life& life, RepairState& state) {
+std::uint64_t LogRepairer::suppose(const Member& node, Endpoint& life, RepairState& state) {
     std::uint64_t all = 0;
     for (auto xid = state.unproved.begin(); xid != state.unproved.end();) {
         std::vector<events::Event> records;
-        for (const Node* other : m_members.all()) {
-            const auto there = other == &node ? nullptr : other->life();
+        for (const Member* other : m_members.all()) {
+            const auto there = other == &node ? nullptr : other->endpoint();
             if (!there) continue;
             if (auto found = there->log().payment(*xid)) std::move(found->events.begin(), found->events.end(), std::back_inserter(records));
         }
@@ -176,7 +174,7 @@ std::uint64_t LogRepairer::suppose(const Node& node, Life& life, RepairState& st
     return all;
 }
 
-std::optional<std::uint64_t> LogRepairer::write_records(Life& life, std::vector<events::RecordPtr>& records) {
+std::optional<std::uint64_t> LogRepairer::write_records(Endpoint& life, std::vector<events::RecordPtr>& records) {
     auto answer = life.ask(runtime::RepairRecords{0, std::exchange(records, {})});
     if (!answer) return std::nullopt;
     for (auto left = answer_most; answer->wait_for(between_looks) != std::future_status::ready; left -= between_looks)

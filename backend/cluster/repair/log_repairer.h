@@ -6,13 +6,14 @@
 #include <set>
 
 #include "base/periodic_task.h"
-#include "cluster/repair/lost_records.h"
+#include "cluster/config/options.h"
+#include "cluster/node/members.h"
 
 namespace indoubt::cluster {
 
 class LogRepairer {
   public:
-    LogRepairer(const Members& members, const LostRecords& lost_records, ProgramLog log);
+    LogRepairer(const Roster& members, ProgramLog log);
     void stop() { m_task.stop(); }
 
   private:
@@ -25,21 +26,21 @@ class LogRepairer {
         std::set<base::Xid> unproved;
     };
     void run();
-    void repair(Node& node, Life& life, RepairState& state);
+    void repair(Member& node, Endpoint& life, RepairState& state);
     // Writes all that the witness's log proves. Returns false if either node went down meanwhile.
-    bool ask(Node& witness, Node& node, Life& life, RepairState& state);
+    bool ask(Member& witness, Member& node, Endpoint& life, RepairState& state);
     // If the witness has lost records too, the remaining nodes must be asked as well.
-    std::vector<base::NodeId> others_to_ask(const Life& witness, const Node& node, const Life& life, const RepairState& state) const;
+    std::vector<base::NodeId> others_to_ask(const Endpoint& witness, const Member& node, const Endpoint& life,
+                                            const RepairState& state) const;
     // Returns how many records were new to `life`, or nothing if the read failed or the node went down.
-    std::optional<std::uint64_t> read_through(Life& witness, Life& life, base::NodeId lost, std::set<base::Xid>& unproved);
-    std::optional<std::uint64_t> write_records(Life& life, std::vector<events::RecordPtr>& records);
+    std::optional<std::uint64_t> read_through(Endpoint& witness, Endpoint& life, base::NodeId lost, std::set<base::Xid>& unproved);
+    std::optional<std::uint64_t> write_records(Endpoint& life, std::vector<events::RecordPtr>& records);
     // Records payments that no log proves as heuristic damage, inferred from all logs, for an operator to resolve. Returns their number.
-    std::uint64_t suppose(const Node& node, Life& life, RepairState& state);
+    std::uint64_t suppose(const Member& node, Endpoint& life, RepairState& state);
 
-    const Members& m_members;
-    const LostRecords& m_lost_records;
+    const Roster& m_members;
     const ProgramLog m_log;
-    std::map<const Node*, RepairState> m_states;  // used by m_task only
+    std::map<const Member*, RepairState> m_states;  // used by m_task only
     base::PeriodicTask m_task;
 };
 

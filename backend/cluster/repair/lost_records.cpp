@@ -52,16 +52,6 @@ base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
     return newest;
 }
 
-// The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
-// single one knows all decisions, so every log is needed.
-std::vector<Node*> LostRecords::witnesses_of(const Node& lost) const {
-    std::vector<Node*> witnesses;
-    for (const auto& node : m_members)
-        if (node.get() != &lost && (m_members.shape().managers().size() > 1 || lost.coordinator() || node->coordinator()))
-            witnesses.push_back(node.get());
-    return witnesses;
-}
-
 // After losing its log, a coordinator could reuse XIDs, and a participant could accept a PREPARE that it has already answered. The node
 // therefore starts with an incarnation that no other node has seen.
 void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
@@ -84,7 +74,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
         });
         loss.term = led + 1;  // it may have voted in the next term
     }
-    for (const Node* witness : witnesses_of(node)) loss.witnesses.push_back(witness->id());
+    for (const Member* witness : m_members.witnesses_of(node.id())) loss.witnesses.push_back(witness->id());
     auto order = std::make_shared<events::OperatorNote>();
     if (accepted)
         *order = *accepted;

@@ -21,7 +21,6 @@ class LostRecords {
     LostRecords(const Members& members, operators::Hub& hub, ProgramLog log) : m_members(members), m_hub(hub), m_log(std::move(log)) {}
 
     void hear(Node& opened) { m_witnesses.hear(opened.id(), opened.opening().recovered()); }  // call first, for every node
-    std::vector<Node*> witnesses_of(const Node& lost) const;  // the nodes whose logs may prove its lost records; any thread
     // Reports in the program's log which files are copies, and whether they are consistent.
     void tell_copies(const std::vector<Node*>& opened) const;
     // Passes any loss to the node's next incarnation. `accepted` is the operator action that accepted the loss, or null.

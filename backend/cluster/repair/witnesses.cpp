@@ -54,6 +54,12 @@ void Witnesses::hear(base::NodeId writer, const events::Record& record, std::int
     base::Xid& newest = m_newest[record.xid.coordinator];
     newest = std::max(newest, record.xid);
     if (runtime::proves_bookings(record)) m_ended.insert(record.xid);
+    if (m_ended.size() > ended_max) {
+        const auto all = std::exchange(m_ended, {});
+        for (const auto& [node, votes] : m_votes)
+            for (const Vote& vote : votes)
+                if (all.contains(vote.xid)) m_ended.insert(vote.xid);
+    }
     if (record.kind != RecordKind::decision || record.outcome != events::Outcome::commit || hlc == 0 || !record.coordinator) return;
     for (const auto& enrolled : record.enrolled) {  // they had forced their YES votes
         if (enrolled.node == writer) continue;

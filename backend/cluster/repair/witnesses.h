@@ -17,6 +17,7 @@ class Witnesses {
   public:
     // Reads the snapshot and the tail of a node's log.
     void hear(base::NodeId writer, const ports::Recovered& log);
+    void hear(base::NodeId writer, const events::Record& record, std::int64_t hlc);
 
     base::Incarnation last_life(base::NodeId node) const { return m_expected.life(node); }  // named by another log, or 0
     base::Xid newest(base::NodeId manager) const;                                           // the last XID it issued, or empty
@@ -26,12 +27,12 @@ class Witnesses {
     Text missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const;
 
   private:
-    static constexpr std::size_t votes_max = 256;  // a truncated log loses the newest votes first
+    static constexpr std::size_t votes_max = 256;    // a truncated log loses the newest votes first
+    static constexpr std::size_t ended_max = 16384;  // beyond this, only the payments of those votes are kept
     struct Vote {
         std::int64_t hlc;  // of the decision that depends on it
         base::Xid xid;
     };
-    void hear(base::NodeId writer, const events::Record& record, std::int64_t hlc);
     runtime::Expected m_expected;
     std::map<base::NodeId, std::deque<Vote>> m_votes;
     std::unordered_set<base::Xid, base::IdHash> m_ended;  // committed and booked at every branch

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <algorithm>
+
+#include "base/text.h"
+#include "cluster/control/routing_host.h"
+#include "engine/commit/machine.h"
+
+namespace indoubt::cluster {
+
+void RoutingHost::start_routing() {
+    // Active coordinators need no election. They refuse payments only during a restart, or while etcd is unavailable.
+    constexpr std::int64_t restart_ms = 1000;
+    m_leaders = std::make_unique<LeaderDesk>(m_roster.managers(), m_roster.all_coordinate() ? restart_ms : m_options.prepare_timeout_ms);
+    if (m_roster.shape().managers().size() > 1)
+        m_admission =
+            std::make_unique<KeyAdmission>(m_roster, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
+}
+
+void RoutingHost::stop_routing() {
+    if (m_admission) m_admission->stop();
+    if (m_leaders) m_leaders->stop();
+}
+
+std::vector<operators::NodeFacts> RoutingHost::nodes() const {
+    std::vector<operators::NodeFacts> result;
+    for (const auto& node : m_roster) result.push_back(node->facts());
+    m_hub.with_view([&](const view::View& view) {
+        for (auto& facts : result)
+            if (const auto* row = view.node(facts.node)) {
+                facts.in_doubt = row->in_doubt;
+                facts.leads_term = row->leads_term;
+            }
+    });
+    return result;
+}
+
+base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                                   operators::ProgressCallback progress) {
+    // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
+    const auto day = events::day_of(payment->execution_date);
+    if (day && *day > today() && m_roster.replicated(m_roster.shape().protocol.name)) protocol.reset();
+    Submission submission{std::move(payment), std::move(protocol), std::move(progress)};
+    return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
+}
+
+bool RoutingHost::key_is_unused(const std::string& key) {
+    return m_admission ? m_admission->is_unused(key) : key_is_unused_at(m_roster.coordinator(), key);
+}
+
+base::Result<> RoutingHost::begin_or_count(Submission submission) {
+    const events::PaymentPtr asked = submission.payment;
+    const auto asked_for = submission.protocol;
+    auto begun = begin(std::move(submission));
+    if (!begun && begun.error().code == base::ErrorCode::unavailable) {
+        const auto away =
+            (m_roster.all_coordinate() ? *m_roster.managers()[m_roster.place_for(asked->idempotency_key)] : m_roster.coordinator()).facts();
+        const std::string name = away.node.name();
+        const Text why = away.state == "suspended"                   ? msg("%1 was suspended", name)
+                         : away.state == "down" || away.host.empty() ? msg("%1 was down", name)
+                                                                     : msg("%1 was unreachable", name);
+        m_rejections.add(away.node, why, asked, asked_for.value_or(m_roster.shape().protocol));
+    }
+    return begun;
+}
+
+base::Result<> RoutingHost::begin(Submission submission) {
+    events::PaymentPtr& payment = submission.payment;
+    std::optional<events::ProtocolChoice>& protocol = submission.protocol;
+    // Any manager may lead a protocol whose decision log is replicated; every other one has its coordinator.
+    if (m_roster.replicated(protocol ? protocol->name : m_roster.shape().protocol.name)) {
+        // Those that are up may be too few to elect a leader, which shows only after a while.
+        auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
+            if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader)
+                m_rejections.add(m_roster.coordinator().id(),
+                                 m_roster.all_coordinate() ? msg("no coordinator could use etcd") : msg("the replicas had no leader"),
+                                 payment, protocol.value_or(m_roster.shape().protocol));
+            progress(step);
+        };
+        std::optional<std::size_t> place;
+        if (m_roster.all_coordinate()) place = m_roster.place_for(payment->idempotency_key);
+        // A scheduled payment is in one coordinator's log only, where a retry or a cancellation must find it.
+        if (const auto day = events::day_of(payment->execution_date); place && day && *day > today()) {
+            const auto keeper = m_roster.managers()[*place]->reach();
+            return keeper ? (*keeper)->submit(std::move(payment), {}, std::move(counted), submission.paid) : keeper.error();
+        }
+        return m_leaders->submit({std::move(payment), std::move(protocol), std::move(counted), submission.paid, place});
+    }
+    auto life = m_roster.coordinator().reach();
+    if (!life && m_roster.shape().managers().size() > 1 &&
+        commit::declared_of(protocol ? protocol->name : m_roster.shape().protocol.name).keepers == commit::Keepers::managers)
+        return base::Error{life.error().code,
+                           msg("%1. The other acceptors finish its open payments, but new payments need this node", life.error().message)};
+    if (!life) return life.error();
+    return (*life)->submit(std::move(payment), std::move(protocol), std::move(submission.progress), submission.paid);
+}
+
+// Whoever may begin payments keeps those that wait: the coordinator, or of a group its leader. Where that one is gone, any other manager
+// that is asked looks for a new one.
+base::Result<> RoutingHost::withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
+                                               operators::AnswerCallback answer) {
+    Member* keeper = &m_roster.coordinator();
+    std::vector<Member*> others;
+    if (m_roster.all_coordinate()) {
+        keeper = m_roster.managers()[m_roster.place_for(idempotency_key)];
+    } else if (m_roster.replicated(m_roster.shape().protocol.name)) {
+        const auto leader = m_hub.with_view([](const view::View& view) {
+            const auto& rows = view.nodes();
+            const auto leads =
+                std::max_element(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.leads_term < b.leads_term; });
+            return leads == rows.end() || leads->leads_term == 0 ? base::NodeId{} : leads->node;
+        });
+        if (Member* node = m_roster.find(leader)) keeper = node;
+        others = m_roster.beginners();
+    }
+    auto life = keeper->reach();
+    for (auto other = others.begin(); !life && other != others.end(); ++other)
+        if (auto there = (*other)->reach()) life = std::move(there);
+    if (!life) return life.error();
+    return (*life)->request(runtime::WithdrawParked{0, idempotency_key, std::make_shared<const events::OperatorNote>(note)},
+                            std::move(answer));
+}
+
+base::Result<> RoutingHost::order(base::NodeId id, runtime::OperatorOrder order, operators::AnswerCallback answer) {
+    auto life = m_roster.reach(id);
+    if (!life) return life.error();
+    return (*life)->request(std::move(order), std::move(answer));
+}
+
+base::Result<> RoutingHost::open_accounts(base::NodeId id, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
+                                          operators::AnswerCallback answer) {
+    if (m_roster.find(id) && !m_roster.shape().participates(id))
+        return base::invalid_argument(msg("node: %1 is a coordinator and has no accounts", id.name()));
+    auto life = m_roster.reach(id);
+    if (!life) return life.error();
+    return (*life)->request(runtime::OpenAccounts{0, std::move(lines), std::make_shared<const events::OperatorNote>(note)},
+                            std::move(answer));
+}
+
+base::Result<> RoutingHost::set_account(base::NodeId id, const std::string& account, const events::AccountSettings& settings,
+                                        const events::OperatorNote& note, operators::AnswerCallback answer) {
+    auto life = m_roster.reach(id);
+    if (!life) return life.error();
+    // A higher overdraft limit may cover a scheduled payment that lacked funds.
+    auto notify = [this, id, account, answer = std::move(answer)](const runtime::OutAnswer& done) {
+        if (done.code == base::ErrorCode::ok)
+            for (const Member* keeper : m_roster.beginners())
+                if (const auto there = keeper->endpoint()) there->post(runtime::AccountChanged{id, account});
+        answer(done);
+    };
+    return (*life)->request(runtime::SetAccount{0, account, settings, std::make_shared<const events::OperatorNote>(note)},
+                            std::move(notify));
+}
+
+base::Result<> RoutingHost::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,
+                                   operators::AnswerCallback answer) {
+    auto life = m_roster.reach(id);
+    if (!life) return life.error();
+    return (*life)->request(runtime::AuditOrder{0, std::move(note), xid}, std::move(answer));
+}
+
+}  // namespace indoubt::cluster
