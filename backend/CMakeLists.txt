@@ -48,6 +48,7 @@ indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
                 ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS recovery databases service transport storage runtime)
+indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.
 indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)

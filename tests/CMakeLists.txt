@@ -68,6 +68,7 @@ target_sources(test_cli PRIVATE ${PROJECT_SOURCE_DIR}/app/cli/accounts/account_b
 target_include_directories(test_cli PRIVATE ${PROJECT_SOURCE_DIR}/app)
 indoubt_tests(formats LINK storage runtime)
 indoubt_tests(storage/backup LINK backup cluster client)
+indoubt_tests(cluster/distributed LINK distributed simulation)
 indoubt_tests(storage/read_model LINK read_model)
 indoubt_tests(architecture LINK checks view)
 indoubt_tests(packaging)

@@ -16,6 +16,7 @@
 #include "base/text.h"
 #include "cluster/cluster.h"
 #include "daemon/ready_line.h"
+#include "daemon/run_host.h"
 #include "daemon/xa_start.h"
 
 namespace {
@@ -95,6 +96,10 @@ int main(int argc, char** argv) {
     app.add_option("--log-level", log_level, "The log level")
         ->capture_default_str()
         ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}));
+    HostArguments host;
+    auto* several = app.add_option("--cluster", host.cluster_file, "Run one host of a cluster made by `indoubtctl cluster init`; the default "
+                                                                   "data directory is then `data` beside the file")->type_name("FILE");
+    app.add_flag("--take-over", host.take_over, "Make this host's gateway the primary, when etcd cannot elect one")->needs(several);
     app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string("indoubtd: ") + error.what() + "\nRun `indoubtd --help` for usage.\n"; });
     try {
         app.parse(argc, argv);
@@ -135,6 +140,13 @@ int main(int argc, char** argv) {
     if (given->count() > 0) options.participants = participants;
     if (spare->count() > 0) options.faults = faults;
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
+    if (several->count() > 0) {
+        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--environment", "--databases", "--name", "--prepare-timeout-ms"})
+            if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
+        if (place->count() == 0) options.data_directory.clear();
+        const auto ran = run_host(host, std::move(options), json, signals);
+        return ran ? 0 : refuse(ran.error().message);
+    }
     if (databases)
         if (const auto opened = open_xa_recovery(options); !opened) return refuse(opened.error().message);
 

@@ -56,7 +56,7 @@ base::Result<> PaymentHost::prepare() {
     m_members.take_shape(std::make_shared<const events::ClusterShape>(std::move(plan->shape)));
     m_started = std::move(plan->started);
     m_facts.shape = m_members.shape();
-    m_facts.faults_allowed = m_options.environment == "sandbox" || m_options.environment == "drill";
+    m_facts.faults_allowed = allows_faults(m_options);
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
     const auto sockets = prepare_service(shares);
     if (!sockets) return sockets.error();
@@ -106,7 +106,7 @@ void PaymentHost::stop() {
     stop_serving();
     stop_routing();
     if (m_repairer) m_repairer->stop();
-    m_node_control.stop();
+    m_node_control.stop(msg("the cluster stops"), events::NoteTopic::shutdown);
     m_rejections.stop();
     close_history();
 }

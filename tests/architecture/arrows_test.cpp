@@ -121,7 +121,7 @@ class ArrowsTest : public QObject {
 
     void only_shell_and_daemon_link_the_cluster() {
         for (const QString& name : m_graph.libraries.keys())
-            QVERIFY2(m_graph.reachable(name).contains("cluster") == QStringList({"cluster", "console_shell", "indoubtd"}).contains(name), qPrintable(name));
+            QVERIFY2(m_graph.reachable(name).contains("cluster") == QStringList({"cluster", "distributed", "console_shell", "indoubtd"}).contains(name), qPrintable(name));
     }
 
     void pure_folders_reach_no_service_and_no_storage() {

@@ -11,6 +11,7 @@
 
 namespace indoubt::cluster {
 
+inline bool allows_faults(const ClusterOptions& options) { return options.environment == "sandbox" || options.environment == "drill"; }
 // Parses a rule and checks that it fits the cluster. `full`: the limit of rules is reached.
 base::Result<runtime::FaultRule> checked_fault(const std::string& text, const Roster& members, bool full);
 void release_held(const Members& members, runtime::FaultBox& faults, std::uint64_t rule);

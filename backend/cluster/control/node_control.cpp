@@ -117,12 +117,11 @@ void NodeControl::ended(base::NodeId id, base::Incarnation incarnation, const Te
     });
 }
 
-void NodeControl::stop() {
+void NodeControl::stop(const Text& why, events::NoteTopic topic) {
     m_worker.stop();
     std::lock_guard lock(m_mutex);
     std::vector<std::thread> ending;
-    for (const auto& node : m_members)
-        ending.emplace_back([&node] { node->end(msg("the cluster stops"), true, {}, events::NoteTopic::shutdown); });
+    for (const auto& node : m_members) ending.emplace_back([&] { node->end(why, true, {}, topic); });
     for (auto& thread : ending) thread.join();
 }
 

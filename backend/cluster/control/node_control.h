@@ -43,7 +43,7 @@ class NodeControl {
                                                bool gently, std::optional<base::Incarnation> seen = {});
     // The Life of that incarnation has ended by itself. `broken`: its log has failed.
     void ended(base::NodeId node, base::Incarnation incarnation, const Text& why, bool broken);
-    void stop();
+    void stop(const Text& why, events::NoteTopic topic);
 
     void announce(const base::Xid& xid);    // a node has a reason to keep this payment's trace
     void keep_trace(const base::Xid& xid);  // a person has; returns when the nodes have handed over what they had, or after a moment

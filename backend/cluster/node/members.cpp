@@ -59,11 +59,11 @@ std::size_t Roster::place_for(const std::string& key) const { return runtime::ke
 
 // The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
 // single one knows all decisions, so every log is needed.
-std::vector<Member*> Roster::witnesses_of(base::NodeId lost) const {
+std::vector<base::NodeId> Roster::witnesses_of(base::NodeId lost) const {
     const bool everyone = m_shape->managers().size() > 1 || lost == m_shape->coordinator;
-    std::vector<Member*> witnesses;
-    for (Member* node : m_all)
-        if (node->id() != lost && (everyone || node->id() == m_shape->coordinator)) witnesses.push_back(node);
+    std::vector<base::NodeId> witnesses;
+    for (const auto& member : m_shape->members)
+        if (member.node != lost && (everyone || member.node == m_shape->coordinator)) witnesses.push_back(member.node);
     return witnesses;
 }
 

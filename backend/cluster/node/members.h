@@ -33,7 +33,7 @@ class Roster {
     // The place among managers() of the active coordinator for an idempotency key. Scheduled payments are stored by it, so it must not
     // change between versions.
     std::size_t place_for(const std::string& key) const;
-    std::vector<Member*> witnesses_of(base::NodeId lost) const;  // the nodes whose logs may prove its lost records
+    std::vector<base::NodeId> witnesses_of(base::NodeId lost) const;  // the nodes whose logs may prove its lost records
 
   private:
     std::vector<Member*> m_all;

@@ -73,7 +73,7 @@ void LogRepairer::repair(Member& node, Endpoint& life, RepairState& state) {
     const auto known = m_members.witnesses_of(node.id());
     bool asked = false;
     for (Member* witness : m_members.all()) {
-        const bool is_witness = std::find(known.begin(), known.end(), witness) != known.end();
+        const bool is_witness = std::find(known.begin(), known.end(), witness->id()) != known.end();
         if (!state.unread.contains(witness->id()) && !(is_witness && unbooked > state.unbooked[witness->id()])) continue;
         if (!ask(*witness, node, life, state)) continue;
         state.unbooked[witness->id()] = unbooked;  // do not read this log again for the same payments

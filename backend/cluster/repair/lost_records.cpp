@@ -74,7 +74,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
         });
         loss.term = led + 1;  // it may have voted in the next term
     }
-    for (const Member* witness : m_members.witnesses_of(node.id())) loss.witnesses.push_back(witness->id());
+    loss.witnesses = m_members.witnesses_of(node.id());
     auto order = std::make_shared<events::OperatorNote>();
     if (accepted)
         *order = *accepted;

@@ -14,9 +14,9 @@ namespace indoubt::cluster {
 
 namespace {
 
-using Member = events::ClusterShape::Member;
-
-bool has_member(const events::ClusterShape& shape, base::NodeId node) { return std::ranges::count(shape.members, node, &Member::node) > 0; }
+bool has_member(const events::ClusterShape& shape, base::NodeId node) {
+    return std::ranges::count(shape.members, node, &events::ClusterShape::Member::node) > 0;
+}
 
 events::Record shape_record(const events::ClusterShape& shape) {
     events::Record record;
@@ -37,7 +37,7 @@ base::Result<std::vector<events::Event>> XaLogs::open() {
     std::map<base::NodeId, std::string> servers;  // a shape in the first log names each server before its own log is created
     for (const events::Event& event : history)
         if (const auto& earlier = event.record()->shape)
-            for (const Member& member : earlier->members) servers.emplace(member.node, member.title);
+            for (const events::ClusterShape::Member& member : earlier->members) servers.emplace(member.node, member.title);
     servers.erase(view::xa_node);
     for (const auto& [node, title] : servers)
         if (auto opened = open_log(node, title, history); !opened) return opened.error();
@@ -113,7 +113,7 @@ base::Result<> XaLogs::change_shape(const events::ClusterShape& wanted) {
     const bool first = !std::exchange(m_started, true);
     if (!first) append(view::xa_node, shape_record(wanted));
     if (auto written = first ? start(view::xa_node) : commit(); !written) return written;
-    for (const Member& member : wanted.members) {
+    for (const events::ClusterShape::Member& member : wanted.members) {
         if (find(member.node)) continue;
         std::vector<events::Event> history;
         auto opened = open_log(member.node, member.title, history);
@@ -229,7 +229,7 @@ base::Result<const EventLog*> XaLogs::find(base::NodeId node) const {
     for (const Named& named : m_logs)
         if (named.log->id() == node) return named.log.get();
     std::string names;
-    for (const Member& member : m_shape.members) names += (names.empty() ? "" : ", ") + member.node.name();
+    for (const events::ClusterShape::Member& member : m_shape.members) names += (names.empty() ? "" : ", ") + member.node.name();
     return base::not_found(msg("node '%1' is not in this cluster; the nodes are %2", node.name(), names));
 }
 

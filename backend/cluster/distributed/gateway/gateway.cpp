@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/distributed/gateway/gateway.h"
+
+namespace indoubt::cluster {
+
+using namespace std::chrono_literals;
+
+// The first round finds the latest clock. The second gives that time to every host, so that all watermarks pass it at once.
+std::int64_t Gateway::barrier() {
+    const auto deadline = std::chrono::steady_clock::now() + 1s;
+    std::vector<std::uint64_t> numbers;
+    for (const auto& host : m_hosts) numbers.push_back(host->link().send_barrier());
+    std::int64_t latest = 0;
+    for (std::size_t i = 0; i < m_hosts.size(); ++i) {
+        const auto time = m_hosts[i]->link().await_barrier(numbers[i], deadline);
+        if (!time) return 0;
+        latest = std::max(latest, *time);
+    }
+    for (const auto& host : m_hosts)
+        if (host->watermark() < latest) host->link().send_barrier();
+    return latest != 0 ? latest : m_clock.host_ns();
+}
+
+base::Result<std::int64_t> Gateway::sync_mirrors() {
+    const auto deadline = std::chrono::steady_clock::now() + 10s;
+    const auto late = [&] { return std::chrono::steady_clock::now() > deadline; };
+    const auto behind = [] { return base::unavailable(msg("the gateway's mirrors are not up to date; try again")); };
+    while (!m_hub.catch_up())
+        if (late()) return behind();
+    const std::int64_t time = m_hub.watermark() - 1;
+    std::vector<std::uint64_t> appended;
+    for (const auto& node : m_nodes) appended.push_back(node->host().log_of(node->id()).appended_lsn);
+    for (std::size_t i = 0; i < m_nodes.size(); ++i) {
+        // A node that does not run reports no more syncs, so it has not acted on its last records either.
+        const RemoteNode& node = *m_nodes[i];
+        const auto expected = [&] { return node.reach() ? node.host().log_of(node.id()).appended_lsn : node.log().stats().appended_lsn; };
+        while (!node.mirror()->wait_for(std::min(appended[i], expected()), 100ms))
+            if (late() || node.mirror()->failure()) return behind();
+    }
+    return time;
+}
+
+base::Result<std::int64_t> Gateway::cut_logs() {
+    const auto check = [this]() -> base::Result<> {
+        for (const auto& node : m_nodes) {
+            if (!node->host().reachable()) return node->host().unreachable_error(node->id());
+            if (node->host().log_of(node->id()).diverged) return not_running(node->facts());
+        }
+        return base::Ok{};
+    };
+    if (auto before = check(); !before) return before.error();
+    auto time = sync_mirrors();
+    if (auto after = check(); !after) return after.error();
+    return journalled(std::move(time));
+}
+
+operators::Host::Past Gateway::past_payment(const base::Xid& xid, bool wait) {
+    const bool current = !wait || sync_mirrors();
+    Past past = RoutingHost::past_payment(xid, wait);
+    past.complete = past.complete && current;
+    return past;
+}
+
+operators::Host::Past Gateway::past_account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) {
+    if (below == 0 && !sync_mirrors()) return {{}, false, {node}};
+    return RoutingHost::past_account(node, account, most, below);
+}
+
+base::Result<std::vector<std::string>> Gateway::banks_named(base::NodeId node, const std::string& account) {
+    const auto synced = sync_mirrors();
+    return synced ? RoutingHost::banks_named(node, account) : synced.error();
+}
+
+base::Result<std::vector<events::EarlierPayment>> Gateway::paid_like(base::NodeId payer, std::span<const events::Likeness> rows) {
+    const auto synced = sync_mirrors();
+    return synced ? RoutingHost::paid_like(payer, rows) : synced.error();
+}
+
+std::vector<view::HostFacts> Gateway::hosts() const {
+    const Primacy primacy = m_setup.terms.current();
+    std::vector<view::HostFacts> all;
+    for (const auto& host : m_hosts) {
+        view::HostFacts& facts = all.emplace_back(host->facts());
+        facts.primary = facts.name == primacy.host;
+        facts.serving = facts.name == m_setup.host;
+    }
+    return all;
+}
+
+base::Result<> Gateway::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                               operators::ProgressCallback progress) {
+    if (protocol && protocol->name == "3pc")
+        return base::invalid_argument(
+            msg("protocol: 3pc is unsafe on several hosts, because it takes an unreachable node for a crashed one; use 3pc-quorum"));
+    return RoutingHost::submit(std::move(payment), std::move(protocol), std::move(progress));
+}
+
+void Gateway::keep_trace(const base::Xid& xid) {
+    for (const auto& host : m_hosts) (void)host->ask({}, runtime::KeepTrace{xid}, 300ms);
+}
+
+base::Result<view::NodeFacts> Gateway::control(base::NodeId id, view::NodeAction action, const events::OperatorNote& note,
+                                               std::optional<base::Incarnation> seen) {
+    const auto known = m_roster.known(id);
+    if (!known) return known.error();
+    const auto& node = static_cast<const RemoteNode&>(**known);
+    if (!node.host().reachable()) return node.host().unreachable_error(id);
+    if (action == view::NodeAction::kill_host) m_audit.write(msg("kill host %1", node.host().entry().name), note, id);
+    if (auto done = node.host().ask(id, NodeCommand{action, note, seen}, 120s); !done) return done.error();
+    m_journal.sync();
+    return node.facts();
+}
+
+void Gateway::send_verdicts() {
+    const auto compared = std::ranges::count_if(m_hosts, &RemoteHost::reachable);
+    for (const auto& node : m_nodes) {
+        const auto status = node->status();
+        const bool runs_diverged = status->facts.state != "down" && node->host().log_of(node->id()).diverged;
+        if (!node->host().reachable() || (!status->awaits_verdict && !runs_diverged)) continue;
+        LogVerdict verdict = m_comparison.judge(*node, m_clock.host_ns());
+        verdict.hosts_compared = static_cast<std::uint32_t>(compared);
+        node->host().link().call(node->id(), std::move(verdict));
+    }
+}
+
+std::optional<base::Error> Gateway::mirror_failure() const {
+    for (const auto& [node, mirror] : m_mirrors)
+        if (auto failure = mirror->failure())
+            return base::Error{failure->code, msg("the mirror of node %1 has failed: %2", node.name(), failure->message)};
+    return std::nullopt;
+}
+
+std::vector<std::string> Gateway::superseded_mirrors() const {
+    std::vector<std::string> paths;
+    for (const auto& node : m_nodes) {
+        const base::Incarnation lost = node->status()->lost_incarnation;
+        if (lost != 0 && lost >= node->mirror()->incarnation() && node->host().log_of(node->id()).diverged)
+            paths.push_back(node->log().path());
+    }
+    return paths;
+}
+
+}  // namespace indoubt::cluster

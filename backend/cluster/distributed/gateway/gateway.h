@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Runs the operator service for a cluster on several hosts, on mirrors of all nodes' logs (resources/docs/internals/hosts.md).
+#pragma once
+
+#include "cluster/control/routing_host.h"
+#include "cluster/distributed/gateway/log_comparison.h"
+#include "cluster/distributed/gateway/remote_faults.h"
+#include "cluster/history/history_replay.h"
+#include "cluster/repair/log_repairer.h"
+
+namespace indoubt::cluster {
+
+class Gateway final : public RoutingHost {
+  public:
+    struct Setup {
+        const hosts::ClusterFile& file;
+        std::string host;  // its own
+        std::shared_ptr<const events::ClusterShape> shape;
+        Terms& terms;
+        std::optional<operators::SettingsStore> settings;  // with etcd
+        std::function<bool()> cancelled;                   // ends the wait for a long copy in start()
+    };
+    Gateway(ClusterOptions options, DataDirectory directory, Setup setup)
+        : RoutingHost(std::move(options), std::move(directory)), m_setup(std::move(setup)) {}
+    ~Gateway() override;
+
+    // These three belong to one thread at a time, and are in gateway_start.cpp.
+    base::Result<> start() override;
+    void stop() override;
+    base::Result<> update_role(const Text& no_primary_cause);  // call it regularly
+
+    // If one of these has a result, the gateway must be replaced. A mirror is superseded once its node continues without some of its
+    // records.
+    std::optional<base::Error> mirror_failure() const;
+    std::vector<std::string> superseded_mirrors() const;
+
+    std::vector<view::HostFacts> hosts() const override;
+    base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                          operators::ProgressCallback progress) override;
+    void keep_trace(const base::Xid& xid) override;
+    base::Result<view::NodeFacts> control(base::NodeId node, view::NodeAction action, const events::OperatorNote& note,
+                                          std::optional<base::Incarnation> seen) override;
+    base::Result<view::FaultFacts> add_fault(const std::string& rule, const events::OperatorNote& note) override {
+        return journalled(m_faults.add(rule, note));
+    }
+    std::vector<view::FaultFacts> faults() const override { return m_faults.list(); }
+    base::Result<std::size_t> clear_faults(std::optional<std::uint64_t> id, const events::OperatorNote& note) override {
+        return journalled(m_faults.clear(id, note));
+    }
+
+    Past past_payment(const base::Xid& xid, bool wait) override;
+    Past past_account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) override;
+    base::Result<std::vector<std::string>> banks_named(base::NodeId node, const std::string& account) override;
+    base::Result<std::vector<events::EarlierPayment>> paid_like(base::NodeId payer, std::span<const events::Likeness> rows) override;
+    base::Result<std::int64_t> cut_logs() override;
+
+  private:
+    base::Result<> open_mirrors();
+    base::Result<std::map<std::string, std::int64_t>> fill_mirrors();  // returns each host's watermark
+    void connect(const std::map<std::string, std::int64_t>& watermarks);
+    void replay_mirrors();
+    std::int64_t barrier();
+    // Waits until the mirrors of the reachable nodes hold all that was written before the call, and returns that time.
+    base::Result<std::int64_t> sync_mirrors();
+    void send_verdicts();
+
+    const Setup m_setup;
+    LinkContext m_context{m_setup.file, m_setup.terms, m_clock};
+    Mirrors m_mirrors;
+    LogComparison m_comparison{m_roster};
+    RemoteHosts m_hosts;
+    RemoteNodes m_nodes;
+    const Audit m_audit{m_roster, m_log};
+    RemoteFaults m_faults{m_roster, m_hosts, m_audit, m_hub, m_clock};
+    std::atomic<std::uint64_t> m_primary_term = 0;  // 0 as a standby
+    std::unique_ptr<LogRepairer> m_repairer;        // as the primary
+    bool m_stopped = false;
+    base::PeriodicTask m_task{base::real_clock(), "gateway", std::chrono::milliseconds(100), [this] {
+                                  send_verdicts();
+                                  m_faults.refresh();
+                              }};
+};
+
+}  // namespace indoubt::cluster

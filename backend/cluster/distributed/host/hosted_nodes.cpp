@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/distributed/host/hosted_nodes.h"
+
+#include <random>
+
+#include "cluster/config/memory.h"
+#include "cluster/control/fault_control.h"
+#include "cluster/distributed/host/clock_guard.h"
+#include "view/fold/history_gaps.h"
+
+namespace indoubt::cluster {
+namespace {
+
+constexpr std::size_t feed_bytes = 32U << 20;
+constexpr std::int64_t verdict_wait_ns = 30'000'000'000;
+
+Text with_remedy(base::NodeId node, const Text& missing) {
+    return msg(
+        "%1. Put its current files back, or restart its host with --accept-loss %2 --reason TEXT to continue without the lost records",
+        missing, node.name());
+}
+
+base::Incarnation last_lost_incarnation(const events::Losses& losses) {
+    base::Incarnation last = 0;
+    for (const auto& lost : losses.records()) last = std::max(last, lost->incarnation);
+    return last;
+}
+
+std::uint64_t new_epoch() {
+    std::random_device random;
+    return std::uniform_int_distribution<std::uint64_t>(1)(random);
+}
+
+}  // namespace
+
+HostedNodes::HostedNodes(const ClusterOptions& options, const hosts::ClusterFile& file, std::shared_ptr<const events::ClusterShape> shape,
+                         RemotePeers remote)
+    : m_options(options),
+      m_file(file),
+      m_log(options.log_line),
+      m_remote(std::move(remote)),
+      m_clock(options.wall_ns),
+      m_feed([this] { return m_clock.host_ns(); }, new_epoch(), feed_bytes) {
+    m_members.take_shape(std::move(shape));
+    m_remote.tls = file.host_tls();
+    for (const auto& member : m_members.shape().members) {
+        m_remote.addresses[member.node] = file.node_address(member.node);
+        m_remote.host_names[member.node] = file.host_name(file.host_of(member.node)->name);
+    }
+    m_remote.fenced = [this](base::NodeId id) {
+        m_log(Remark::trouble, "node " + id.name() + " can no longer write to its incarnation in etcd, and starts a new one");
+        m_worker.run([this, id] { m_control.replace(*m_members.find(id)); });
+    };
+}
+
+base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirectory& directory) {
+    const events::ClusterShape& shape = m_members.shape();
+    const auto announce = [this](const base::Xid& xid) {
+        m_control.announce(xid);
+        m_feed.trace(xid);
+    };
+    for (const auto& member : shape.members) {
+        const base::NodeId id = member.node;
+        if (m_file.host_of(id) != &host) continue;
+        LifeSettings settings = m_control.settings_for(id, m_options, m_clock, m_faults);
+        settings.database = directory.database(id);
+        settings.listen = m_file.node_address(id);
+        settings.remote = &m_remote;
+        m_members.add(std::make_unique<Node>(
+            member, settings,
+            Sampler(m_feed.add_source(id), m_options.trace, announce, share_out(m_options.memory_mb, shape.members.size()).trace_events)));
+        Node& node = *m_members.find(id);
+        const bool accepts_loss = std::ranges::count(m_options.accept_loss, id) > 0;
+        const auto opened = node.open(accepts_loss);
+        if (opened) {
+            if (node.opening().identity().value_or(shape.identity) != shape.identity) return of_another_cluster(settings.database);
+            if (auto fits = node.opening().log_shape().fits(shape, settings.database); !fits) return fits;
+        }
+        auto gate = opened ? StartGate::of(node.opening(), settings.core, accepts_loss) : opened.error();
+        if (gate) {
+            m_feed.opened(id, gate->summary().last_lsn);
+            m_held[id] = gate->waiting_text();
+            m_gates.emplace(id, std::move(gate).value());
+        } else if (gate.error().code == base::ErrorCode::data_loss) {
+            m_held[id] = m_unopened[&node] = with_remedy(id, gate.error().message);
+        } else {
+            return gate.error();
+        }
+    }
+    return base::Ok{};
+}
+
+void HostedNodes::start_due(const StartGate::Hosts& answering) {
+    for (const auto& [node, problem] : std::exchange(m_unopened, {})) refuse(*node, problem);
+    if (m_waiting_since_ns == 0) m_waiting_since_ns = uptime_ns();
+    StartGate::Hosts all{m_file.hosts.size()};
+    for (const auto& host : m_file.hosts)
+        if (host.gateway) all.gateways.insert(host.name);
+    for (const auto& node : m_members) {
+        std::unique_lock lock(m_mutex);
+        const auto gate = m_gates.find(node->id());
+        if (gate == m_gates.end()) continue;
+        const auto decision = gate->second.decide(all, answering, uptime_ns() - m_waiting_since_ns > verdict_wait_ns);
+        if (decision == StartGate::Decision::wait) continue;
+        runtime::Loss loss = gate->second.loss();
+        m_gates.erase(gate);
+        lock.unlock();
+        if (decision == StartGate::Decision::start)
+            start(*node, std::move(loss));
+        else
+            refuse(*node, with_remedy(node->id(), loss.what));
+    }
+}
+
+void HostedNodes::start(Node& node, runtime::Loss loss) {
+    const events::ClusterShape& shape = m_members.shape();
+    node.opening().begin_after(loss.last_life);
+    if (!loss.what.empty()) {
+        m_log(Remark::trouble, "node " + node.id().name() + " has lost records: " + loss.what.english());
+        loss.others_decide = shape.managers().size() > 1;
+        loss.witnesses = m_members.witnesses_of(node.id());
+        auto order = std::make_shared<events::OperatorNote>(m_options.accept_note);
+        order->action = msg("go on without lost records");
+        loss.order = std::move(order);
+        node.opening().go_on_without(runtime::record_of(loss, node.opening().recovered()));
+    }
+    if (!m_control.admit(node)) publish_refusal(node);
+    if (!loss.what.empty())
+        m_audit.write(msg("start node %1 although records are lost", node.id().name()), m_options.accept_note, node.id());
+    auto accounts = node.is_new() ? first_accounts(m_options, node.id()) : std::vector<events::AccountLine>();
+    if (const auto life = node.life(); life && !accounts.empty())
+        if (const auto opened = life->ask(runtime::OpenAccounts{0, std::move(accounts)})) opened->wait();
+    const std::lock_guard lock(m_mutex);
+    m_held.erase(node.id());
+}
+
+void HostedNodes::refuse(Node& node, const Text& problem) {
+    node.put_away(base::data_loss(problem));
+    publish_refusal(node);
+    const std::lock_guard lock(m_mutex);
+    m_held[node.id()] = problem;
+}
+
+void HostedNodes::publish_refusal(const Node& node) {
+    const Text problem = node.facts().problem;
+    m_log(Remark::trouble, "node " + node.id().name() + " stays down: " + problem.english());
+    m_feed.push({view::synthetic_event(events::EventKind::crash, node.id(), m_clock.host_ns(), msg("it did not start: %1", problem),
+                                       events::NoteTopic::start_failed)});
+}
+
+// For a restart within this process, which knows how far the log went.
+NodeControl::Checks HostedNodes::checks() {
+    const auto opened = [](Node& node, const events::OperatorNote*) -> base::Result<> {
+        const std::uint64_t found = node.opening().recovered().last_lsn, written = node.last_figures().log.synced_lsn;
+        if (found >= written) return base::Ok{};
+        return base::data_loss(with_remedy(node.id(), msg("its log ends at record %1, but it had written record %2", found, written)));
+    };
+    return {[this](Node& node) { publish_refusal(node); }, opened, [](Node&) {}};
+}
+
+void HostedNodes::hear(const std::string& gateway, Node& node, LogVerdict verdict) {
+    const std::lock_guard lock(m_mutex);
+    if (const auto gate = m_gates.find(node.id()); gate != m_gates.end()) return gate->second.hear(gateway, std::move(verdict));
+    // The node has started while this gateway was away.
+    const auto life = node.life();
+    if (!verdict.diverged || !life || m_held.contains(node.id()) || last_lost_incarnation(life->losses()) >= verdict.mirror_incarnation)
+        return;
+    m_worker.run([this, &node, problem = m_held[node.id()] = with_remedy(node.id(), verdict.missing)] {
+        m_control.replace(node, problem);
+        publish_refusal(node);
+    });
+}
+
+void HostedNodes::follow_clock(const Text& problem) {
+    for (const auto& node : m_members) {
+        const auto life = node->life();
+        if (!problem.empty() && life && !life->paused() && life->pause(problem)) m_suspended.insert(node.get());
+        if (problem.empty() && m_suspended.erase(node.get()) > 0 && life) life->resume(msg("the host's clock was corrected"));
+    }
+}
+
+void HostedNodes::stop() {
+    m_worker.stop();
+    m_tracer.stop();
+    m_control.stop(msg("its host was stopped"), events::NoteTopic::none);
+}
+
+void HostedNodes::suspect(base::NodeId node) const {
+    for (const auto& other : m_members)
+        if (const auto life = other->reach(); life && other->id() != node) (*life)->post(runtime::PeerDown{node});
+}
+
+std::optional<LogSummary> HostedNodes::summary(base::NodeId node) const {
+    const std::lock_guard lock(m_mutex);
+    const auto gate = m_gates.find(node);
+    return gate == m_gates.end() ? std::nullopt : std::optional(gate->second.summary());
+}
+
+void HostedNodes::describe(HostStatus& status) const {
+    const std::lock_guard lock(m_mutex);
+    for (const auto& node : m_members) {
+        NodeStatus& own = status.nodes.emplace_back(NodeStatus{node->facts(), m_gates.contains(node->id())});
+        if (const auto held = m_held.find(node->id()); held != m_held.end()) {
+            own.facts.state = "down";
+            own.facts.problem = held->second;
+        } else if (const auto life = node->life()) {
+            own.lost_incarnation = last_lost_incarnation(life->losses());
+            own.whole_until = life->whole_until();
+            own.unbooked = life->unbooked();
+            for (const auto& link : life->network().broken_links())
+                status.facts.broken_links.push_back({node->id(), link.peer, link.since_ns, link.why});
+        }
+    }
+    for (const auto& rule : m_faults.list()) status.faults.push_back(facts_of(rule, m_faults));
+    status.last_fault = m_last_fault;
+}
+
+}  // namespace indoubt::cluster

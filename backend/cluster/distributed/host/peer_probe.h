@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Asks another host twice a second for its time and the state of its nodes. Any thread.
+#pragma once
+
+#include "base/periodic_task.h"
+#include "cluster/distributed/host/terms.h"
+#include "net/hosts/cluster_file.h"
+#include "net/transport/host_stream.h"
+
+namespace indoubt::cluster {
+
+class PeerProbe {
+  public:
+    PeerProbe(const hosts::ClusterFile& file, const hosts::HostEntry& host, Terms& terms);
+    void start();  // returns after the first attempt
+
+    struct Answer {
+        std::int64_t received_ns = 0;  // uptime
+        std::int64_t clock_ns = 0;     // as in ClockGuard::compare()
+        std::vector<view::NodeFacts> nodes = {};
+    };
+    std::optional<Answer> answer() const;  // nothing if the host has been silent for three seconds
+    const hosts::HostEntry& host() const { return m_host; }
+
+  private:
+    void ask();
+
+    const hosts::HostEntry& m_host;
+    const security::TlsTarget m_tls;
+    Terms& m_terms;
+    std::unique_ptr<transport::HostClient> m_client;
+    mutable std::mutex m_mutex;
+    std::optional<Answer> m_answer;
+    base::PeriodicTask m_task{base::real_clock(), "host-probe", std::chrono::milliseconds(500), [this] { ask(); }};
+};
+
+inline constexpr std::int64_t silence_max_ns = 3'000'000'000;
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/distributed/host/start_gate.h"
+
+#include <algorithm>
+
+#include "wire/codec.h"
+
+namespace indoubt::cluster {
+
+base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreConfig& config, bool accepts_loss) {
+    const ports::Recovered& log = opened.recovered();
+    const auto core = runtime::Core::replay_log(config, log);
+    if (!core) return core.error();
+    StartGate gate;
+    gate.m_summary = {log.last_lsn, log.last_hlc, std::max(core->incarnation(), opened.remembered() ? opened.last_begun() : 0)};
+    for (const auto& record : core->snapshot())
+        if (!record->xid.empty() || record->kind == events::RecordKind::finished)
+            wire::add_record_to_batch(gate.m_summary.records, *record);
+    gate.m_missing = opened.missing();
+    gate.m_doubtful = log.last_lsn == 0 || opened.copied() || !opened.remembered() || accepts_loss;
+    gate.m_accepts_loss = accepts_loss;
+    return gate;
+}
+
+StartGate::Decision StartGate::decide(const Hosts& all, const Hosts& answering, bool overdue) const {
+    if (!m_accepts_loss && !loss().what.empty()) return Decision::refuse;
+    const Hosts& needed = m_doubtful ? all : answering;
+    const bool compared = std::ranges::all_of(needed.gateways, [&](const std::string& gateway) {
+        const auto verdict = m_verdicts.find(gateway);
+        return verdict != m_verdicts.end() && verdict->second.hosts_compared >= needed.count;
+    });
+    return compared || (overdue && !m_doubtful) ? Decision::start : Decision::wait;
+}
+
+Text StartGate::waiting_text() const {
+    return m_doubtful ? msg("its log is new, copied or incomplete, so it waits until the gateways have reached all hosts")
+                      : msg("it waits until the gateways have compared its log with their mirrors");
+}
+
+runtime::Loss StartGate::loss() const {
+    runtime::Loss loss;
+    loss.last_life = m_summary.incarnation;
+    if (m_missing) {
+        loss.what = m_missing->what;
+        loss.durable_lsn = m_missing->durable_lsn;
+    }
+    std::map<base::NodeId, base::Xid> newest;
+    for (const auto& [gateway, verdict] : m_verdicts) {
+        if (loss.what.empty()) loss.what = verdict.missing;
+        loss.last_life = std::max(loss.last_life, verdict.last_incarnation);
+        loss.term = std::max(loss.term, verdict.raft_term);
+        for (const base::Xid& xid : verdict.newest) newest[xid.coordinator] = std::max(newest[xid.coordinator], xid);
+    }
+    for (const auto& [manager, xid] : newest) loss.newest.push_back(xid);
+    return loss;
+}
+
+}  // namespace indoubt::cluster

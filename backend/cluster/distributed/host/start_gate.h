@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides whether a node may start with the log that its host has found. A replaced or restored disk cannot reveal that itself, so the
+// gateways compare the log with their mirrors first. Not thread-safe.
+#pragma once
+#include <map>
+#include <set>
+
+#include "cluster/distributed/messages/messages.h"
+#include "cluster/node/life.h"
+#include "engine/runtime/repair_records.h"
+
+namespace indoubt::cluster {
+
+class StartGate {
+  public:
+    static base::Result<StartGate> of(const Life& opened, const runtime::CoreConfig& config, bool accepts_loss);
+
+    const LogSummary& summary() const { return m_summary; }
+    void hear(const std::string& gateway, LogVerdict verdict) { m_verdicts[gateway] = std::move(verdict); }
+
+    struct Hosts {
+        std::size_t count = 0;
+        std::set<std::string> gateways = {};
+    };
+    enum class Decision : std::uint8_t { wait, start, refuse };
+    // A new or copied log needs `all` hosts. Any other needs those that are `answering`, and none once the wait is `overdue`.
+    Decision decide(const Hosts& all, const Hosts& answering, bool overdue) const;
+    Text waiting_text() const;
+    runtime::Loss loss() const;  // `what` is empty if none was found
+
+  private:
+    LogSummary m_summary;
+    std::optional<storage::MissingRecords> m_missing;
+    bool m_doubtful = false, m_accepts_loss = false;
+    std::map<std::string, LogVerdict> m_verdicts;
+};
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/distributed/host_process.h"
+
+#include "cluster/config/copies.h"
+#include "cluster/distributed/gateway/gateway.h"
+#include "cluster/distributed/host/clock_guard.h"
+#include "cluster/distributed/host/follow_session.h"
+#include "cluster/distributed/host/peer_probe.h"
+#include "net/etcd/coordination.h"
+#include "net/etcd/decision_store.h"
+
+namespace indoubt::cluster {
+namespace {
+
+using namespace std::chrono_literals;
+
+// Without etcd, the first gateway of the file is the primary until another takes over.
+Primacy first_primacy(const hosts::ClusterFile& file) {
+    if (!file.etcd_endpoints.empty()) return {};
+    return {1, std::ranges::find_if(file.hosts, &hosts::HostEntry::gateway)->name};
+}
+
+class RunningHost final : public HostProcess {
+  public:
+    RunningHost(HostOptions options, const std::string& name, DataDirectory directory)
+        : m_options(std::move(options)), m_entry(*m_file.find(name)), m_directory(std::move(directory)) {}
+    ~RunningHost() override;
+    base::Result<> open();
+    const hosts::HostEntry& entry() const override { return m_entry; }
+    std::string metrics_address() const override { return m_metrics_address; }
+
+  private:
+    base::Result<> listen();
+    HostStatus status() const;
+    void check_clock();
+    void supervise_nodes();
+    void watch_cluster();
+    void check_certificate();
+    base::Result<> supervise_gateway();
+    base::Result<> start_gateway();
+    etcd::State etcd_state() const { return m_etcd ? m_etcd.load()->state() : etcd::State{}; }
+
+    HostOptions m_options;
+    const hosts::ClusterFile& m_file = m_options.file;
+    const ProgramLog m_log = m_options.local.log_line;
+    const hosts::HostEntry& m_entry;
+    DataDirectory m_directory;
+    ClockGuard m_clock;
+    Terms m_terms{m_directory.path(), first_primacy(m_file), m_log};
+    std::vector<std::unique_ptr<PeerProbe>> m_peers;
+    std::unique_ptr<etcd::Coordination> m_coordination;
+    std::atomic<etcd::Coordination*> m_etcd = nullptr;  // the same, for the other threads
+    std::unique_ptr<HostedNodes> m_nodes;
+    std::unique_ptr<transport::HostServer> m_server;
+    std::unique_ptr<Gateway> m_gateway;
+    std::string m_metrics_address;
+    std::atomic<std::int64_t> m_certificate_expires_ns = 0;
+    std::string m_certificate_warning;  // as last logged
+    bool m_clock_was_off = false, m_failed = false;
+    std::set<base::NodeId> m_suspected;
+
+    base::PeriodicTask m_node_task{base::real_clock(), "host-nodes", 100ms, [this] { supervise_nodes(); }};
+    base::PeriodicTask m_watch_task{base::real_clock(), "host-watch", 1s, [this] {
+                                        watch_cluster();
+                                        check_certificate();
+                                    }};
+    // A host whose gateway has failed stops altogether. Otherwise its lease would keep another gateway from becoming the primary.
+    base::PeriodicTask m_gateway_task{base::real_clock(), "host-gateway", 200ms, [this] {
+                                          if (m_failed) return;
+                                          const auto supervised = supervise_gateway();
+                                          m_failed = !supervised;
+                                          if (m_failed) m_options.failed(supervised.error());
+                                      }};
+};
+
+base::Result<> RunningHost::open() {
+    if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(Remark::trouble, copy);
+    m_options.local.wall_ns = [this] { return m_clock.now_ns(); };
+    auto shape = std::make_shared<events::ClusterShape>(make_shape(m_options.local, m_file.participants, m_file.faults));
+    shape->identity = m_file.identity;
+    RemotePeers remote;
+    if (commit::declared_of(m_file.protocol).uses_store) {
+        remote.open_store = [this](base::NodeId node, auto deliver) {
+            return etcd::open_decision_store(*m_etcd, node, std::move(deliver));
+        };
+        for (auto& member : shape->members)
+            if (shape->manages(member.node)) member.title = shape->members.front().title;  // all are coordinators
+    }
+    m_nodes = std::make_unique<HostedNodes>(m_options.local, m_file, std::move(shape), std::move(remote));
+    if (auto opened = m_nodes->open(m_entry, m_directory); !opened) return opened;
+    check_certificate();
+    if (auto listening = listen(); !listening) return listening;
+    {
+        std::vector<std::jthread> first_probes;
+        for (const auto& host : m_file.hosts)
+            if (&host != &m_entry)
+                first_probes.emplace_back(&PeerProbe::start,
+                                          m_peers.emplace_back(std::make_unique<PeerProbe>(m_file, host, m_terms)).get());
+    }
+    check_clock();
+    if (m_options.take_over) {
+        if (const auto clock = m_clock.state(); !clock.trusted) return base::failed_precondition(clock.problem);
+        m_terms.observe({m_terms.current().term + 1, m_entry.name});
+    }
+    m_node_task.wake();
+    m_watch_task.start();
+    if (!m_entry.gateway) return base::Ok{};
+    if (auto started = supervise_gateway(); !started) return started;
+    if (m_gateway) m_metrics_address = m_gateway->metrics_address();
+    m_gateway_task.start();
+    return base::Ok{};
+}
+
+RunningHost::~RunningHost() {
+    m_gateway_task.stop();
+    m_watch_task.stop();
+    m_node_task.stop();
+    if (m_nodes) m_nodes->stop();
+    if (m_server) std::this_thread::sleep_for(100ms);  // lets the gateways see the nodes stop
+}
+
+base::Result<> RunningHost::listen() {
+    transport::HostServer::Handlers handlers;
+    handlers.follow = [this](const std::vector<std::string>& names, transport::HostStream& stream) -> base::Result<> {
+        const auto has = [&](const std::string& name) { return std::ranges::count(names, name) > 0; };
+        const auto caller =
+            std::ranges::find_if(m_file.hosts, [&](const auto& host) { return host.gateway && has(m_file.host_name(host.name)); });
+        if (caller == m_file.hosts.end() || !has(m_file.gateway_name()))
+            return base::failed_precondition(msg("the caller's certificate does not belong to a gateway of this cluster"));
+        if (const auto clock = m_clock.state(); !clock.trusted) return base::failed_precondition(clock.problem);
+        return serve_gateway({caller->name, *m_nodes, m_terms, [this] { return status(); }}, stream);
+    };
+    handlers.probe = [this] {
+        ProbeReply reply{system_time_ns(), m_terms.current()};
+        for (const auto& node : m_nodes->members()) reply.nodes.push_back(node->facts());
+        return encode_message(reply);
+    };
+    auto server = transport::HostServer::start(m_entry.service_address(), m_file.host_tls(), std::move(handlers));
+    if (!server) return server.error();
+    m_server = std::move(server).value();
+    return base::Ok{};
+}
+
+HostStatus RunningHost::status() const {
+    HostStatus status{.facts = {.certificate_expires_ns = m_certificate_expires_ns,
+                                .problem = m_clock.state().problem,
+                                .etcd_problem = etcd_state().problem},
+                      .wall_ns = system_time_ns(),
+                      .primacy = m_terms.current()};
+    m_nodes->describe(status);
+    return status;
+}
+
+void RunningHost::check_clock() {
+    std::vector<std::int64_t> others;
+    for (const auto& peer : m_peers)
+        if (const auto answer = peer->answer()) others.push_back(answer->clock_ns);
+    m_clock.compare(std::move(others), m_peers.empty() || (m_options.take_over && !m_clock.state().trusted));
+    const auto clock = m_clock.state();
+    if (std::exchange(m_clock_was_off, clock.off) != clock.off)
+        m_log(Remark::trouble, clock.off ? clock.problem.english() : "the host's clock was corrected");
+    // Only a host that can work takes a lease.
+    if (!clock.trusted || m_coordination || m_file.etcd_endpoints.empty()) return;
+    m_coordination = std::make_unique<etcd::Coordination>(
+        etcd::Settings{m_file.etcd_endpoints, m_file.etcd_tls(), m_file.identity, m_directory.path(),
+                       [this](const std::string& line) { m_log(Remark::trouble, line); }},
+        etcd::Member{m_entry.name, m_entry.service_address(), m_entry.gateway}, [this](const etcd::State& state) {
+            m_terms.observe({state.term, state.primary});
+        });
+    m_etcd = m_coordination.get();
+}
+
+void RunningHost::supervise_nodes() {
+    check_clock();
+    const Text problem = m_clock.state().problem;
+    m_nodes->follow_clock(problem);
+    if (!problem.empty()) return;
+    StartGate::Hosts answering{1};
+    if (m_entry.gateway) answering.gateways.insert(m_entry.name);
+    for (const auto& peer : m_peers) {
+        if (const auto answer = peer->answer(); !answer || !m_clock.agrees_with(answer->clock_ns)) continue;
+        ++answering.count;
+        if (peer->host().gateway) answering.gateways.insert(peer->host().name);
+    }
+    m_nodes->start_due(answering);
+}
+
+// Reports the coordinators that seem to be dead. A wrong report can abort payments, but no protocol's safety depends on it.
+void RunningHost::watch_cluster() {
+    const etcd::State etcd = etcd_state();
+    if (const std::uint64_t term = m_terms.current().term; m_etcd && term > etcd.term) m_etcd.load()->observe_term(term);
+    const Members& members = m_nodes->members();
+    const bool uses_store = members.all_coordinate();
+    std::set<base::NodeId> dead;
+    for (const auto& node : members)
+        if (!node->life()) dead.insert(node->id());
+    for (const auto& peer : m_peers) {
+        const auto answer = peer->answer();
+        const bool gone = uses_store ? etcd.available && !etcd.hosts.contains(peer->host().name) : !answer;
+        if (gone) dead.insert(peer->host().nodes.begin(), peer->host().nodes.end());
+        if (!answer) continue;
+        for (const auto& node : answer->nodes)
+            if (node.state == "down") dead.insert(node.node);
+    }
+    for (const base::NodeId node : dead)
+        if (members.shape().manages(node) && (uses_store || !m_suspected.contains(node))) m_nodes->suspect(node);
+    m_suspected = std::move(dead);
+}
+
+void RunningHost::check_certificate() {
+    const std::int64_t now = m_clock.now_ns();
+    const auto own = hosts::check_own_certificate(m_file, now);
+    std::string warning = own ? "" : own.error().message.english();
+    if (own) m_certificate_expires_ns = own->expires_ns;
+    if (own && own->expires_ns - now < hosts::certificate_warning_ns)
+        warning = "this host's certificate expires within " + std::to_string((own->expires_ns - now) / hosts::day_ns + 1) +
+                  " day(s); replace it with `indoubtctl cluster renew`";
+    if (std::exchange(m_certificate_warning, warning) != warning && !warning.empty()) m_log(Remark::trouble, warning);
+}
+
+base::Result<> RunningHost::supervise_gateway() {
+    const auto clock = m_clock.state();
+    if (clock.off && !clock.trusted) {
+        m_gateway.reset();  // it has started alone, with the wrong time
+        return base::Ok{};
+    }
+    if (!m_gateway) return start_gateway();
+    if (auto failure = m_gateway->mirror_failure()) return *failure;
+    for (const std::string& path : m_gateway->superseded_mirrors()) {
+        m_gateway.reset();
+        const auto folder = Mirror::set_aside(path, m_clock.now_ns());
+        if (!folder) return folder.error();
+        m_log(Remark::trouble,
+              "a node continues without some of its records, so the gateway restarts; the previous mirror is kept in " + *folder);
+    }
+    return m_gateway ? m_gateway->update_role(clock.trusted ? etcd_state().problem : clock.problem) : start_gateway();
+}
+
+base::Result<> RunningHost::start_gateway() {
+    ClusterOptions options = m_options.local;
+    options.data_directory = m_directory.path() / "gateway";
+    options.listen = m_entry.gateway_address();
+    auto directory = DataDirectory::lock(options.data_directory);
+    if (!directory) return directory.error();
+    Gateway::Setup setup{m_file,  m_entry.name, m_nodes->members().shared_shape(),
+                         m_terms, {},           [this] { return m_gateway_task.stopping() || m_options.interrupted(); }};
+    if (!m_file.etcd_endpoints.empty()) {
+        const auto not_yet = [this] { return base::unavailable(m_clock.state().problem); };
+        setup.settings = operators::SettingsStore{
+            .put = [this, not_yet](const std::string& name,
+                                   const std::string& bytes) { return m_etcd ? m_etcd.load()->put_setting(name, bytes) : not_yet(); },
+            .get = [this, not_yet] { return m_etcd ? m_etcd.load()->settings() : not_yet(); }};
+    }
+    m_gateway = std::make_unique<Gateway>(std::move(options), std::move(directory).value(), std::move(setup));
+    return m_gateway->start();
+}
+
+}  // namespace
+
+base::Result<std::unique_ptr<HostProcess>> HostProcess::start(HostOptions options) {
+    const hosts::ClusterFile& file = options.file;
+    const auto own = hosts::check_own_certificate(file, system_time_ns());
+    if (!own) return own.error();
+    const hosts::HostEntry& entry = *file.find(own->name);
+    ClusterOptions& local = options.local;
+    local.name = file.name;
+    local.environment = file.environment;
+    local.protocol = {file.protocol, false};
+    local.prepare_timeout_ms = file.prepare_timeout_ms;
+    if (auto valid = validate(local); !valid) return valid.error();
+    if (!entry.gateway && (options.take_over || !local.metrics.empty()))
+        return base::invalid_argument(msg("--take-over and --metrics need a gateway, and host %1 has none", entry.name));
+    for (const base::NodeId node : local.accept_loss)
+        if (file.host_of(node) != &entry)
+            return base::invalid_argument(msg("accept-loss: node %1 is not on host %2", node.name(), entry.name));
+    if (auto data = check_no_backup(local.data_directory); !data) return data.error();
+    auto directory = DataDirectory::lock(local.data_directory);
+    if (!directory) return directory.error();
+    auto host = std::make_unique<RunningHost>(std::move(options), own->name, std::move(directory).value());
+    if (auto opened = host->open(); !opened) return opened.error();
+    return std::unique_ptr<HostProcess>(std::move(host));
+}
+
+}  // namespace indoubt::cluster
