@@ -154,7 +154,8 @@ void AlertEvaluator::judge() {
     hub.catch_up();
     const std::int64_t notified = hub.watermark();  // before the payments are taken: those that ended by then are among them
     auto changed = hub.take_changed_payments();
-    if (m_watermark_ns == 0) {  // On a gateway that was primary before, an earlier evaluator has taken some of the changes.
+    // On a gateway that was primary before, an earlier evaluator has taken some of the changes.
+    if (m_watermark_ns == 0 && !m_host.hosts().empty()) {
         const view::View view = hub.snapshot();
         changed.clear();
         for (std::size_t i = 0; i < view.size(); ++i) changed.push_back(view.find(view.at(i).xid));
