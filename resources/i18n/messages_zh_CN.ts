@@ -12,6 +12,10 @@
         <translation>%1 µs</translation>
     </message>
     <message>
+        <source>Coordinator %1</source>
+        <translation>协调者 %1</translation>
+    </message>
+    <message>
         <source>finished earlier</source>
         <translation>此前已结束</translation>
     </message>
@@ -464,12 +468,24 @@
         <translation>%1 有歧义：请写 %2 或 %3</translation>
     </message>
     <message>
+        <source>the request was interrupted and may have taken effect; its retry failed: %1</source>
+        <translation>请求被中断，可能已生效；重试失败：%1</translation>
+    </message>
+    <message>
+        <source>there is no owner.token beside %1; give your token with --token-file or INDOUBT_TOKEN_FILE</source>
+        <translation>%1 所在目录中没有 owner.token；请用 --token-file 或 INDOUBT_TOKEN_FILE 指定令牌</translation>
+    </message>
+    <message>
         <source>no cluster of the current user is registered at %1; check the address, or give the token with --token-file or INDOUBT_TOKEN_FILE</source>
         <translation>当前用户在 %1 没有已登记的集群；请检查地址，或通过 --token-file 或 INDOUBT_TOKEN_FILE 提供令牌</translation>
     </message>
     <message>
         <source>cannot read the token for %1: %2</source>
         <translation>无法读取 %1 的令牌：%2</translation>
+    </message>
+    <message>
+        <source>%1 is not a loopback address, so the token was not sent; add --cluster FILE to connect with TLS</source>
+        <translation>%1 不是回环地址，因此未发送令牌；请添加 --cluster FILE 以通过 TLS 连接</translation>
     </message>
     <message>
         <source>the process listening at %1 belongs to another user, so the token was not sent; check that your cluster is still running there</source>
@@ -486,6 +502,10 @@
     <message>
         <source>the program shut down before the response arrived</source>
         <translation>程序在收到响应之前已退出</translation>
+    </message>
+    <message>
+        <source>the gateway failed during the request; check whether it took effect before you repeat it</source>
+        <translation>网关在处理请求时发生故障；重试前请确认请求是否已生效</translation>
     </message>
     <message>
         <source>the response from %1 was interrupted; try again</source>
@@ -568,6 +588,26 @@
         <translation>调用 %1 超时；是否已生效未知</translation>
     </message>
     <message>
+        <source>address '%1': with a cluster file, give a gateway as HOST:PORT</source>
+        <translation>地址“%1”：使用集群文件时，请以 HOST:PORT 形式指定网关</translation>
+    </message>
+    <message>
+        <source>%1 accepts TLS but does not respond to gRPC</source>
+        <translation>%1 接受 TLS 连接，但不响应 gRPC</translation>
+    </message>
+    <message>
+        <source>cannot connect to a gateway: %1</source>
+        <translation>无法连接到网关：%1</translation>
+    </message>
+    <message>
+        <source>the outcome is unknown because the payment was interrupted, and its last attempt failed: %1</source>
+        <translation>支付被中断，且最后一次尝试失败，因此结果未知：%1</translation>
+    </message>
+    <message>
+        <source>the session is being closed</source>
+        <translation>会话正在关闭</translation>
+    </message>
+    <message>
         <source>cannot read the whole log of %1: %2</source>
         <translation>无法完整读取 %1 的日志：%2</translation>
     </message>
@@ -582,6 +622,50 @@
     <message>
         <source>this cluster runs an older version that cannot list operator actions; upgrade it</source>
         <translation>此集群版本过旧，无法列出操作记录；请升级</translation>
+    </message>
+    <message>
+        <source>%1 has not been reached yet</source>
+        <translation>尚未连接到 %1</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2</source>
+        <translation>%1 自 %2 起不可达</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2; %3 is shown as of then</source>
+        <translation>%1 自 %2 起不可达；%3 显示的是当时的状态</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2; %3 are shown as of then</source>
+        <translation>%1 自 %2 起不可达；%3 显示的是当时的状态</translation>
+    </message>
+    <message>
+        <source>%1 has an expired certificate; run `indoubtctl cluster renew`</source>
+        <translation>%1 的证书已过期；请运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>%1 has a certificate that expires within a day; run `indoubtctl cluster renew`</source>
+        <translation>%1 的证书将在一天内过期；请运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>%1 has a certificate that expires within %2 days; run `indoubtctl cluster renew`</source>
+        <translation>%1 的证书将在 %2 天内过期；请运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 has a clock that differs from the gateway's by %2 ms</source>
+        <translation>%1 的时钟与网关相差 %2 ms</translation>
+    </message>
+    <message>
+        <source>%1 cannot use etcd: %2</source>
+        <translation>%1 无法使用 etcd：%2</translation>
+    </message>
+    <message>
+        <source>%1 has had no link to %2 since %3: %4</source>
+        <translation>%1 到 %2 的链路自 %3 起中断：%4</translation>
     </message>
     <message>
         <source>only the coordinator's service was queried</source>
@@ -682,10 +766,6 @@
     <message>
         <source>the check for earlier payments timed out at %1</source>
         <translation>在 %1 检查此前的支付时超时</translation>
-    </message>
-    <message>
-        <source>the session is being closed</source>
-        <translation>会话正在关闭</translation>
     </message>
     <message>
         <source>cannot open a stream to %1</source>
@@ -830,6 +910,10 @@
     <message>
         <source>the banks' clearing accounts could not be read</source>
         <translation>无法读取各银行的清算账户</translation>
+    </message>
+    <message>
+        <source>node %1 is unreachable, so the result cannot be predicted</source>
+        <translation>节点 %1 不可达，因此无法预测结果</translation>
     </message>
     <message>
         <source>node %1 is not up, so the result cannot be predicted</source>
@@ -1436,10 +1520,6 @@
         <translation>pain.002 状态</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>forced: %1</source>
         <translation>被强制处置：%1</translation>
     </message>
@@ -1752,6 +1832,10 @@
         <translation>锁已释放。</translation>
     </message>
     <message>
+        <source>protocol: '%1' needs etcd; create a cluster with `indoubtctl cluster init --etcd`, or try `indoubtctl cluster demo`</source>
+        <translation>协议：“%1”需要 etcd；请用 `indoubtctl cluster init --etcd` 创建集群，或试用 `indoubtctl cluster demo`</translation>
+    </message>
+    <message>
         <source>%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW</source>
         <translation>%1 是备份，不是数据目录；请用以下命令还原：indoubtctl restore %2 --data NEW</translation>
     </message>
@@ -1794,6 +1878,10 @@
     <message>
         <source>the database %1 contains decisions of a replicated coordinator that branches may still need; start the cluster with --protocol raft-2pc. Individual payments can still use another protocol</source>
         <translation>数据库 %1 中有复制式协调者的决定，分支可能仍需查询；请以 --protocol raft-2pc 启动集群。单笔支付仍可使用其他协议</translation>
+    </message>
+    <message>
+        <source>the database %1 was created with the protocol %2, which cannot be changed to %3</source>
+        <translation>数据库 %1 以协议 %2 创建，不能改为 %3</translation>
     </message>
     <message>
         <source>node %1 is missing: the database %2 belongs to a cluster that includes it, and its accounts would be lost; start the cluster with --participants %3</source>
@@ -1908,10 +1996,6 @@
         <translation>节点 %1：%2</translation>
     </message>
     <message>
-        <source>the cluster stops</source>
-        <translation>集群停止</translation>
-    </message>
-    <message>
         <source>node %1 is already down</source>
         <translation>节点 %1 已经宕机</translation>
     </message>
@@ -1996,32 +2080,12 @@
         <translation>节点 %1 在恢复之前已宕机</translation>
     </message>
     <message>
+        <source>this cluster runs in one process, so it has no host to kill; crash the node instead</source>
+        <translation>此集群在单个进程中运行，没有可终止的主机；请改为使节点崩溃</translation>
+    </message>
+    <message>
         <source>%1. To continue without the lost records: indoubtd --accept-loss NODE --reason TEXT, for each affected node</source>
         <translation>%1。如要放弃丢失的记录并继续运行：indoubtd --accept-loss NODE --reason TEXT，需列出每个受影响的节点</translation>
-    </message>
-    <message>
-        <source>it did not start: %1</source>
-        <translation>启动失败：%1</translation>
-    </message>
-    <message>
-        <source>the bank of account %1 cannot be looked up until node %2 has indexed its log; try again in a minute</source>
-        <translation>节点 %2 的日志索引完成前，无法查询账户 %1 所属的银行；请一分钟后重试</translation>
-    </message>
-    <message>
-        <source>%1, so earlier payments from its accounts cannot be checked yet</source>
-        <translation>%1，因此暂时无法检查其账户以往的支付</translation>
-    </message>
-    <message>
-        <source>node %1 cannot read its record %2</source>
-        <translation>节点 %1 无法读取其记录 %2</translation>
-    </message>
-    <message>
-        <source>node %1 has read %2 of its %3 records</source>
-        <translation>节点 %1 已读取其 %3 条记录中的 %2 条</translation>
-    </message>
-    <message>
-        <source>%1 (a log can be read only while its node is up)</source>
-        <translation>%1（节点运行时才能读取其日志）</translation>
     </message>
     <message>
         <source>%1 was suspended</source>
@@ -2030,6 +2094,14 @@
     <message>
         <source>%1 was down</source>
         <translation>%1 当时宕机</translation>
+    </message>
+    <message>
+        <source>%1 was unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
+    <message>
+        <source>no coordinator could use etcd</source>
+        <translation>没有协调者能使用 etcd</translation>
     </message>
     <message>
         <source>the replicas had no leader</source>
@@ -2042,6 +2114,190 @@
     <message>
         <source>node: %1 is a coordinator and has no accounts</source>
         <translation>node：%1 是协调者，没有账户</translation>
+    </message>
+    <message>
+        <source>the gateway's mirrors are not up to date; try again</source>
+        <translation>网关的镜像尚未更新；请重试</translation>
+    </message>
+    <message>
+        <source>protocol: 3pc is unsafe on several hosts, because it takes an unreachable node for a crashed one; use 3pc-quorum</source>
+        <translation>protocol：3pc 会把不可达的节点当作已崩溃，在多主机上不安全；请使用 3pc-quorum</translation>
+    </message>
+    <message>
+        <source>kill host %1</source>
+        <translation>终止主机 %1</translation>
+    </message>
+    <message>
+        <source>the mirror of node %1 has failed: %2</source>
+        <translation>节点 %1 的镜像出错：%2</translation>
+    </message>
+    <message>
+        <source>host %1 became unreachable before it responded, so the result is unknown</source>
+        <translation>主机 %1 在响应前变得不可达，因此结果未知</translation>
+    </message>
+    <message>
+        <source>its log is empty, but the other logs refer to payments, accounts or operator actions</source>
+        <translation>其日志为空，但其他节点的日志中有支付、账户或操作记录</translation>
+    </message>
+    <message>
+        <source>records are missing: its log ends at record %1, but a gateway has mirrored record %2</source>
+        <translation>记录缺失：其日志止于记录 %1，但网关已镜像记录 %2</translation>
+    </message>
+    <message>
+        <source>records are missing: its log does not contain record %1 of a gateway's mirror</source>
+        <translation>记录缺失：其日志不含网关镜像中的记录 %1</translation>
+    </message>
+    <message>
+        <source>it stopped while the gateway had no contact with its host</source>
+        <translation>它在网关与其主机失去联系期间停止</translation>
+    </message>
+    <message>
+        <source>first start</source>
+        <translation>首次启动</translation>
+    </message>
+    <message>
+        <source>it restarted while the gateway had no contact with its host</source>
+        <translation>它在网关与其主机失去联系期间重启</translation>
+    </message>
+    <message>
+        <source>cannot move the mirror %1 aside: %2</source>
+        <translation>无法移走镜像 %1：%2</translation>
+    </message>
+    <message>
+        <source>fault %1 may still be active: %2</source>
+        <translation>故障 %1 可能仍在生效：%2</translation>
+    </message>
+    <message>
+        <source>some of its records were missed, and are being read from its logs</source>
+        <translation>部分记录未收到，正在从其日志读取</translation>
+    </message>
+    <message>
+        <source>node %1 is on host %2, which is unreachable</source>
+        <translation>节点 %1 所在的主机 %2 不可达</translation>
+    </message>
+    <message>
+        <source>its log differs from the gateway's mirror</source>
+        <translation>其日志与网关的镜像不一致</translation>
+    </message>
+    <message>
+        <source>it is starting</source>
+        <translation>正在启动</translation>
+    </message>
+    <message>
+        <source>the host's clock is %1 ahead of the other hosts; its nodes wait until the clock is corrected</source>
+        <translation>该主机的时钟比其他主机快 %1；其节点将等待时钟校正</translation>
+    </message>
+    <message>
+        <source>the host's clock is %1 behind the other hosts; its nodes wait until the clock is corrected</source>
+        <translation>该主机的时钟比其他主机慢 %1；其节点将等待时钟校正</translation>
+    </message>
+    <message>
+        <source>the host is waiting to compare its clock with another host</source>
+        <translation>该主机正在等待与另一台主机比对时钟</translation>
+    </message>
+    <message>
+        <source>node %1 cannot read its record %2</source>
+        <translation>节点 %1 无法读取其记录 %2</translation>
+    </message>
+    <message>
+        <source>its cluster file assigns other nodes to it than the gateway's does</source>
+        <translation>其集群文件分配给它的节点与网关的集群文件不同</translation>
+    </message>
+    <message>
+        <source>the request reached its host too late and was not executed; try again</source>
+        <translation>请求到达主机过晚，未被执行；请重试</translation>
+    </message>
+    <message>
+        <source>gateway %1 is no longer the primary, so the request was not executed; try again</source>
+        <translation>网关 %1 已不是主网关，请求未被执行；请重试</translation>
+    </message>
+    <message>
+        <source>it runs an incompatible version of Indoubt</source>
+        <translation>它运行的 Indoubt 版本不兼容</translation>
+    </message>
+    <message>
+        <source>the host is stopping</source>
+        <translation>主机正在停止</translation>
+    </message>
+    <message>
+        <source>a host can be killed only in a sandbox or a drill</source>
+        <translation>只能在沙箱或演练环境中终止主机</translation>
+    </message>
+    <message>
+        <source>to accept lost records, restart the node's host with --accept-loss %1 --reason TEXT</source>
+        <translation>要接受记录丢失，请用 --accept-loss %1 --reason TEXT 重启该节点的主机</translation>
+    </message>
+    <message>
+        <source>node %1 is down: %2</source>
+        <translation>节点 %1 已宕机：%2</translation>
+    </message>
+    <message>
+        <source>%1. Put its current files back, or restart its host with --accept-loss %2 --reason TEXT to continue without the lost records</source>
+        <translation>%1。请放回其最新文件，或用 --accept-loss %2 --reason TEXT 重启其主机，在缺少这些记录的情况下继续</translation>
+    </message>
+    <message>
+        <source>go on without lost records</source>
+        <translation>放弃丢失的记录并继续运行</translation>
+    </message>
+    <message>
+        <source>start node %1 although records are lost</source>
+        <translation>接受记录丢失并启动节点 %1</translation>
+    </message>
+    <message>
+        <source>it did not start: %1</source>
+        <translation>启动失败：%1</translation>
+    </message>
+    <message>
+        <source>its log ends at record %1, but it had written record %2</source>
+        <translation>其日志止于记录 %1，但曾写入记录 %2</translation>
+    </message>
+    <message>
+        <source>the host's clock was corrected</source>
+        <translation>主机时钟已校正</translation>
+    </message>
+    <message>
+        <source>its host was stopped</source>
+        <translation>其主机已停止</translation>
+    </message>
+    <message>
+        <source>its log is new, copied or incomplete, so it waits until the gateways have reached all hosts</source>
+        <translation>其日志是新建的、复制的或不完整的，需等待网关连上所有主机</translation>
+    </message>
+    <message>
+        <source>it waits until the gateways have compared its log with their mirrors</source>
+        <translation>正在等待网关将其日志与镜像比对</translation>
+    </message>
+    <message>
+        <source>the caller's certificate does not belong to a gateway of this cluster</source>
+        <translation>调用方的证书不属于本集群的网关</translation>
+    </message>
+    <message>
+        <source>--take-over and --metrics need a gateway, and host %1 has none</source>
+        <translation>--take-over 和 --metrics 需要网关，而主机 %1 没有网关</translation>
+    </message>
+    <message>
+        <source>accept-loss: node %1 is not on host %2</source>
+        <translation>accept-loss：节点 %1 不在主机 %2 上</translation>
+    </message>
+    <message>
+        <source>a message between hosts cannot be read: %1 %2</source>
+        <translation>无法读取主机之间的消息：%1 %2</translation>
+    </message>
+    <message>
+        <source>the bank of account %1 cannot be looked up until node %2 has indexed its log; try again in a minute</source>
+        <translation>节点 %2 的日志索引完成前，无法查询账户 %1 所属的银行；请一分钟后重试</translation>
+    </message>
+    <message>
+        <source>%1, so earlier payments from its accounts cannot be checked yet</source>
+        <translation>%1，因此暂时无法检查其账户以往的支付</translation>
+    </message>
+    <message>
+        <source>node %1 has read %2 of its %3 records</source>
+        <translation>节点 %1 已读取其 %3 条记录中的 %2 条</translation>
+    </message>
+    <message>
+        <source>%1 (a log can be read only while its node is up)</source>
+        <translation>%1（节点运行时才能读取其日志）</translation>
     </message>
     <message>
         <source>the database %1 contains the log of node %2, not of %3, so its balances and votes would be counted twice; restore the original file</source>
@@ -2080,10 +2336,6 @@
         <translation>节点 %1 已挂起；请先恢复它</translation>
     </message>
     <message>
-        <source>node %1 is down: %2</source>
-        <translation>节点 %1 已宕机：%2</translation>
-    </message>
-    <message>
         <source>trace: '%1' is not off, sampled or all</source>
         <translation>trace：“%1”不是 off、sampled 或 all</translation>
     </message>
@@ -2092,16 +2344,16 @@
         <translation>这笔支付较早的跟踪事件已被覆盖</translation>
     </message>
     <message>
-        <source>start node %1 although records are lost</source>
-        <translation>接受记录丢失并启动节点 %1</translation>
-    </message>
-    <message>
         <source>timed out opening the initial accounts</source>
         <translation>开立初始账户超时</translation>
     </message>
     <message>
         <source>cannot open the initial accounts: %1</source>
         <translation>无法开立初始账户：%1</translation>
+    </message>
+    <message>
+        <source>the cluster stops</source>
+        <translation>集群停止</translation>
     </message>
     <message>
         <source>the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory</source>
@@ -2132,14 +2384,6 @@
         <translation>重新入账</translation>
     </message>
     <message>
-        <source>its log is empty, but the other logs refer to payments, accounts or operator actions</source>
-        <translation>其日志为空，但其他节点的日志中有支付、账户或操作记录</translation>
-    </message>
-    <message>
-        <source>its log ends at record %1, but it had written record %2</source>
-        <translation>其日志止于记录 %1，但曾写入记录 %2</translation>
-    </message>
-    <message>
         <source>the lock file of its log is missing, so the log may be incomplete</source>
         <translation>其日志的锁文件缺失，日志可能不完整</translation>
     </message>
@@ -2148,20 +2392,12 @@
         <translation>其文件已被删除或替换</translation>
     </message>
     <message>
-        <source>go on without lost records</source>
-        <translation>放弃丢失的记录并继续运行</translation>
-    </message>
-    <message>
         <source>record %1 is empty; the database is corrupt</source>
         <translation>记录 %1 为空；数据库已损坏</translation>
     </message>
     <message>
         <source>the database %1 contains the log of node %2; restore the original file</source>
         <translation>数据库 %1 包含节点 %2 的日志；请恢复原文件</translation>
-    </message>
-    <message>
-        <source>first start</source>
-        <translation>首次启动</translation>
     </message>
     <message>
         <source>replayed %1 records</source>
@@ -2296,6 +2532,74 @@
         <translation>两者各自决定：同一笔支付被备用协调者中止，却被主协调者提交。</translation>
     </message>
     <message>
+        <source>the coordinator restarted before it decided: presumed abort</source>
+        <translation>协调者在作出决定之前重启：推定中止</translation>
+    </message>
+    <message>
+        <source>%1 was fenced before etcd stored the decision</source>
+        <translation>etcd 保存决定之前，%1 已被隔离</translation>
+    </message>
+    <message>
+        <source>etcd has lost data, so the outcome is unknown</source>
+        <translation>etcd 丢失了数据，因此结果未知</translation>
+    </message>
+    <message>
+        <source>the coordinator is waiting for etcd, which may already have stored COMMIT</source>
+        <translation>协调者正在等待 etcd，其中可能已经保存了 COMMIT</translation>
+    </message>
+    <message>
+        <source>its incarnation has been used before in etcd</source>
+        <translation>它的实例编号已在 etcd 中使用过</translation>
+    </message>
+    <message>
+        <source>etcd has lost the data of its incarnation</source>
+        <translation>etcd 丢失了该实例的数据</translation>
+    </message>
+    <message>
+        <source>etcd does not hold the decisions that it confirmed; it may have been restored from a snapshot</source>
+        <translation>etcd 中缺少它已确认的决定；它可能是从快照恢复的</translation>
+    </message>
+    <message>
+        <source>another coordinator has closed its incarnation in etcd</source>
+        <translation>另一个协调者已在 etcd 中关闭了它的实例</translation>
+    </message>
+    <message>
+        <source>etcd is not responding</source>
+        <translation>etcd 无响应</translation>
+    </message>
+    <message>
+        <source>etcd is available again</source>
+        <translation>etcd 已恢复可用</translation>
+    </message>
+    <message>
+        <source>etcd has not responded yet</source>
+        <translation>etcd 尚未响应</translation>
+    </message>
+    <message>
+        <source>unknown action</source>
+        <translation>未知操作</translation>
+    </message>
+    <message>
+        <source>two-phase commit with decisions in etcd</source>
+        <translation>决定存于 etcd 的两阶段提交</translation>
+    </message>
+    <message>
+        <source>All coordinators accept payments. If all branches vote YES, the coordinator stores COMMIT in etcd before it sends it.</source>
+        <translation>所有协调者都受理支付。如果所有分支都投 YES，协调者先把 COMMIT 存入 etcd，再发送它。</translation>
+    </message>
+    <message>
+        <source>To take over, another coordinator closes the failed one's incarnation in etcd, which then rejects its writes. Payments with a stored COMMIT commit, and the others abort.</source>
+        <translation>接管时，另一个协调者在 etcd 中关闭故障协调者的实例，此后 etcd 拒绝它的写入。已保存 COMMIT 的支付提交，其余中止。</translation>
+    </message>
+    <message>
+        <source>When etcd has no majority or is full, or when a branch cannot reach any coordinator.</source>
+        <translation>etcd 失去多数或空间已满时，或分支无法联系任何协调者时。</translation>
+    </message>
+    <message>
+        <source>Restoring etcd from a snapshot, because that loses decisions.</source>
+        <translation>从快照恢复 etcd，因为这会丢失决定。</translation>
+    </message>
+    <message>
         <source>%1 rejected PREPARE: %2</source>
         <translation>%1 拒绝了 PREPARE：%2</translation>
     </message>
@@ -2354,10 +2658,6 @@
     <message>
         <source>the acceptor has all votes</source>
         <translation>该接受者已收到全部投票</translation>
-    </message>
-    <message>
-        <source>the coordinator restarted before it decided: presumed abort</source>
-        <translation>协调者在作出决定之前重启：推定中止</translation>
     </message>
     <message>
         <source>Each branch's vote is a separate consensus instance among 2F+1 acceptors, with ballot 0 reserved for the branch. The payment commits when every instance has chosen prepared.</source>
@@ -2658,10 +2958,6 @@
     <message>
         <source>a prepared branch cannot abort unilaterally: abort at the coordinator %1, or force a heuristic ROLLBACK and give a reason</source>
         <translation>已准备的分支不能单方面中止：请在协调者 %1 上中止，或填写原因后强制 ROLLBACK（启发式）</translation>
-    </message>
-    <message>
-        <source>unknown action</source>
-        <translation>未知操作</translation>
     </message>
     <message>
         <source>cannot deliver a decision without the log record that proves it; %1 remains in doubt</source>
@@ -3016,8 +3312,16 @@
         <translation>protocol：“%1”是教学用的反例，不能用于支付</translation>
     </message>
     <message>
+        <source>protocol: "%1" keeps its decisions in etcd, so the cluster must be created with this protocol</source>
+        <translation>协议：“%1”把决定保存在 etcd 中，因此集群必须以该协议创建</translation>
+    </message>
+    <message>
         <source>protocol: "%1" keeps its decision log in a Raft group, so the cluster must be started with this protocol</source>
         <translation>protocol：“%1”的决定日志保存在 Raft 组中，集群必须以该协议启动</translation>
+    </message>
+    <message>
+        <source>coordinator %1 cannot start payments: %2</source>
+        <translation>协调者 %1 无法发起支付：%2</translation>
     </message>
     <message>
         <source>not leader: node %1 does not know the leader yet; retry, or try another replica</source>
@@ -3150,6 +3454,10 @@
     <message>
         <source>insufficient funds; the payment stays scheduled and is retried until the end of %1</source>
         <translation>余额不足；该支付保持预约状态，将重试至 %1 日终</translation>
+    </message>
+    <message>
+        <source>coordinator %1 cannot cancel scheduled payments: %2</source>
+        <translation>协调者 %1 无法取消预约支付：%2</translation>
     </message>
     <message>
         <source>node %1 is not the leader and does not manage scheduled payments; try again</source>
@@ -3660,10 +3968,6 @@
         <translation>在执行日开始时支付，而不是在 %1</translation>
     </message>
     <message>
-        <source>Coordinator %1</source>
-        <translation>协调者 %1</translation>
-    </message>
-    <message>
         <source>participant restarted</source>
         <translation>参与者已重启</translation>
     </message>
@@ -4080,6 +4384,22 @@
         <translation>%1发往 %3 的 %2</translation>
     </message>
     <message>
+        <source>%1, batch %2</source>
+        <translation>%1，批次 %2</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>缺少 %1</translation>
+    </message>
+    <message>
+        <source>%1 is open at batch %2</source>
+        <translation>%1 未关闭，最新批次为 %2</translation>
+    </message>
+    <message>
+        <source>%1 is closed at batch %2</source>
+        <translation>%1 已关闭，最后批次为 %2</translation>
+    </message>
+    <message>
         <source>%1 in term %2</source>
         <translation>%1，任期 %2</translation>
     </message>
@@ -4150,6 +4470,10 @@
     <message>
         <source>Coordinator</source>
         <translation>协调者</translation>
+    </message>
+    <message>
+        <source>Decision store</source>
+        <translation>决定存储</translation>
     </message>
     <message>
         <source>this program</source>
@@ -4280,6 +4604,30 @@
         <translation>副本确认快照</translation>
     </message>
     <message>
+        <source>a coordinator registers in etcd</source>
+        <translation>协调者在 etcd 中注册</translation>
+    </message>
+    <message>
+        <source>a batch of decisions for etcd</source>
+        <translation>写入 etcd 的一批决定</translation>
+    </message>
+    <message>
+        <source>a coordinator reads decisions</source>
+        <translation>协调者读取决定</translation>
+    </message>
+    <message>
+        <source>a coordinator is fenced</source>
+        <translation>隔离一个协调者</translation>
+    </message>
+    <message>
+        <source>finished decisions are deleted</source>
+        <translation>删除已结束的决定</translation>
+    </message>
+    <message>
+        <source>etcd answers a request</source>
+        <translation>etcd 响应请求</translation>
+    </message>
+    <message>
         <source>a node started</source>
         <translation>节点启动</translation>
     </message>
@@ -4362,6 +4710,14 @@
     <message>
         <source>a payment left the schedule</source>
         <translation>预约已结束</translation>
+    </message>
+    <message>
+        <source>incarnations with data in etcd</source>
+        <translation>在 etcd 中有数据的实例</translation>
+    </message>
+    <message>
+        <source>a change in the simulated etcd</source>
+        <translation>模拟 etcd 中的一次变更</translation>
     </message>
     <message>
         <source>submit</source>
@@ -5392,16 +5748,264 @@
         <translation>操作员强制</translation>
     </message>
     <message>
-        <source>cannot write %1</source>
-        <translation>无法写入 %1</translation>
+        <source>etcd is full; compact and defragment it, and then run: etcdctl alarm disarm</source>
+        <translation>etcd 空间已满；请先压缩并整理碎片，然后运行：etcdctl alarm disarm</translation>
     </message>
     <message>
-        <source>cannot sync %1 to disk</source>
-        <translation>无法将 %1 同步到磁盘</translation>
+        <source>etcd at %1 rejected a request: %2</source>
+        <translation>%1 上的 etcd 拒绝了请求：%2</translation>
+    </message>
+    <message>
+        <source>etcd has no majority or is too slow to answer; check its members at %1</source>
+        <translation>etcd 未达到法定多数或响应过慢；请检查位于 %1 的成员</translation>
+    </message>
+    <message>
+        <source>etcd is unreachable: %1</source>
+        <translation>无法连接 etcd：%1</translation>
+    </message>
+    <message>
+        <source>etcd is unreachable at %1</source>
+        <translation>无法连接位于 %1 的 etcd</translation>
+    </message>
+    <message>
+        <source>etcd reports that the data of a member is corrupt</source>
+        <translation>etcd 报告某个成员的数据已损坏</translation>
+    </message>
+    <message>
+        <source>etcd has not answered yet</source>
+        <translation>etcd 尚未应答</translation>
+    </message>
+    <message>
+        <source>%1 was not saved, because %2 is no longer the primary gateway; try again</source>
+        <translation>%1 未保存，因为 %2 已不再是主网关；请重试</translation>
+    </message>
+    <message>
+        <source>the keys under %1 in etcd are damaged</source>
+        <translation>etcd 中 %1 下的键已损坏</translation>
+    </message>
+    <message>
+        <source>etcd was restored from a snapshot or has lost data, so it may lack commit decisions and is not used; start an empty etcd, or run: etcdctl del --prefix %1</source>
+        <translation>etcd 已从快照恢复或丢失了数据，可能缺少提交决定，因此不予使用；请启动空的 etcd，或运行：etcdctl del --prefix %1</translation>
     </message>
     <message>
         <source>cannot read %1</source>
         <translation>无法读取 %1</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or belongs to another host; remove it if the other hosts can use etcd</source>
+        <translation>%1 已损坏或属于其他主机；如果其他主机可以正常使用 etcd，请删除该文件</translation>
+    </message>
+    <message>
+        <source>cannot write %1</source>
+        <translation>无法写入 %1</translation>
+    </message>
+    <message>
+        <source>etcd already holds data of this cluster; use an empty etcd, or stop all hosts and run: etcdctl del --prefix %1</source>
+        <translation>etcd 中已有此集群的数据；请使用空的 etcd，或停止所有主机后运行：etcdctl del --prefix %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2 bytes, but a shared file may have at most %3</source>
+        <translation>%1 有 %2 字节，但共享文件最多只能有 %3 字节</translation>
+    </message>
+    <message>
+        <source>identity: '%1' must be 16 hexadecimal digits that are not all zero</source>
+        <translation>identity：“%1”必须是 16 位十六进制数字，且不能全为零</translation>
+    </message>
+    <message>
+        <source>the host certificate %1 is missing; use the cluster file in this host's own folder</source>
+        <translation>缺少主机证书 %1；请使用本主机文件夹中的集群文件</translation>
+    </message>
+    <message>
+        <source>the certificate at %1 names no host in the cluster file; it may belong to another cluster</source>
+        <translation>%1 的证书不对应集群文件中的任何主机；它可能属于另一个集群</translation>
+    </message>
+    <message>
+        <source>%1 is a gateway, but the certificate at %2 was not issued for one; replace it with `indoubtctl cluster renew`</source>
+        <translation>%1 是网关，但 %2 的证书不是为网关签发的；请用 `indoubtctl cluster renew` 更换</translation>
+    </message>
+    <message>
+        <source>other users can access the private key in %1; run chmod 600 on it</source>
+        <translation>其他用户可以访问 %1 中的私钥；请对其运行 chmod 600</translation>
+    </message>
+    <message>
+        <source>expected an object in braces</source>
+        <translation>应为用花括号括起的对象</translation>
+    </message>
+    <message>
+        <source>unknown key '%1'</source>
+        <translation>未知的键“%1”</translation>
+    </message>
+    <message>
+        <source>unknown key '%1'; did you mean '%2'?</source>
+        <translation>未知的键“%1”；是否应为“%2”？</translation>
+    </message>
+    <message>
+        <source>the key '%1' is missing</source>
+        <translation>缺少键“%1”</translation>
+    </message>
+    <message>
+        <source>expected a list in square brackets</source>
+        <translation>应为用方括号括起的列表</translation>
+    </message>
+    <message>
+        <source>expected a string in double quotes</source>
+        <translation>应为用双引号括起的字符串</translation>
+    </message>
+    <message>
+        <source>expected a whole number from 0 to %1, without quotes</source>
+        <translation>应为 0 到 %1 的整数，不加引号</translation>
+    </message>
+    <message>
+        <source>expected true or false, without quotes</source>
+        <translation>应为 true 或 false，不加引号</translation>
+    </message>
+    <message>
+        <source>the file must be saved as UTF-8</source>
+        <translation>文件必须以 UTF-8 编码保存</translation>
+    </message>
+    <message>
+        <source>the values are nested too deeply</source>
+        <translation>值的嵌套层级过深</translation>
+    </message>
+    <message>
+        <source>the key '%1' appears twice</source>
+        <translation>键“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>the file is not valid JSON: %1</source>
+        <translation>文件不是有效的 JSON：%1</translation>
+    </message>
+    <message>
+        <source>'%1' is not cluster, external or none</source>
+        <translation>“%1”不是 cluster、external 或 none</translation>
+    </message>
+    <message>
+        <source>this release of Indoubt reads only version %1</source>
+        <translation>当前的 Indoubt 只能读取版本 %1</translation>
+    </message>
+    <message>
+        <source>gateways: must be from 1 to the number of hosts, which is %1</source>
+        <translation>gateways：必须在 1 到主机数（%1）之间</translation>
+    </message>
+    <message>
+        <source>etcd: a client certificate also requires the certificate of the CA</source>
+        <translation>etcd：使用客户端证书时还需要 CA 证书</translation>
+    </message>
+    <message>
+        <source>'%1' cannot be used as a directory</source>
+        <translation>“%1”不能用作目录</translation>
+    </message>
+    <message>
+        <source>host '%1': expected NAME=ADDRESS[:PORT], such as h1=10.0.0.1</source>
+        <translation>主机“%1”：应为 NAME=ADDRESS[:PORT]，例如 h1=10.0.0.1</translation>
+    </message>
+    <message>
+        <source>host '%1': %2</source>
+        <translation>主机“%1”：%2</translation>
+    </message>
+    <message>
+        <source>%1 is not empty; choose a new directory for the cluster</source>
+        <translation>%1 不为空；请为集群选择一个新目录</translation>
+    </message>
+    <message>
+        <source>days: must be from 1 to %1</source>
+        <translation>days：必须在 1 到 %1 之间</translation>
+    </message>
+    <message>
+        <source>the CA key %1 is missing; use the directory that `indoubtctl cluster init` created</source>
+        <translation>缺少 CA 私钥 %1；请使用 `indoubtctl cluster init` 创建的目录</translation>
+    </message>
+    <message>
+        <source>owner_token_hash: must be 64 hexadecimal digits in lower case</source>
+        <translation>owner_token_hash：必须是 64 位小写十六进制数字</translation>
+    </message>
+    <message>
+        <source>protocol: 3pc is not safe on several hosts, because it cannot tell a crash from a network partition</source>
+        <translation>protocol：3pc 无法区分崩溃与网络分区，在多台主机上不安全</translation>
+    </message>
+    <message>
+        <source>protocol: etcd-2pc requires etcd</source>
+        <translation>protocol：etcd-2pc 需要 etcd</translation>
+    </message>
+    <message>
+        <source>the name must be up to 63 lower-case letters, digits and inner hyphens, and must not be a number</source>
+        <translation>名称最多 63 个字符，只能包含小写字母、数字和位于中间的连字符，且不能是纯数字</translation>
+    </message>
+    <message>
+        <source>this name is reserved; choose another one</source>
+        <translation>该名称是保留名称；请另选一个</translation>
+    </message>
+    <message>
+        <source>'%1' is not an IP address or a DNS name</source>
+        <translation>“%1”不是 IP 地址或 DNS 名称</translation>
+    </message>
+    <message>
+        <source>other hosts cannot connect to %1; give this host's own address</source>
+        <translation>其他主机无法连接到 %1；请填写本主机自己的地址</translation>
+    </message>
+    <message>
+        <source>the port must be from 1 to %1</source>
+        <translation>端口必须在 1 到 %1 之间</translation>
+    </message>
+    <message>
+        <source>it has no nodes and is not a gateway</source>
+        <translation>它没有节点，也不是网关</translation>
+    </message>
+    <message>
+        <source>the host name %1 is used twice</source>
+        <translation>主机名 %1 重复</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot reach each other, because only one of them has a loopback address</source>
+        <translation>%1 和 %2 无法互通，因为只有其中一台使用回环地址</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same address and overlapping ports; %3 uses ports %4 to %5</source>
+        <translation>%1 和 %2 的地址相同且端口重叠；%3 使用端口 %4 到 %5</translation>
+    </message>
+    <message>
+        <source>hosts: there must be 1 to %1 hosts</source>
+        <translation>hosts：必须有 1 到 %1 台主机</translation>
+    </message>
+    <message>
+        <source>hosts: at least one host must be a gateway</source>
+        <translation>hosts：至少要有一台主机是网关</translation>
+    </message>
+    <message>
+        <source>host '%1': there is no node %2 when participants is %3 and faults is %4</source>
+        <translation>主机“%1”：participants 为 %3 且 faults 为 %4 时，不存在节点 %2</translation>
+    </message>
+    <message>
+        <source>node %1 is listed twice, on %2 and on %3</source>
+        <translation>节点 %1 重复列出，分别在 %2 和 %3 上</translation>
+    </message>
+    <message>
+        <source>node %1 is not listed on any host</source>
+        <translation>节点 %1 未分配给任何主机</translation>
+    </message>
+    <message>
+        <source>etcd: the endpoint '%1' must have the form HOST:PORT</source>
+        <translation>etcd：端点“%1”的格式必须为 HOST:PORT</translation>
+    </message>
+    <message>
+        <source>etcd: the endpoint %1 is not on loopback, so it requires TLS and the certificate of its CA</source>
+        <translation>etcd：端点 %1 不是回环地址，因此需要 TLS 及其 CA 证书</translation>
+    </message>
+    <message>
+        <source>cannot create a certificate for %1: %2</source>
+        <translation>无法为 %1 创建证书：%2</translation>
+    </message>
+    <message>
+        <source>the private key in %1 does not match the certificate in %2</source>
+        <translation>%1 中的私钥与 %2 中的证书不匹配</translation>
+    </message>
+    <message>
+        <source>a certificate cannot outlast its CA, which is valid until %1</source>
+        <translation>证书的有效期不能超过其 CA，该 CA 的有效期至 %1</translation>
+    </message>
+    <message>
+        <source>cannot sync %1 to disk</source>
+        <translation>无法将 %1 同步到磁盘</translation>
     </message>
     <message>
         <source>%1 is not a regular file</source>
@@ -5436,6 +6040,10 @@
         <translation>目录 %1 可被其他用户访问，且包含其他文件；请指定新目录，若仅您使用，也可对其执行 chmod 700</translation>
     </message>
     <message>
+        <source>address '%1': a port from 0 to 65535 is required</source>
+        <translation>地址“%1”：端口必须在 0 到 65535 之间</translation>
+    </message>
+    <message>
         <source>%1  "%2", data in %3</source>
         <translation>%1  “%2”，数据位于 %3</translation>
     </message>
@@ -5446,6 +6054,30 @@
     <message>
         <source>%1 clusters are running for this user; select one with --connect ADDRESS or the INDOUBT_CONNECT environment variable:</source>
         <translation>当前用户有 %1 个集群正在运行；请用 --connect ADDRESS 或环境变量 INDOUBT_CONNECT 指定其中一个：</translation>
+    </message>
+    <message>
+        <source>the TLS handshake with %1 failed: %2</source>
+        <translation>与 %1 的 TLS 握手失败：%2</translation>
+    </message>
+    <message>
+        <source>the certificate at %1 was not issued for %2; another host may be running at this address</source>
+        <translation>%1 的证书不是为 %2 签发的；该地址上运行的可能是另一台主机</translation>
+    </message>
+    <message>
+        <source>%1 accepts connections but does not respond</source>
+        <translation>%1 接受连接，但无响应</translation>
+    </message>
+    <message>
+        <source>%1 presented no certificate; it does not use TLS, or its certificate file is missing</source>
+        <translation>%1 未提供证书；它未使用 TLS，或缺少证书文件</translation>
+    </message>
+    <message>
+        <source>%1 rejected the certificate in %2; check the CA file and the clock there</source>
+        <translation>%1 拒绝了 %2 中的证书；请检查对方的 CA 文件和时钟</translation>
+    </message>
+    <message>
+        <source>cannot connect to %1: %2</source>
+        <translation>无法连接到 %1：%2</translation>
     </message>
     <message>
         <source>cannot generate a token: the system's random number generator failed</source>
@@ -5462,6 +6094,34 @@
     <message>
         <source>%1 does not contain a token (64 hexadecimal digits)</source>
         <translation>%1 中没有令牌（64 位十六进制数字）</translation>
+    </message>
+    <message>
+        <source>a certificate is missing: %1</source>
+        <translation>缺少证书：%1</translation>
+    </message>
+    <message>
+        <source>%1 contains no certificate in PEM format</source>
+        <translation>%1 不包含 PEM 格式的证书</translation>
+    </message>
+    <message>
+        <source>%1 contains no unencrypted private key in PEM format</source>
+        <translation>%1 不包含 PEM 格式的未加密私钥</translation>
+    </message>
+    <message>
+        <source>the certificate at %1 expired on %2; replace it with `indoubtctl cluster renew`</source>
+        <translation>%1 的证书已于 %2 过期；请用 `indoubtctl cluster renew` 更换</translation>
+    </message>
+    <message>
+        <source>the certificate at %1 is not valid before %2; check the clocks</source>
+        <translation>%1 的证书在 %2 之前尚未生效；请检查时钟</translation>
+    </message>
+    <message>
+        <source>the certificate at %1 was not issued by the CA in %2; it may belong to another cluster</source>
+        <translation>%1 的证书不是由 %2 中的 CA 签发的；它可能属于另一个集群</translation>
+    </message>
+    <message>
+        <source>the certificate at %1 is not valid: %2</source>
+        <translation>%1 的证书无效：%2</translation>
     </message>
     <message>
         <source>address '%1': a socket needs an absolute path</source>
@@ -5488,12 +6148,20 @@
         <translation>地址“%1”：只支持回环地址（127.0.0.1、localhost 或 [::1]）</translation>
     </message>
     <message>
-        <source>address '%1': a port from 0 to 65535 is required</source>
-        <translation>地址“%1”：端口必须在 0 到 65535 之间</translation>
-    </message>
-    <message>
         <source>port %1 is in use by another program; choose another port, or 0 for any free port</source>
         <translation>端口 %1 已被其他程序占用；请选择其他端口，或用 0 表示任意空闲端口</translation>
+    </message>
+    <message>
+        <source>this host cannot listen on %1</source>
+        <translation>本主机无法监听 %1</translation>
+    </message>
+    <message>
+        <source>node %1 rejected the connection: %2</source>
+        <translation>节点 %1 拒绝了连接：%2</translation>
+    </message>
+    <message>
+        <source>there is no connection to %1</source>
+        <translation>未连接到 %1</translation>
     </message>
     <message>
         <source>node %1 cannot listen on %2: nodes communicate over Unix sockets only</source>
@@ -5502,6 +6170,14 @@
     <message>
         <source>node %1 cannot listen on %2</source>
         <translation>节点 %1 无法在 %2 监听</translation>
+    </message>
+    <message>
+        <source>this machine does not have that address</source>
+        <translation>本机没有该地址</translation>
+    </message>
+    <message>
+        <source>cannot listen on %1: %2</source>
+        <translation>无法在 %1 上监听：%2</translation>
     </message>
     <message>
         <source>not valid %1</source>
@@ -5826,10 +6502,6 @@
     <message>
         <source>pain.001.001.03 to .12, the German pain.001.002.03 and pain.001.003.03, and the Swiss pain.001.001.03.ch.02</source>
         <translation>pain.001.001.03 至 .12，德国的 pain.001.002.03 和 pain.001.003.03，以及瑞士的 pain.001.001.03.ch.02</translation>
-    </message>
-    <message>
-        <source>%1 is missing</source>
-        <translation>缺少 %1</translation>
     </message>
     <message>
         <source>is &lt;%1&gt;, not an ISO 20022 Document</source>
@@ -6216,6 +6888,10 @@
         <translation>监管要求</translation>
     </message>
     <message>
+        <source>kill the host of node %1</source>
+        <translation>终止节点 %1 所在的主机</translation>
+    </message>
+    <message>
         <source>%1 node %2</source>
         <translation>节点 %2：%1</translation>
     </message>
@@ -6250,6 +6926,10 @@
     <message>
         <source>load types</source>
         <translation>加载支付类型</translation>
+    </message>
+    <message>
+        <source>download backup</source>
+        <translation>下载备份</translation>
     </message>
     <message>
         <source>set account: %1</source>
@@ -6732,6 +7412,10 @@
         <translation>节点 %1 在记录此操作时宕机，无法确定是否已记录；请启动该节点后重试</translation>
     </message>
     <message>
+        <source>node %1 is unreachable and may have logged this action; try again when it is reachable</source>
+        <translation>节点 %1 不可达，且可能已记录此操作；请在其恢复可达后重试</translation>
+    </message>
+    <message>
         <source>idempotency_key: already used for another action on this payment, "%1" by %2; use a new key for each action</source>
         <translation>idempotency_key：已用于 %2 对这笔支付的另一个操作“%1”；每个操作请使用新的键</translation>
     </message>
@@ -6780,6 +7464,10 @@
         <translation>节点 %1 已受理操作但尚未响应；重试前请先查看结果</translation>
     </message>
     <message>
+        <source>%1; the evidence was incomplete: %2</source>
+        <translation>%1；证据不完整：%2</translation>
+    </message>
+    <message>
         <source>faults cannot be injected in the environment '%1'; use a sandbox or drill environment</source>
         <translation>在“%1”环境中不能注入故障；请使用沙箱或演练环境</translation>
     </message>
@@ -6794,6 +7482,10 @@
     <message>
         <source>node %1 is not in this cluster; %2</source>
         <translation>节点 %1 不在本集群中；%2</translation>
+    </message>
+    <message>
+        <source>node %1 on host %2 is unreachable and may still be running: %3</source>
+        <translation>主机 %2 上的节点 %1 不可达，且可能仍在运行：%3</translation>
     </message>
     <message>
         <source>node %1 is suspended; resume it first: %2</source>
@@ -6894,6 +7586,10 @@
     <message>
         <source>every branch that moves money has already voted; it is too late for a NO vote</source>
         <translation>所有有资金变动的分支都已投票；已无法再投 NO</translation>
+    </message>
+    <message>
+        <source>it may have decided, but no decision record has been received</source>
+        <translation>它可能已作出决定，但尚未收到决定记录</translation>
     </message>
     <message>
         <source>no decision record for this payment was found on disk, so there is no decision to deliver</source>
@@ -7148,6 +7844,10 @@
         <translation>元数据“authorization”不以“Bearer ”开头；请发送“authorization: Bearer TOKEN”，其中 TOKEN 为集群令牌文件的内容</translation>
     </message>
     <message>
+        <source>the token is not valid for this cluster; it may have been revoked or rotated</source>
+        <translation>令牌对此集群无效；它可能已被吊销或轮换</translation>
+    </message>
+    <message>
         <source>the token is not valid for this cluster. The owner token changes at each start, so read the token file again. A user's token may have been revoked or rotated</source>
         <translation>该令牌对此集群无效。所有者令牌在每次启动时更换，请重新读取令牌文件。用户令牌可能已被吊销或轮换</translation>
     </message>
@@ -7160,8 +7860,40 @@
         <translation>change：必填</translation>
     </message>
     <message>
+        <source>the gateway needs %1 MB of free space in %2 to prepare a backup</source>
+        <translation>网关需要 %2 中有 %1 MB 可用空间才能准备备份</translation>
+    </message>
+    <message>
+        <source>the gateway cannot read %1</source>
+        <translation>网关无法读取 %1</translation>
+    </message>
+    <message>
+        <source>the download was interrupted</source>
+        <translation>下载已中断</translation>
+    </message>
+    <message>
         <source>the cluster's state has not been received completely</source>
         <translation>尚未收到完整的集群状态</translation>
+    </message>
+    <message>
+        <source>the primary gateway at %1 did not respond, so it is unknown whether the request took effect; repeat the request to get its result</source>
+        <translation>位于 %1 的主网关未响应，请求是否生效未知；请重复该请求以获取结果</translation>
+    </message>
+    <message>
+        <source>none has been elected yet</source>
+        <translation>尚未选出</translation>
+    </message>
+    <message>
+        <source>a failover is in progress</source>
+        <translation>正在进行故障转移</translation>
+    </message>
+    <message>
+        <source>the request was rejected because there is no primary gateway: %1</source>
+        <translation>没有主网关，请求被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>this gateway cannot update its users and other settings: %1</source>
+        <translation>此网关无法更新用户及其他设置：%1</translation>
     </message>
     <message>
         <source>the log of node %1 cannot be read now</source>
@@ -7212,12 +7944,20 @@
         <translation>text：请指定完整或简写的 XID（7f3a..91c2），或只匹配一笔支付的参考号</translation>
     </message>
     <message>
+        <source>permission denied: changing the webhook of a cluster on several hosts requires the administer permission</source>
+        <translation>权限不足：更改多主机集群的 Webhook 需要管理权限</translation>
+    </message>
+    <message>
         <source>rule: specify a rule or notification channels</source>
         <translation>rule：请指定规则或通知渠道</translation>
     </message>
     <message>
         <source>%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed</source>
         <translation>%1 丢失了记录：它自 %2 起受理的预约支付可能缺失；请重新提交其中尚未执行的支付</translation>
+    </message>
+    <message>
+        <source>only a gateway sends backups; run `indoubtctl backup` on this cluster's machine</source>
+        <translation>只有网关可以发送备份；请在此集群所在的机器上运行 `indoubtctl backup`</translation>
     </message>
     <message>
         <source>the operator service cannot listen on %1</source>
@@ -7272,12 +8012,20 @@
         <translation>节点 %3 的记录 %1 至 %2 已损坏，已跳过</translation>
     </message>
     <message>
+        <source>records are missing from node %1, which is unreachable</source>
+        <translation>缺少节点 %1 的记录，该节点不可达</translation>
+    </message>
+    <message>
         <source>records are missing from nodes that are not up: %1</source>
         <translation>缺少以下未运行节点的记录：%1</translation>
     </message>
     <message>
         <source>payment %1 not found</source>
         <translation>未找到支付 %1</translation>
+    </message>
+    <message>
+        <source>not all logs could be searched: host %1 is unreachable</source>
+        <translation>未能搜索所有日志：主机 %1 不可达</translation>
     </message>
     <message>
         <source>not all logs could be searched: a node is still indexing its log</source>
@@ -7368,6 +8116,18 @@
         <translation>接受丢失</translation>
     </message>
     <message>
+        <source>kill host</source>
+        <translation>终止主机</translation>
+    </message>
+    <message>
+        <source>the gateway has not received the latest events of all hosts; try again</source>
+        <translation>网关尚未收到所有主机的最新事件；请重试</translation>
+    </message>
+    <message>
+        <source>%1, and this request depends on its latest records; try again when it is reachable</source>
+        <translation>%1，而此请求依赖其最新记录；请在其恢复可达后重试</translation>
+    </message>
+    <message>
         <source>have 32 digits</source>
         <translation>为 32 位</translation>
     </message>
@@ -7386,6 +8146,18 @@
     <message>
         <source>page_token: pass the next_page_token of the previous page unchanged</source>
         <translation>page_token：请原样传入上一页的 next_page_token</translation>
+    </message>
+    <message>
+        <source>nothing was changed, because the shared settings are unavailable: %1</source>
+        <translation>共享设置不可用，未做任何更改：%1</translation>
+    </message>
+    <message>
+        <source>nothing was changed, because this gateway has not loaded the latest settings yet; try again</source>
+        <translation>此网关尚未加载最新设置，未做任何更改；请重试</translation>
+    </message>
+    <message>
+        <source>the change was not confirmed, so check whether it took effect: %1</source>
+        <translation>更改未得到确认，请检查是否已生效：%1</translation>
     </message>
     <message>
         <source>the view fell behind: %1 trace events were dropped</source>
@@ -7438,6 +8210,10 @@
     <message>
         <source>%1; this submission was not accepted. To pay anyway, submit it with another key</source>
         <translation>%1；本次未受理。如仍需支付，请使用另一个幂等键提交</translation>
+    </message>
+    <message>
+        <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
+        <translation>%1，因此无法检查账户 %2；该支付未被受理</translation>
     </message>
     <message>
         <source>node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up</source>
@@ -8194,6 +8970,10 @@
     <message>
         <source>%1 has posted %2, but not to %3</source>
         <translation>%1 已将 %2 入账，但未记入 %3</translation>
+    </message>
+    <message>
+        <source>%1 commits %2, which etcd has not stored for an open incarnation</source>
+        <translation>%1 提交了 %2，但 etcd 并未在未关闭的实例下保存它</translation>
     </message>
     <message>
         <source>%1 is a follow-up of %2, which was not committed</source>
@@ -8964,6 +9744,14 @@
         <translation>备用协调者 %1</translation>
     </message>
     <message>
+        <source>Time out: request a takeover</source>
+        <translation>超时：请求接管</translation>
+    </message>
+    <message>
+        <source>%1 times out and asks the other coordinators to take over.</source>
+        <translation>%1 超时，请求其他协调者接管。</translation>
+    </message>
+    <message>
         <source>Time out: stop waiting for votes</source>
         <translation>超时：不再等待投票</translation>
     </message>
@@ -9002,6 +9790,14 @@
     <message>
         <source>%1 sends a heartbeat to its followers.</source>
         <translation>%1 向跟随者发送心跳。</translation>
+    </message>
+    <message>
+        <source>Clean up in etcd</source>
+        <translation>清理 etcd</translation>
+    </message>
+    <message>
+        <source>%1 removes its finished payments from etcd.</source>
+        <translation>%1 从 etcd 中删除已结束的支付。</translation>
     </message>
     <message>
         <source>Time out: accept the votes so far</source>
@@ -9492,6 +10288,10 @@
         <translation>您的支付未执行。</translation>
     </message>
     <message>
+        <source>Recent charges or refunds may not be included.</source>
+        <translation>最近的扣款或退款可能尚未计入。</translation>
+    </message>
+    <message>
         <source>Your payment is confirmed, but its posting is delayed.</source>
         <translation>您的支付已确认，但入账有所延迟。</translation>
     </message>
@@ -9588,6 +10388,10 @@
         <translation>%1 均已接受 %2，不可能再有其他结果；法定多数接受后即为最终结果</translation>
     </message>
     <message>
+        <source>etcd may have stored COMMIT; any coordinator that can reach etcd will finish the payment</source>
+        <translation>etcd 可能已保存 COMMIT；任何能连接 etcd 的协调者都会完成这笔支付</translation>
+    </message>
+    <message>
         <source>every reachable branch voted YES, and only the coordinator knows whether it has decided</source>
         <translation>所有可达的分支都投了 YES，只有协调者知道是否已作出决定</translation>
     </message>
@@ -9618,6 +10422,10 @@
     <message>
         <source>%1; the outcome forced at %2 would then cause heuristic damage</source>
         <translation>%1；届时在 %2 强制的结果将造成启发式不一致</translation>
+    </message>
+    <message>
+        <source>a response from etcd to any coordinator</source>
+        <translation>etcd 对任一协调者的响应</translation>
     </message>
     <message>
         <source>a response from %1</source>
@@ -10240,6 +11048,18 @@
         <translation>已没有等待 %1 的支付</translation>
     </message>
     <message>
+        <source>%1 is reachable again; waiting payments have not been retried yet</source>
+        <translation>%1 已恢复可达；等待中的支付尚未重试</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable on host %2</source>
+        <translation>主机 %2 上的 %1 不可达</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
+    <message>
         <source>a server has not yet applied a decision</source>
         <translation>有服务器尚未执行决定</translation>
     </message>
@@ -10266,6 +11086,10 @@
     <message>
         <source>%1 is suspended</source>
         <translation>%1 已挂起</translation>
+    </message>
+    <message>
+        <source>%1 cannot store its decisions: %2</source>
+        <translation>%1 无法保存决定：%2</translation>
     </message>
     <message>
         <source>%1 is slow: %2</source>
@@ -10452,8 +11276,16 @@
         <translation>%1 已接受 %3 的 %2</translation>
     </message>
     <message>
+        <source>%1 unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
+    <message>
         <source>no longer %1</source>
         <translation>不再是 %1</translation>
+    </message>
+    <message>
+        <source>%1 became unreachable</source>
+        <translation>%1 变为不可达</translation>
     </message>
     <message>
         <source>COMMIT was forced at %1, and ROLLBACK at %2</source>
@@ -10498,6 +11330,18 @@
     <message>
         <source>payments take %1, usually %2</source>
         <translation>支付耗时 %1，通常为 %2</translation>
+    </message>
+    <message>
+        <source>host unreachable: %1</source>
+        <translation>主机不可达：%1</translation>
+    </message>
+    <message>
+        <source>host reachable: %1</source>
+        <translation>主机可达：%1</translation>
+    </message>
+    <message>
+        <source>node %1 on host %2 has been unreachable since %3 UTC</source>
+        <translation>主机 %2 上的节点 %1 自 %3 UTC 起不可达</translation>
     </message>
     <message>
         <source>%1; new payments are rejected</source>
@@ -10548,6 +11392,10 @@
         <translation>运行中</translation>
     </message>
     <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
         <source>%1 not yet delivered</source>
         <translation>%1 尚未送达</translation>
     </message>
@@ -10570,10 +11418,6 @@
     <message>
         <source>no vote from %1</source>
         <translation>没有收到 %1 的投票</translation>
-    </message>
-    <message>
-        <source>%1 is unreachable</source>
-        <translation>%1 不可达</translation>
     </message>
     <message>
         <source>a participant restarted</source>
