@@ -67,6 +67,13 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return of_another_cluster(m_settings.database);
     if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
     m_settings.core.shape = std::move(shape);
+    // A short XID does not show its coordinator. Active coordinators therefore take turns with incarnation numbers, or their payments
+    // with equal counters would look alike.
+    if (m_settings.remote && m_settings.remote->open_store && m_settings.core.manages()) {
+        const auto managers = m_settings.core.shape->managers();
+        begin_after(runtime::last_life_in(m_opened.recovered));
+        while (managers[(m_settings.core.least_incarnation - 1) % managers.size()] != m_settings.core.self) ++m_settings.core.least_incarnation;
+    }
     m_settings.clock.start_after(m_opened.recovered.last_hlc);
     m_sampler.hub().busy();  // until its events are published, which is once its incarnation is durable
     runtime::Ports ports{*m_log, *this, m_settings.clock, m_sampler, m_settings.faults,
