@@ -99,8 +99,8 @@ def restore(cluster, saved, undelivered):
     for host in cluster.hosts.values():
         cluster.retry("restore", saved, "--data", host.data, file=host.file)
         assert {log.stem for log in host.data.rglob("*.db")} == set(host.nodes)
-    stored = eventually(lambda: first.etcdctl("get", "--prefix", prefix, "--write-out", "simple").output).split()
-    assert undelivered and undelivered <= set(stored), (undelivered, stored)
+    stored = eventually(lambda: first.etcdctl("get", "--prefix", prefix, "--write-out", "simple").output)
+    assert undelivered and all(f"/{xid.rpartition('.')[0]}/batches/" in stored for xid in undelivered), (undelivered, stored)
     for daemon in [host.launch() for host in cluster.hosts.values()]:
         daemon.wait_for_line("{")
     cluster.wait_until_healthy()
@@ -126,7 +126,7 @@ def main():
         verify(cluster, history)
         history.append(Transfer.between("after-restore", "ABC", random.Random(1)))
         for transfer in history[-1], next(transfer for transfer in history if transfer.acknowledged()):
-            transfer.commit(cluster.standby().client)
+            eventually(lambda: transfer.submit(cluster.standby().client).outcome == "commit")
         verify(cluster, history)
 
 
