@@ -47,9 +47,10 @@ def fake_time(**settings):
 
 def certificate_issued_at(cluster, host, offset):
     """Returns a certificate that is valid for one day from that offset to the current time."""
-    issued = cluster.run(["faketime", "-f", offset, "openssl", "x509", "-in", host.certificate, "-days", 1,
+    issued = cluster.run(["faketime", "-f", offset, "openssl", "req", "-x509", "-key", host.certificate, "-days", 1, "-subj", f"/CN={host.name}",
+                          "-addext", f"subjectAltName=DNS:{cluster.certificate_name(host.name)}", "-addext", "basicConstraints=CA:FALSE",
                           "-CA", cluster.folder / "ca.pem", "-CAkey", cluster.folder / "ca.key"])
-    equal(issued.exit_code, 0)
+    assert issued.exit_code == 0, issued
     return cluster.run(["openssl", "pkey", "-in", host.certificate]).output + issued.output
 
 
