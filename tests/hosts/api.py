@@ -35,7 +35,8 @@ class Client:
         """Calls a unary method whose messages are defined in operator.proto."""
         method = SERVICE.methods_by_name[name]
         request = getattr(operator, method.input_type.name)(**fields).SerializeToString()
-        reply = self.channel.unary_unary(f"/{SERVICE.full_name}/{name}")(request, timeout=timeout, metadata=self.metadata)
+        # gRPC's Python client advances a TLS handshake only while a call waits. Calls that fail at once would hardly ever reconnect.
+        reply = self.channel.unary_unary(f"/{SERVICE.full_name}/{name}")(request, timeout, self.metadata, wait_for_ready=True)
         return getattr(operator, method.output_type.name).FromString(reply)
 
     def rows(self, name, field, **fields):
@@ -44,6 +45,9 @@ class Client:
         while pages[-1].next_page_token:
             pages.append(self.call(name, page_token=pages[-1].next_page_token, **fields))
         return [row for page in pages for row in getattr(page, field)]
+
+    def balances(self):
+        return {(row.node, row.account): row.posted_minor for row in self.rows("ListAccounts", "accounts")}
 
     def nodes(self):
         return {node.node: node for node in self.call("GetInfo").nodes}

@@ -49,7 +49,7 @@ class EtcdProxy(grpc.GenericRpcHandler):
         if appends and self.fence_broken:
             request = request.replace(b"/head/closed", b"/head/broken")  # The append now tests a key that never exists.
         try:
-            reply = self.channel.unary_unary(method)(request, timeout=10)
+            reply = self.channel.unary_unary(method)(request, timeout=10, wait_for_ready=True)
         except grpc.RpcError as error:
             context.abort(error.code(), error.details())
         if appends:

@@ -141,6 +141,22 @@ def an_empty_or_outdated_data_directory_keeps_the_node_down(cluster):
     verify(cluster, history)
 
 
+def an_accepted_loss_is_repaired_from_the_other_logs(cluster):
+    host, old = cluster.hosts["h3"], cluster.directory / "before-loss"
+    with stopped_and_unchanged(host):
+        shutil.copytree(host.data, old)
+    history = [pay(cluster.primary().client, "lost-at-C")]
+    verify(cluster, history)
+    expected = cluster.primary().client.balances()
+    host.stop()
+    shutil.rmtree(host.data)
+    old.rename(host.data)
+    host.start(*(f"--accept-loss={node}" for node in host.nodes), "--reason", "the disk has failed")
+    cluster.wait_until_healthy()
+    eventually(lambda: all(equal(gateway.client.balances(), expected) for gateway in cluster.gateways))
+    verify(cluster, [*history, pay(cluster.primary().client, "after-loss")])
+
+
 def an_unreachable_host_is_not_taken_for_down(cluster):
     """The standby has seen all votes but no decision. T may have decided since, so no outcome is safe."""
     first, standby = cluster.hosts["h1"], cluster.hosts["h2"]
@@ -172,6 +188,9 @@ def a_standby_takes_over_on_request(cluster):
     history = [pay(new.client, "before-take-over")]
     old.kill()
     eventually(lambda: matches("exit_code=[12].*primary", cluster.ctl("node", "restart", "C", via=new.name)))
+    old.start()
+    history.append(pay(new.client, "forwarded-again"))
+    old.kill()
     new.stop()
     new.start("--take-over")
     equal(cluster.primary().name, new.name)
@@ -222,5 +241,5 @@ if __name__ == "__main__":
               [an_unreachable_host_is_not_taken_for_down, bad_certificates_are_rejected, a_host_cannot_run_the_node_of_another,
                a_host_with_a_wrong_clock_starts_no_node, an_empty_or_outdated_data_directory_keeps_the_node_down],
               [a_clock_that_jumps_pauses_the_nodes, a_certificate_expires_while_its_host_runs, a_standby_takes_over_on_request,
-               a_node_moves_to_another_host],
+               an_accepted_loss_is_repaired_from_the_other_logs, a_node_moves_to_another_host],
               etcd=False, init_options=("--gateways", 2), daemon_options=DAEMON_OPTIONS)

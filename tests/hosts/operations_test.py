@@ -160,6 +160,44 @@ def the_primary_is_killed_during_an_import(cluster):
     equal(paid_rows(cluster, "salaries"), list(range(rows)))
 
 
+def a_gateway_restarts_on_long_logs(cluster):
+    """With so little memory, the gateway starts from snapshots of its mirrors instead of replaying them."""
+    host = cluster.standby()
+    host.stop()
+    host.start("--memory", 100)
+    cluster.wait_until_healthy()
+    for part in range(3):
+        cluster.retry("import", write_payroll(cluster, f"long{part}", 2000 + 100 * part), "--allow-duplicates", "--in-flight", 256)
+    with Workload([gateway.client for gateway in cluster.gateways], "long", clients=4) as workload:
+        workload.wait_for_progress()
+        host.kill()
+        host.start("--memory", 100)
+        workload.wait_for_progress()
+    logs, _ = verify(cluster, workload.history)
+    assert len(logs["A"]) > 10_000
+
+
+def a_host_continues_with_an_empty_disk(cluster):
+    host = cluster.hosts["h3"]
+    with Workload([gateway.client for gateway in cluster.gateways], "disk", clients=4) as workload:
+        workload.wait_for_progress()
+    before = Books(verify(cluster, workload.history)[0])
+    host.kill()
+    shutil.rmtree(host.data)
+    host.start("--accept-loss=C", "--accept-loss=T3", "--reason", "the disk has failed")
+    cluster.wait_until_healthy()
+
+    # The other logs hold C's payments, but not its opening balances.
+    used = {account for xids in before.posted.values() for legs in xids.values() for account in legs if account[0] == "C"}
+    eventually(lambda: used <= cluster.primary().client.balances().keys())
+    for (bank, account), minor in before.opening.items():
+        if bank == "C":
+            cluster.retry("account", "open", account, "--node", bank, "--balance", f"{minor // 100}.{minor % 100:02}")
+    eventually(lambda: all(equal(gateway.client.balances(), dict(before.balances)) for gateway in cluster.gateways))
+    verify(cluster, workload.history + [pay(cluster.primary().client, f"new-disk-{number}") for number in range(6)])
+    assert cluster.retry("log", "verify").json["whole"]
+
+
 def replace_etcd(cluster, snapshot=None):
     for host in cluster.hosts.values():
         host.etcd.kill()
@@ -201,5 +239,6 @@ def a_restored_etcd_snapshot_is_rejected(cluster):
 if __name__ == "__main__":
     require("nginx")
     run_cases(__doc__, [a_user_works_from_another_machine, certificates_are_renewed_under_load, nginx_balances_and_fails_over],
-              [the_primary_is_killed_during_an_import, a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream],
+              [the_primary_is_killed_during_an_import, a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream,
+               a_gateway_restarts_on_long_logs, a_host_continues_with_an_empty_disk],
               daemon_options=(*DAEMON_OPTIONS, "--trace", "all"))

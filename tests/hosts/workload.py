@@ -103,7 +103,7 @@ class Workload:
     def _submit_with_retries(self, transfer, rng):
         """Some clients give up while the outcome is unknown, and some repeat a payment that has been answered."""
         while not self.stopping.is_set():
-            answer = transfer.submit(rng.choice(self.gateways), rng.choice((1, 1, 3, 15)))
+            answer = transfer.submit(rng.choice(self.gateways), rng.choice((0.3, 1, 1, 3, 15)))
             if rng.random() > {"unknown": 0.8, "abort": 0.3, "commit": 0.1}[answer.outcome]:
                 return
             time.sleep(0.1)
