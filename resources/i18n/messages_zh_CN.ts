@@ -2232,8 +2232,8 @@
         <translation>节点 %1 已宕机：%2</translation>
     </message>
     <message>
-        <source>%1. Put its current files back, or restart its host with --accept-loss %2 --reason TEXT to continue without the lost records</source>
-        <translation>%1。请放回其最新文件，或用 --accept-loss %2 --reason TEXT 重启其主机，在缺少这些记录的情况下继续</translation>
+        <source>%1. Restart its host with the current files, or with --accept-loss %2 --reason TEXT to continue without the lost records</source>
+        <translation>%1。请放回其最新文件后重启其主机，或用 --accept-loss %2 --reason TEXT 重启其主机，在缺少这些记录的情况下继续</translation>
     </message>
     <message>
         <source>go on without lost records</source>
@@ -2330,6 +2330,10 @@
     <message>
         <source>%1. To continue without the lost records: indoubtctl node restart %2 --accept-loss --reason TEXT</source>
         <translation>%1。如要放弃丢失的记录并继续运行：indoubtctl node restart %2 --accept-loss --reason TEXT</translation>
+    </message>
+    <message>
+        <source>node %1 is suspended: %2</source>
+        <translation>节点 %1 已挂起：%2</translation>
     </message>
     <message>
         <source>node %1 is suspended; resume it first</source>

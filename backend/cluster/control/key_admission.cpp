@@ -83,7 +83,10 @@ bool key_is_unused_at(const Member& coordinator, const std::string& key) {
 KeyAdmission::KeyAdmission(const Roster& members, const HostClock& clock, Begin begin)
     : m_members(members), m_clock(clock), m_begin(std::move(begin)) {
     const std::lock_guard lock(m_mutex);
-    for (const auto& node : m_members) m_unloaded.insert(node->id());
+    for (const auto& node : m_members) {
+        m_unloaded.insert(node->id());
+        m_reloads[node->id()] = 0;
+    }
     plan_loading();
 }
 
@@ -97,7 +100,7 @@ void KeyAdmission::stop() {
 
 void KeyAdmission::reload(base::NodeId node) {
     const std::lock_guard lock(m_mutex);
-    ++m_reloads;
+    ++m_reloads[node];
     m_unloaded.insert(node);
     plan_loading();
 }
@@ -137,7 +140,10 @@ base::Result<> KeyAdmission::submit(Submission submission) {
 
     // Scheduled payments all take the queue, so that they keep their order of entry.
     const bool is_new = is_first && filters_exclude(key);
-    if (is_new && !request.scheduled && !bypasses_group(protocol)) {
+    // If all its banks are unreachable, their stale mirrors cannot show that the key is new.
+    const auto is_reachable = [this](const events::Leg& leg) { return m_members.reach(leg.node).ok(); };
+    const bool is_certain = !m_members.coordinator().mirror() || std::ranges::any_of(request.submission.payment->legs, is_reachable);
+    if (is_new && is_certain && !request.scheduled && !bypasses_group(protocol)) {
         lock.unlock();
         return pass_on(request);
     }
@@ -201,6 +207,8 @@ void KeyAdmission::check_queued() {
             base::Result<> begun = base::Ok{};
             if (auto paid = judge(request, answers[i])) {
                 request.submission.paid = *paid;
+                request.submission.is_scheduled =
+                    std::ranges::any_of(answers[i], [](const auto& answer) { return answer.second.scheduled != nullptr; });
                 begun = pass_on(request);
             } else {
                 begun = paid.error();
@@ -273,9 +281,7 @@ base::Result<> KeyAdmission::check_other_hosts(const Request& request, const Ans
     if (!m_members.coordinator().mirror()) return base::Ok{};
     const events::Payment& payment = *request.submission.payment;
     const base::NodeId preferred = m_members.managers()[m_members.place_for(payment.idempotency_key)]->id();
-    bool a_voter_answered = false;
     for (const auto& [node, use] : answers) {
-        a_voter_answered = a_voter_answered || votes_now(node, payment, false);
         const base::Xid first = use.undecided ? use.undecided->xid : use.branch;
         if (first.empty()) continue;
         const auto coordinator = answers.find(first.coordinator);
@@ -283,10 +289,12 @@ base::Result<> KeyAdmission::check_other_hosts(const Request& request, const Ans
             return key_undecided(payment.idempotency_key);
     }
     const std::lock_guard lock(m_mutex);
+    const auto is_silent = [&](const events::Leg& leg) { return m_members.find(leg.node) && !answers.contains(leg.node); };
+    const bool may_mislead = filters_exclude(request.key) ? !request.scheduled && std::ranges::all_of(payment.legs, is_silent)
+                                                          : std::ranges::any_of(payment.legs, is_silent);
     for (const Member* manager : m_members.beginners()) {
         if (answers.contains(manager->id())) continue;
-        if ((!a_voter_answered && !filters_exclude(request.key)) ||
-            (m_members.all_coordinate() && manager->mirror()->is_scheduled(request.key)))
+        if (may_mislead || (m_members.all_coordinate() && manager->mirror()->is_scheduled(request.key)))
             return key_unknown_without(payment.idempotency_key, manager->id());
     }
     return base::Ok{};
@@ -332,7 +340,7 @@ void KeyAdmission::plan_loading() {
         for (const Member* node : nodes) {
             if (!load(*node)) continue;
             const std::lock_guard lock(m_mutex);
-            if (reloads == m_reloads) m_unloaded.erase(node->id());
+            if (reloads.at(node->id()) == m_reloads.at(node->id())) m_unloaded.erase(node->id());
         }
         const std::lock_guard lock(m_mutex);
         m_loading = false;

@@ -38,6 +38,7 @@ struct Submission {
     std::optional<events::ProtocolChoice> protocol;
     operators::ProgressCallback progress;
     std::optional<ports::Paid> paid = {};  // what admission found to be paid under its key
+    bool is_scheduled = false;             // admission found a scheduled payment under its key
 };
 
 // Asks the only coordinator of a cluster. False also if it does not answer within a second.
@@ -101,7 +102,7 @@ class KeyAdmission {
     storage::KeyFilter m_coordinated;   // keys of payments that a coordinator knows
     storage::KeyFilter m_unconfirmed;   // keys that perhaps only branches know, alone and combined with each of those banks
     std::set<base::NodeId> m_unloaded;  // nodes whose keys are not in the filters yet
-    std::uint64_t m_reloads = 0;
+    std::map<base::NodeId, std::uint64_t> m_reloads;
     std::map<base::Digest128, Claim> m_claims;
     std::deque<Request> m_queue;
     bool m_checking = false, m_loading = false;

@@ -66,6 +66,7 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
 base::Result<> RoutingHost::begin(Submission submission) {
     events::PaymentPtr& payment = submission.payment;
     std::optional<events::ProtocolChoice>& protocol = submission.protocol;
+    if (submission.is_scheduled && m_roster.all_coordinate()) protocol.reset();
     // Any manager may lead a protocol whose decision log is replicated; every other one has its coordinator.
     if (m_roster.replicated(protocol ? protocol->name : m_roster.shape().protocol.name)) {
         // Those that are up may be too few to elect a leader, which shows only after a while.
@@ -79,7 +80,7 @@ base::Result<> RoutingHost::begin(Submission submission) {
         std::optional<std::size_t> place;
         if (m_roster.all_coordinate()) place = m_roster.place_for(payment->idempotency_key);
         // A scheduled payment is in one coordinator's log only, where a retry or a cancellation must find it.
-        if (const auto day = events::day_of(payment->execution_date); place && day && *day > today()) {
+        if (const auto day = events::day_of(payment->execution_date); place && (submission.is_scheduled || (day && *day > today()))) {
             const auto keeper = m_roster.managers()[*place]->reach();
             return keeper ? (*keeper)->submit(std::move(payment), {}, std::move(counted), submission.paid) : keeper.error();
         }

@@ -56,7 +56,7 @@ class RunningHost final : public HostProcess {
     std::string m_metrics_address;
     std::atomic<std::int64_t> m_certificate_expires_ns = 0;
     std::string m_certificate_warning;  // as last logged
-    bool m_clock_was_off = false, m_failed = false;
+    bool m_clock_was_off = false, m_clock_was_trusted = false, m_failed = false;
     std::set<base::NodeId> m_suspected;
 
     base::PeriodicTask m_node_task{base::real_clock(), "host-nodes", 100ms, [this] { supervise_nodes(); }};
@@ -188,7 +188,10 @@ void RunningHost::supervise_nodes() {
 // Reports the coordinators that seem to be dead. A wrong report can abort payments, but no protocol's safety depends on it.
 void RunningHost::watch_cluster() {
     const etcd::State etcd = etcd_state();
-    if (const std::uint64_t term = m_terms.current().term; m_etcd && term > etcd.term) m_etcd.load()->observe_term(term);
+    const Primacy primacy = m_terms.current();
+    // An election and --take-over can give one term to different hosts. Another election resolves that.
+    const bool contested = etcd.available && primacy.term == etcd.term && !etcd.primary.empty() && primacy.host > etcd.primary;
+    if (m_etcd && (contested || primacy.term > etcd.term)) m_etcd.load()->observe_term(primacy.term + (contested ? 1 : 0));
     const Members& members = m_nodes->members();
     const bool uses_store = members.all_coordinate();
     std::set<base::NodeId> dead;
@@ -224,6 +227,10 @@ base::Result<> RunningHost::supervise_gateway() {
         m_gateway.reset();  // it has started alone, with the wrong time
         return base::Ok{};
     }
+    // A gateway's hybrid clock keeps a wrong time that was corrected before any other host answered.
+    if (!std::exchange(m_clock_was_trusted, clock.trusted) && m_gateway && clock.trusted &&
+        m_gateway->now_ns() - m_clock.now_ns() > hosts::clock_offset_max_ns)
+        m_gateway.reset();
     if (!m_gateway) return start_gateway();
     if (auto failure = m_gateway->mirror_failure()) return *failure;
     for (const std::string& path : m_gateway->superseded_mirrors()) {

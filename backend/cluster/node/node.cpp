@@ -143,6 +143,7 @@ std::shared_ptr<Life> Node::life() const {
 
 base::Error not_running(const operators::NodeFacts& node) {
     const Text name = node.title.empty() ? base::verbatim(node.node.name()) : node.node.name() + " (" + events::stored_name(node.title) + ")";
+    if (node.state == "suspended" && !node.problem.empty()) return base::unavailable(msg("node %1 is suspended: %2", name, node.problem));
     if (node.state == "suspended") return base::unavailable(msg("node %1 is suspended; resume it first", name));
     return base::unavailable(node.problem.empty() ? msg("node %1 is down; start it first", name) : msg("node %1 is down: %2", name, node.problem));
 }

@@ -105,6 +105,8 @@ base::Result<view::NodeFacts> Gateway::control(base::NodeId id, view::NodeAction
     if (!known) return known.error();
     const auto& node = static_cast<const RemoteNode&>(**known);
     if (!node.host().reachable()) return node.host().unreachable_error(id);
+    if (action == view::NodeAction::resume && !node.facts().problem.empty())
+        return base::failed_precondition(not_running(node.facts()).message);
     if (action == view::NodeAction::kill_host) m_audit.write(msg("kill host %1", node.host().entry().name), note, id);
     if (auto done = node.host().ask(id, NodeCommand{action, note, seen}, 120s); !done) return done.error();
     m_journal.sync();
