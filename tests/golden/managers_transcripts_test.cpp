@@ -27,6 +27,12 @@ const std::vector<Point> raft = {
     {"send INQUIRY", "B", t_dies}, {"receive ABORT", "B", t_dies},
 };
 
+const std::string t_dies_after_append = fault_at(5, "crash after send ETCD-APPEND at T");
+const std::vector<Point> etcd_points = {
+    {"send ETCD-APPEND", "T", ""}, {"receive ETCD-REPLY", "T", ""}, {"receive ACK", "T", ""}, {"force ETCD-CHECKPOINT", "T", ""},
+    {"force ETCD-WRITE", "etcd", ""}, {"send COMMIT", "T2", t_dies_after_append}, {"force COMMIT", "B", ""},
+};
+
 // Where A has too little: of all protocols here.
 const std::vector<Point> refused = {
     {"send NO", "A", "", "3000.00"}, {"receive NO", "T", "", "3000.00"}, {"send ABORT", "T", "", "3000.00"},
@@ -57,7 +63,7 @@ std::string managers_scenario(const std::string& protocol, const std::string& st
               steps { at_ms: 10 pay { reference: "INV-2042" currency: "EUR" )" + leg("debit", "A", "mara") + leg("credit", "B", "shop") + "} }\n" + steps;
 }
 
-std::string folder_of(const std::string& protocol) { return protocol + (protocol == "raft-2pc" ? "/" : "-f1/"); }
+std::string folder_of(const std::string& protocol) { return protocol + (protocol.ends_with("-2pc") ? "/" : "-f1/"); }
 
 void add_calm(std::vector<Golden>& list, const std::string& protocol, const std::string& name, const std::string& title, const std::string& scenario) {
     list.push_back({folder_of(protocol) + name + ".txt", protocol + ", F = 1: " + title, scenario, "", true});
@@ -88,6 +94,11 @@ const std::vector<Golden>& managers_cases() {
         add(made, "paxos-commit", leader_tells);
         add(made, "paxos-commit-fast", acceptors_tell);
         add_calm(made, "paxos-commit", "ballot_one", "T2's acceptance never reaches T, which asks in a higher ballot", managers_scenario("paxos-commit", fault_at(5, "drop 2B from T2 to T")));
+        add_calm(made, "etcd-2pc", "commit", "fault-free commit", managers_scenario("etcd-2pc", ""));
+        add_calm(made, "etcd-2pc", "abort", "A has insufficient funds", managers_scenario("etcd-2pc", "", "3000.00"));
+        add_calm(made, "etcd-2pc", "fenced", "T cannot reach etcd, is fenced, and restarts",
+                 managers_scenario("etcd-2pc", fault_at(5, "cut T and etcd") + "steps { at_ms: 7200 heal: true }\n"));
+        add(made, "etcd-2pc", etcd_points);
         return made;
     }();
     return list;
@@ -108,7 +119,7 @@ class ManagersTranscriptsTest : public QObject {
         QVERIFY2(trouble.empty(), trouble.c_str());
     }
     void every_transcript_has_its_case() {
-        const std::string odd = strays({"raft-2pc", "paxos-commit-f1", "paxos-commit-fast-f1"}, managers_cases());
+        const std::string odd = strays({"etcd-2pc", "raft-2pc", "paxos-commit-f1", "paxos-commit-fast-f1"}, managers_cases());
         QVERIFY2(odd.empty(), odd.c_str());
     }
 };

@@ -10,7 +10,7 @@ namespace indoubt::tests {
 // Small letters only: names of people, banks, nodes and messages begin with a capital or are all capitals.
 inline QStringList englishLeft(const QString& text) {
     static const QRegularExpression tag(QStringLiteral("<[^>]*>")), word(QStringLiteral("(?<![\\w.:/-])[a-z]{3,}(?![\\w.:/-])"));
-    static const QSet<QString> names{QStringLiteral("fsync"), QStringLiteral("indoubtctl")};
+    static const QSet<QString> names{QStringLiteral("etcd"), QStringLiteral("fsync"), QStringLiteral("indoubtctl")};
     QString rest = text;
     rest.remove(tag);
     QStringList words;

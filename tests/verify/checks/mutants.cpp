@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "verify/checks/mutants.h"
 
+#include "engine/commit/etcd/etcd.h"
+#include "engine/commit/etcd/store.h"
 #include "engine/commit/machine.h"
 #include "engine/commit/paxos/paxos.h"
 #include "engine/commit/raft/raft.h"
@@ -41,7 +43,10 @@ class Mutant final : public Machine {
     base::Result<> permits(const Order& order) const override { return m_real->permits(order); }
     Phase phase() const override { return m_real->phase(); }
     std::unique_ptr<Machine> clone() const override { return std::make_unique<Mutant>(*this); }
-    bool equals(const Machine& other) const override { return m_real->equals(other); }
+    bool equals(const Machine& other) const override {
+        const auto* mutant = dynamic_cast<const Mutant*>(&other);
+        return mutant && m_real == mutant->m_real;
+    }
     std::uint64_t hash() const override { return m_real->hash(); }
     std::string describe() const override { return m_real->describe(); }
 
@@ -348,14 +353,23 @@ void acknowledges_before_disk(const Input&, Machine&, Mind&, Effects& effects) {
     for (Effect& effect : effects)
         if (Append* append = append_of(effect, RecordKind::raft_entries)) append->record.forced = false;
 }
-template <Spoil spoil>
+// A broken fence: the store confirms an append under a closed head.
+void ignores_the_fence(const Input& input, Machine&, Mind&, Effects& effects) {
+    const Message* append = message_of(input, MessageKind::etcd_append);
+    if (!append) return;
+    const etcd::Request request = *etcd::request_in(*append);
+    etcd::Reply reply = etcd::reply_to(request);
+    reply.head = etcd::Head{false, request.batch, request.mark};
+    effects.back() = Send{etcd::message_of(reply, append->from, append->from_incarnation)};
+}
+template <Spoil spoil, Protocol (*of)() = raft::raft_two_phase>
 Protocol spoilt_group(std::string_view name) {
-    Protocol protocol = raft::raft_two_phase();
+    Protocol protocol = of();
     protocol.name = name;
     protocol.make_group = [](const Context& context, const ProtocolChoice& choice) {
-        return MachineValue(std::make_unique<Mutant>(raft::raft_two_phase().make_group(context, choice), spoil));
+        return MachineValue(std::make_unique<Mutant>(of().make_group(context, choice), spoil));
     };
-    protocol.leads = [](const Machine& group) { return raft::raft_two_phase().leads(dynamic_cast<const Mutant&>(group).real()); };
+    protocol.leads = [](const Machine& group) { return of().leads(dynamic_cast<const Mutant&>(group).real()); };
     return protocol;
 }
 // Three-phase commit likewise.
@@ -395,6 +409,7 @@ const std::vector<MutantRow>& mutants() {
         {"m-votes-for-everybody", "Raft", true, true},
         {"m-chooses-alone", "Raft", false},
         {"raft-2pc", "Log before send", false},
+        {"m-commits-before-etcd", "Log before send", false},
         {"3pc", "Skeen", false},
         {"3pc-quorum", "Quorum 3PC", false},
         {"3pc-e3pc", "Quorum 3PC", false},
@@ -439,6 +454,8 @@ const std::vector<Protocol>& protocols() {
         spoilt_group<votes_for_everybody>("m-votes-for-everybody"),
         spoilt_group<chooses_alone>("m-chooses-alone"),
         spoilt_group<acknowledges_before_disk>("raft-2pc"),
+        spoilt_group<ignores_the_fence, etcd::etcd_two_phase>("m-ignores-the-fence"),
+        spoilt_group<chooses_alone, etcd::etcd_two_phase>("m-commits-before-etcd"),
         hasty<three_phase::classic_protocol>(),
         hasty<three_phase::quorum_protocol>(),
         hasty<three_phase::e3pc_protocol>(),

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "verify/checks/check.h"
+#include "verify/simulation/explore/run.h"
 #include "verify/simulation/seed.h"
 #include "support/test_main.h"
 
@@ -60,6 +61,18 @@ class MutantsTest : public QObject {
         options.faults = mutant.faults;
         options.check_determinism = mutant.caught_by == "Determinism";
         QVERIFY2(caught_at(options, mutant.caught_by, mutant.faults ? 600 : 5, mutant.stops) != 0, "nobody noticed");
+    }
+    void the_explorer_catches_a_broken_fence() {
+        simulation::explore::ExploreOptions options;
+        options.setup.protocol.name = "m-ignores-the-fence";
+        options.setup.participants = options.setup.faults = 1;
+        options.setup.crashes = options.setup.restarts = 0;
+        options.classify = false;
+        const auto explored = simulation::explore::explore(options);
+        QVERIFY(explored.ok() && !explored->violations.empty());
+        const auto& violation = explored->violations.front();
+        QCOMPARE(violation.invariant, "TCConsistent");
+        QVERIFY(std::ranges::any_of(violation.steps, [](const Text& step) { return step.english().starts_with("etcd receives ETCD-CLOSE"); }));
     }
     void a_liar_about_blocked_branches_is_caught_both_ways() {
         SeedOptions options;
