@@ -2600,8 +2600,8 @@
         <translation>etcd 失去多数或空间已满时，或分支无法联系任何协调者时。</translation>
     </message>
     <message>
-        <source>Restoring etcd from a snapshot, because that loses decisions.</source>
-        <translation>从快照恢复 etcd，因为这会丢失决定。</translation>
+        <source>Never restore etcd from a snapshot, because that loses decisions.</source>
+        <translation>切勿从快照恢复 etcd，否则会丢失决定。</translation>
     </message>
     <message>
         <source>%1 rejected PREPARE: %2</source>

@@ -60,7 +60,7 @@ Protocol etcd_two_phase() {
             "stored COMMIT commit, and the others abort.")};
     protocol.explained.blocks = {msg("When etcd has no majority or is full, or when a branch cannot reach any coordinator.")};
     protocol.explained.breaks = {two_phase::explained({}).breaks.front(),
-                                 msg("Restoring etcd from a snapshot, because that loses decisions.")};
+                                 msg("Never restore etcd from a snapshot, because that loses decisions.")};
     return protocol;
 }
 
