@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "events/notes.h"
 #include "view/fold/blocking_facts.h"
 #include "view/fold/causes.h"
@@ -131,6 +132,8 @@ void TraceFold::fold_message(const Event& event, FoldedTransaction& tx, Slot slo
                     say_no(tx, branch);
                 } else if (tx.decision == Outcome::none) {  // too late, it changes nothing: why it was aborted stays the last word
                     tx.last_event = said(event.peer, vote_of(kind));
+                    // After the last vote the coordinator depends on etcd, so the payment may be blocked now.
+                    if (tx.in_doubt_hlc != 0 && commit::declared_of(tx.protocol.name).uses_store) m_lifecycle.derive(tx, slot, event.hlc);
                 }
             } else if (kind == MessageKind::ack) {
                 Branch& branch = branch_of(tx, event.peer);

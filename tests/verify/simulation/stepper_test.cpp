@@ -70,8 +70,10 @@ class StepperTest : public QObject {
             QVERIFY(stepper.situation().cost.messages > timed.messages && stepper.situation().cost.forced_writes >= timed.forced_writes);
             return;
         }
-        QCOMPARE(stepper.situation().cost.messages, timed.messages);
-        QCOMPARE(stepper.situation().cost.forced_writes, timed.forced_writes);
+        // The cleanup in etcd adds a request and its reply, a checkpoint and a deletion.
+        const std::uint32_t cleanup = protocol == "etcd-2pc" ? 2 : 0;
+        QCOMPARE(stepper.situation().cost.messages, timed.messages + cleanup);
+        QCOMPARE(stepper.situation().cost.forced_writes, timed.forced_writes + cleanup);
     }
 
     void a_coordinator_crash_blocks_until_the_restart() {

@@ -61,9 +61,18 @@ class Truth {
             if (end == events::Outcome::none && w.durable != checks::never) end = events::Outcome::abort;
         return end;
     }
+    bool in_etcd(const base::Xid& xid, std::int64_t hlc) const {
+        for (checks::Index i = 0; i < trace.size(); ++i) {
+            if (!checks::appends(trace[i], events::RecordKind::etcd_write) || trace.durable_at(i) == checks::never) continue;
+            if (std::ranges::count(trace[i].record()->agreement->entries, xid, &events::LogEntry::xid) > 0)
+                return trace[trace.durable_at(i)].hlc <= hlc;
+        }
+        return false;
+    }
     bool committed(const checks::Story& story, std::int64_t hlc) const {
         return std::any_of(story.decisions.begin(), story.decisions.end(),
-                           [&](const checks::Written& w) { return w.record->outcome == events::Outcome::commit && binds(w, hlc); });
+                           [&](const checks::Written& w) { return w.record->outcome == events::Outcome::commit && binds(w, hlc); }) ||
+               (story.protocol == "etcd-2pc" && in_etcd(story.xid, hlc));
     }
     // When the last branch wrote down what ended its doubt.
     std::int64_t last_doubt(const checks::Story& story) const {
