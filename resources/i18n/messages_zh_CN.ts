@@ -2132,6 +2132,14 @@
         <translation>节点 %1 的镜像出错：%2</translation>
     </message>
     <message>
+        <source>its host %1 is unreachable; restart it, or start another gateway with --take-over</source>
+        <translation>其主机 %1 不可达；请重启它，或用 --take-over 启动另一个网关</translation>
+    </message>
+    <message>
+        <source>its host %1 is unreachable</source>
+        <translation>其主机 %1 不可达</translation>
+    </message>
+    <message>
         <source>host %1 became unreachable before it responded, so the result is unknown</source>
         <translation>主机 %1 在响应前变得不可达，因此结果未知</translation>
     </message>
@@ -2162,6 +2170,10 @@
     <message>
         <source>cannot move the mirror %1 aside: %2</source>
         <translation>无法移走镜像 %1：%2</translation>
+    </message>
+    <message>
+        <source>nothing was cleared, because fault %1 is on the unreachable host %2</source>
+        <translation>未移除任何故障，因为故障 %1 位于不可达的主机 %2 上</translation>
     </message>
     <message>
         <source>fault %1 may still be active: %2</source>
@@ -2266,6 +2278,10 @@
     <message>
         <source>it waits until the gateways have compared its log with their mirrors</source>
         <translation>正在等待网关将其日志与镜像比对</translation>
+    </message>
+    <message>
+        <source>its log was replaced and may lack its last records</source>
+        <translation>其日志已被替换，可能缺少最后的记录</translation>
     </message>
     <message>
         <source>the caller's certificate does not belong to a gateway of this cluster</source>
@@ -2536,8 +2552,8 @@
         <translation>两者各自决定：同一笔支付被备用协调者中止，却被主协调者提交。</translation>
     </message>
     <message>
-        <source>the coordinator restarted before it decided: presumed abort</source>
-        <translation>协调者在作出决定之前重启：推定中止</translation>
+        <source>the coordinator failed before etcd stored a decision: presumed abort</source>
+        <translation>协调者在 etcd 存储决定之前失效：推定中止</translation>
     </message>
     <message>
         <source>%1 was fenced before etcd stored the decision</source>
@@ -2662,6 +2678,10 @@
     <message>
         <source>the acceptor has all votes</source>
         <translation>该接受者已收到全部投票</translation>
+    </message>
+    <message>
+        <source>the coordinator restarted before it decided: presumed abort</source>
+        <translation>协调者在作出决定之前重启：推定中止</translation>
     </message>
     <message>
         <source>Each branch's vote is a separate consensus instance among 2F+1 acceptors, with ballot 0 reserved for the branch. The payment commits when every instance has chosen prepared.</source>

@@ -72,7 +72,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
         for (const auto& row : others->accounts)  // a second one would get money that is meant for the first
             if (row.node != *node && row.account == line.name())
                 return context.fail(base::failed_precondition(
-                    "account " + line.name() + " already exists at " + row.node.name() + " already" +
+                    "account " + line.name() + " already exists at " + row.node.name() +
                     (base::is_iban(line.account) ? "" : "; if the new account belongs to another bank, use --bank")));
     auto opened = client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;

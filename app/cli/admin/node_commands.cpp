@@ -25,7 +25,7 @@ void list_hosts(const client::ClusterInfo& info) {
         std::vector<std::string> nodes;
         for (const auto& node : info.nodes)
             if (node.host == host.name) nodes.push_back(node.node.name());
-        const std::string role = !host.gateway ? "-" : host.primary ? "primary" : "standby";
+        const std::string role = !host.gateway ? "-" : host.primary ? "primary" : host.reachable ? "standby" : "unknown";
         table.row({host.name, host.address, join(nodes, " "), role + (host.serving ? ", connected" : ""),
                    host.reachable ? "reachable" : "unreachable"});
     }

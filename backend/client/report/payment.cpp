@@ -10,6 +10,7 @@
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
 #include "client/report/databases.h"
+#include "engine/commit/declared.h"
 #include "events/notes.h"
 #include "events/references.h"
 #include "view/advice/customer.h"
@@ -164,7 +165,9 @@ std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, cons
         else
             steps.push_back({branch.decided_hlc, branch.node, ended_text(branch), branch.decided_lsn});
     }
-    if (t.decided_hlc != 0 && !t.decided_at.empty())
+    // After a takeover, the failed coordinator logs the outcome only when it returns.
+    const bool taken_over = commit::declared_of(t.protocol.name).uses_store && t.refusal == events::Refusal::coordinator_restart;
+    if (t.decided_hlc != 0 && !t.decided_at.empty() && !taken_over)
         steps.push_back({t.decided_hlc, t.decided_at, msg("decided %1", events::word(t.decision)), t.decision_lsn});
     add_steps_of_nodes(steps, known.marks, t, reader);
     return steps;

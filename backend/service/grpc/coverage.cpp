@@ -24,7 +24,7 @@ void cover_those(Host& host, const Wanted& wanted, CoverageList& coverage) {
             entry->set_node(name);
             entry->set_reached(up);
             if (unreachable) entry->set_unreachable_host(facts.host);
-            entry->set_as_of_ns(up ? now : row ? row->last_hlc : 0);
+            entry->set_as_of_ns(up ? now : facts.unreachable_since_ns != 0 ? facts.unreachable_since_ns : row ? row->last_hlc : 0);
         }
     });
 }

@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "service/host/host.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/reachability.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::operators {
@@ -71,13 +70,9 @@ std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journa
     if (released)
         for (const auto& outage : run.inferred) closing.push_back(view::outage_event(run.last->node, outage));
     if (end >= std::min(start.hlc, now_hlc)) return closing;  // The clock was set back, so the length of the outage is unknown.
-    if (!host.hosts().empty()) {                              // The nodes may have kept running while this gateway was stopped.
-        for (const NodeFacts& node : host.nodes()) closing.push_back(view::unreachable_event(node.node, node.host, end, end));
-        for (const auto& [id, fault] : run.faults) closing.push_back(end_of_fault(fault, end));
-        return closing;
-    }
     closing.push_back(view::outage_event(run.last->node, {end, now_hlc, clean}));
     const Text why = closing.back().note()->text;
+    if (!host.hosts().empty()) run.running.clear();  // The nodes may have kept running while this gateway was stopped.
     // Without a heartbeat, the nodes may have run for long after their last record.
     for (const NodeId node : run.running)
         closing.push_back(released ? view::gap_from(node, end)

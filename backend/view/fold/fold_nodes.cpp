@@ -28,7 +28,8 @@ void NodeFold::fold_node(const Event& event) {
     NodeRow& row = m_nodes.edit(event.node);  // Valid until a record takes effect, which may add nodes.
     const std::int64_t heard_hlc = row.last_hlc;  // before this
     ++row.events;
-    row.last_hlc = std::max(row.last_hlc, event.hlc);
+    const bool by_gateway = event.seq == 0 && (event.kind == EventKind::fault_on || event.kind == EventKind::fault_off);  // no sign of life
+    if (!by_gateway) row.last_hlc = std::max(row.last_hlc, event.hlc);
     const NodeState reported = row.state == NodeState::unreachable ? m_nodes.observation(event.node).last_state : row.state;
     if (reported == NodeState::unknown && !m_nodes.observation(event.node).unreported) turn(event.node, NodeState::up, event.hlc);
     row.incarnation = std::max(row.incarnation, event.incarnation);

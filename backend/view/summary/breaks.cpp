@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/commit/declared.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/reachability.h"
 #include "view/fold/rejections.h"
@@ -72,7 +73,9 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
             const std::string id = cause.id();
             const auto known = std::find_if(lasting.begin(), lasting.end(), [&](std::size_t i) { return all[i].cause.id() == id; });
             const std::size_t place = known == lasting.end() ? all.size() : *known;
-            Text text = view::text_at_the_door(view, cause);
+            // Other active coordinators may have accepted payments for most of this outage.
+            const bool shared = view.shape() && commit::declared_of(view.shape()->protocol.name).uses_store;
+            Text text = shared ? view::text(view, cause) : view::text_at_the_door(view, cause);
             if (known == lasting.end())
                 all.push_back({total_of(cause, std::move(text), 0), cause});
             else if (cause.bidirectional != all[place].cause.bidirectional || view::turns_payments_away(view, cause))

@@ -63,6 +63,7 @@ class Gateway final : public RoutingHost {
     // Waits until the mirrors of the reachable nodes hold all that was written before the call, and returns that time.
     base::Result<std::int64_t> sync_mirrors();
     void send_verdicts();
+    void save_contacts();
 
     const Setup m_setup;
     LinkContext m_context{m_setup.file, m_setup.terms, m_clock};
@@ -75,6 +76,7 @@ class Gateway final : public RoutingHost {
     std::atomic<std::uint64_t> m_primary_term = 0;  // 0 as a standby
     std::unique_ptr<LogRepairer> m_repairer;        // as the primary
     bool m_stopped = false;
+    base::PeriodicTask m_contact_task{base::real_clock(), "contacts", std::chrono::seconds(1), [this] { save_contacts(); }};
     base::PeriodicTask m_task{base::real_clock(), "gateway", std::chrono::milliseconds(100), [this] {
                                   send_verdicts();
                                   m_faults.refresh();

@@ -2,6 +2,8 @@
 // Starts and stops a gateway, and changes its role.
 #include "cluster/distributed/gateway/gateway.h"
 
+#include <fstream>
+
 #include "cluster/control/fault_control.h"
 #include "cluster/history/open_orders.h"
 #include "cluster/history/recent_history.h"
@@ -38,6 +40,7 @@ base::Result<> Gateway::start() {
     start_routing();
     connect_and_wait(m_hosts, m_setup.cancelled);
     m_task.start();
+    m_contact_task.start();
     return update_role({});
 }
 
@@ -76,7 +79,16 @@ base::Result<std::map<std::string, std::int64_t>> Gateway::fill_mirrors() {
     return watermarks;
 }
 
+// If a host does not answer at the next start, this says since when. Without the file, the time of its last record is used.
+void Gateway::save_contacts() {
+    std::ofstream file(m_directory.path() / "contacts");
+    for (const auto& host : m_hosts) file << host->entry().name << ' ' << host->watermark() << '\n';
+}
+
 void Gateway::connect(const std::map<std::string, std::int64_t>& watermarks) {
+    std::map<std::string, std::int64_t> contacts;
+    std::ifstream file(m_directory.path() / "contacts");
+    for (std::string name; file >> name >> contacts[name];) contacts[name] = std::min(contacts[name], m_clock.host_ns());
     for (const auto& entry : m_setup.file.hosts) {
         RemoteHost::Observers observers{&m_hub, m_log};
         observers.mirrored = [this](const std::vector<ports::AppendPtr>& records) { m_comparison.hear(records); };
@@ -88,7 +100,8 @@ void Gateway::connect(const std::map<std::string, std::int64_t>& watermarks) {
             for (const base::NodeId node : entry.nodes)
                 if (m_admission) m_admission->reload(node);
         };
-        m_hosts.push_back(std::make_unique<RemoteHost>(m_context, entry, m_mirrors, std::move(observers), watermarks.at(entry.name)));
+        m_hosts.push_back(std::make_unique<RemoteHost>(m_context, entry, m_mirrors, std::move(observers), watermarks.at(entry.name),
+                                                       contacts[entry.name]));
     }
     for (const auto& member : m_roster.shape().members) {
         RemoteHost& host = *m_hosts[static_cast<std::size_t>(m_setup.file.host_of(member.node) - m_setup.file.hosts.data())];
@@ -141,14 +154,22 @@ base::Result<> Gateway::update_role(const Text& no_primary_cause) {
         m_primary_term = primacy.term;
     }
     const hosts::HostEntry* other = elected ? nullptr : file.find(primacy.host);
+    Text cause = no_primary_cause;
+    if (other && !m_hosts[static_cast<std::size_t>(other - file.hosts.data())]->reachable()) {
+        cause = file.etcd_endpoints.empty()
+                    ? msg("its host %1 is unreachable; restart it, or start another gateway with --take-over", other->name)
+                    : msg("its host %1 is unreachable", other->name);
+        other = nullptr;
+    }
     return serve({file.host_tls(), file.owner_token_hash, m_primary_term != 0, other ? other->gateway_address() : "", file.gateway_name(),
-                  primacy.term, no_primary_cause});
+                  primacy.term, cause});
 }
 
 void Gateway::stop() {
     if (std::exchange(m_stopped, true)) return;
     stop_serving();
     m_task.stop();
+    m_contact_task.stop();
     stop_routing();
     m_repairer.reset();
     for (const auto& host : m_hosts) host->link().stop();

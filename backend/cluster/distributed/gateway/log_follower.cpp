@@ -36,7 +36,8 @@ void LogFollower::end_page(Output& out) {
 // The time of the crash is unknown, so it is placed just after the last sign of life.
 void LogFollower::infer_crash(std::int64_t before_hlc, Output& out) {
     if (!std::exchange(m_running, false)) return;
-    out.view.push_back(view::synthetic_event(events::EventKind::crash, m_last->node, std::min(m_hlc + 2, before_hlc - 1),
+    out.view.push_back(view::synthetic_event(events::EventKind::crash, m_last->node,
+                                             std::min(std::max(m_hlc, m_contact_hlc) + 2, before_hlc - 1),
                                              msg("it stopped while the gateway had no contact with its host")));
     out.view.back().incarnation = m_incarnation;
 }

@@ -23,6 +23,8 @@ class LogFollower {
     void end_page(Output& out);                         // after a batch of stored records
     bool resume(NodePosition&& position, Output& out);  // after the last such batch
 
+    void contact_ended(std::int64_t hlc) { m_contact_hlc = hlc; }  // no crash is inferred before this time
+
     std::uint64_t appended_lsn() const { return m_last->lsn + m_unsynced.size(); }
     MirrorEnd end() const { return {m_last->node, m_last->lsn, checksum_of(*m_last)}; }
 
@@ -35,6 +37,7 @@ class LogFollower {
     std::uint64_t m_reported_lsn = 0;         // the view knows that the log is durable up to here
     base::Incarnation m_incarnation = 0;
     std::int64_t m_hlc = 0, m_live_hlc = 0;  // of the latest event, and of the latest live one
+    std::int64_t m_contact_hlc = 0;
     bool m_running = false, m_diverged = false;
 };
 

@@ -45,6 +45,11 @@ base::Result<std::size_t> RemoteFaults::clear(std::optional<std::uint64_t> id, c
     const auto is_meant = [&](const view::FaultFacts& fault) { return !id || fault.id == *id; };
     base::Result<std::size_t> result = static_cast<std::size_t>(std::ranges::count_if(list(), is_meant));
     if (id && *result == 0) return base::not_found(msg("fault %1 does not exist", *id));
+    for (const auto& host : m_hosts)
+        if (const auto status = host->status(); !host->reachable())
+            if (const auto fault = std::ranges::find_if(status->faults, is_meant); fault != status->faults.end())
+                return base::unavailable(
+                    msg("nothing was cleared, because fault %1 is on the unreachable host %2", fault->id, host->entry().name));
     m_audit.write(id ? msg("clear fault %1", *id) : msg("clear all faults"), note);
     for (const auto& host : m_hosts)
         for (const auto status = host->status(); const view::FaultFacts& fault : status->faults) {

@@ -10,14 +10,14 @@ namespace indoubt::cluster {
 using namespace std::chrono_literals;
 
 RemoteHost::RemoteHost(LinkContext& context, const hosts::HostEntry& entry, const Mirrors& mirrors, Observers observers,
-                       std::int64_t watermark)
+                       std::int64_t watermark, std::int64_t earlier_contact_ns)
     : m_context(context),
       m_entry(entry),
       m_mirrors(mirrors),
       m_observers(std::move(observers)),
       m_source(m_observers.hub ? &m_observers.hub->add_source() : nullptr),
       m_watermark(watermark),
-      m_heard_ns(watermark),
+      m_heard_ns(std::max(watermark, earlier_contact_ns)),
       m_link(context, entry, *this) {
     for (const base::NodeId node : entry.nodes) {
         const events::Event& last = mirrors.at(node)->last_recovered();
@@ -29,6 +29,7 @@ RemoteHost::RemoteHost(LinkContext& context, const hosts::HostEntry& entry, cons
     if (!m_source) return;
     m_source->advance(m_watermark = m_heard_ns + 1);
     if (watermark == 0) mark_unreachable();
+    for (auto& [node, follower] : m_followers) follower.contact_ended(context.clock.host_ns());
 }
 
 FollowRequest RemoteHost::request() {
@@ -126,6 +127,7 @@ void RemoteHost::mark_unreachable() {
     if (!m_source || std::exchange(m_marked, true)) return;
     for (const base::NodeId node : m_entry.nodes) m_source->push({view::unreachable_event(node, m_entry.name, m_heard_ns, hlc)});
     m_source->idle();
+    for (auto& [node, follower] : m_followers) follower.contact_ended(hlc);
 }
 
 void RemoteHost::lost(const Text& why) {

@@ -23,7 +23,8 @@ class RemoteHost final : private HostLink::Listener {
         std::function<void()> returned = [] {};
     };
     // Before the hub starts. `watermark`: the mirrors were up to date at this time, a moment ago; 0 if the host did not answer.
-    RemoteHost(LinkContext& context, const hosts::HostEntry& entry, const Mirrors& mirrors, Observers observers, std::int64_t watermark);
+    RemoteHost(LinkContext& context, const hosts::HostEntry& entry, const Mirrors& mirrors, Observers observers, std::int64_t watermark,
+               std::int64_t earlier_contact_ns = 0);
 
     const hosts::HostEntry& entry() const { return m_entry; }
     HostLink& link() { return m_link; }

@@ -17,7 +17,8 @@ base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreCon
         if (!record->xid.empty() || record->kind == events::RecordKind::finished)
             wire::add_record_to_batch(gate.m_summary.records, *record);
     gate.m_missing = opened.missing();
-    gate.m_doubtful = log.last_lsn == 0 || opened.copied() || !opened.remembered() || accepts_loss;
+    gate.m_replaced = log.last_lsn == 0 || opened.copied() || !opened.remembered();
+    gate.m_doubtful = gate.m_replaced || accepts_loss;
     gate.m_accepts_loss = accepts_loss;
     return gate;
 }
@@ -52,6 +53,8 @@ runtime::Loss StartGate::loss() const {
         for (const base::Xid& xid : verdict.newest) newest[xid.coordinator] = std::max(newest[xid.coordinator], xid);
     }
     for (const auto& [manager, xid] : newest) loss.newest.push_back(xid);
+    // A mirror that replaces a lost log can lack its last records, even if no other log shows that.
+    if (loss.what.empty() && m_accepts_loss && m_replaced) loss.what = msg("its log was replaced and may lack its last records");
     return loss;
 }
 

@@ -31,7 +31,7 @@ class StartGate {
   private:
     LogSummary m_summary;
     std::optional<storage::MissingRecords> m_missing;
-    bool m_doubtful = false, m_accepts_loss = false;
+    bool m_replaced = false, m_doubtful = false, m_accepts_loss = false;
     std::map<std::string, LogVerdict> m_verdicts;
 };
 

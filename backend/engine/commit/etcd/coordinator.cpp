@@ -32,7 +32,8 @@ void Coordinator::on_told(const Told& told, Effects& effects) {
         }
         case ToldKind::fenced:
             if (m_id.xid.incarnation != m_id.context.incarnation)
-                return abort(Refusal::coordinator_restart, msg("the coordinator restarted before it decided: presumed abort"), effects);
+                return abort(Refusal::coordinator_restart, msg("the coordinator failed before etcd stored a decision: presumed abort"),
+                             effects);
             return abort(Refusal::terminated, msg("%1 was fenced before etcd stored the decision", m_id.context.self.name()), effects);
         case ToldKind::deposed:
             m_phase = Phase::none;
