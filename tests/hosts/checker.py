@@ -21,9 +21,10 @@ class Books:
         self.opening = Counter()
         self.prepared = {}  # maps (XID, bank) to a payment
         self.outcomes = defaultdict(lambda: defaultdict(set))  # by XID and node
+        self.begun_ns = {}
         for node, log in logs.items():
             for event in log:
-                self._replay(node, event.record)
+                self._replay(node, event.record, event.at_ns)
         self.posted = defaultdict(lambda: defaultdict(Counter))  # by key, XID and account
         self.balances = Counter(self.opening)
         for (xid, bank), payment in self.prepared.items():
@@ -35,14 +36,17 @@ class Books:
         self.committed = {xid for xids in self.posted.values() for xid in xids}
         self.in_doubt = [(xid, bank) for xid, bank in self.prepared if not self.outcomes[xid][bank]]
 
-    def _replay(self, node, record):
+    def _replay(self, node, record, at_ns):
         xid = xid_text(record.xid)
+        self.begun_ns[xid] = min(at_ns, self.begun_ns.get(xid, at_ns))
         if record.kind == events.RECORD_KIND_ACCOUNT:
             self.opening.update({(node, line.account): line.posted_minor for line in record.accounts})
         elif record.kind == events.RECORD_KIND_PREPARED:
             self.prepared[xid, node] = record.payment
         elif record.kind == events.RECORD_KIND_DECISION:
             self.outcomes[xid][node].add(OUTCOMES[record.outcome])
+            if record.HasField("payment") and not record.coordinator:  # A repair has restored a lost branch.
+                self.prepared[xid, node] = record.payment
         elif record.kind == events.RECORD_KIND_REFUSED:
             self.outcomes[xid][node].add("abort")
 
@@ -81,6 +85,9 @@ def check_history(books, history):
         for answer in transfer.answers:
             if answer.outcome == "commit" and answer.xid not in posted:
                 yield "lost", f"{transfer} was paid as {list(posted)}"
+            # A client may act on an abort, so no attempt that began before its call may commit.
+            if answer.outcome == "abort" and any(books.begun_ns[xid] < answer.called_ns for xid in posted):
+                yield "contradicted abort", f"{transfer} was paid as {list(posted)}"
         aborts = [answer.xid for answer in transfer.answers if answer.outcome == "abort"]
         if books.committed.intersection(aborts) or (posted and len(aborts) == len(transfer.answers)):
             yield "false abort", f"{transfer} was paid as {list(posted)}"

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The faults of the Jepsen-style test. Each is a context manager that injects the fault around one host and heals it on exit."""
+import re
+import time
 from contextlib import contextmanager
 
-from process import eventually
+from process import eventually, matches
 
-ETCD_QUOTA_BYTES = 32 << 20
+ETCD_QUOTA_BYTES = 10 << 20
 
 
 def others(cluster, host):
@@ -53,21 +55,21 @@ def lose_etcd_majority(cluster, host):
 def limit_etcd(cluster):
     """Call this before the cluster starts, so that fill_etcd has little to write."""
     for host in cluster.hosts.values():
-        with open(host.folder / "etcd.yaml", "a", encoding="utf-8") as configuration:
-            configuration.write(f"quota-backend-bytes: {ETCD_QUOTA_BYTES}\n")
+        path = host.folder / "etcd.yaml"
+        path.write_text(re.sub("(auto-compaction-retention:).*", r"\1 5s", path.read_text()) + f"quota-backend-bytes: {ETCD_QUOTA_BYTES}\n")
 
 
 @contextmanager
 def fill_etcd(cluster, host):
     def recovered():
-        deleted = host.etcdctl("del", "filler")
+        deleted = host.etcdctl("del", "--prefix", "filler")
         assert deleted.exit_code == 0, deleted
         host.etcdctl("compact", "--physical", deleted.json["header"]["revision"])
         host.etcdctl("defrag", "--cluster")
         host.etcdctl("alarm", "disarm")
         return all(member.etcdctl("put", "filler", "x").exit_code == 0 for member in cluster.hosts.values())
 
-    eventually(lambda: "space exceeded" in host.etcdctl("put", "filler", stdin="x" * 1_400_000).messages)
+    eventually(lambda: matches("space exceeded", host.etcdctl("put", f"filler-{time.time_ns()}", stdin="x" * 1_400_000)))
     yield
     eventually(recovered)
 

@@ -30,5 +30,6 @@ def check_the_checker(history, logs, gateways):
     expect("disagreement", "sum", "wrong legs", changed_logs={"A": [*erased["A"], prepared, abort]})
     expect("doubled", changed_logs={"A": logs["A"] + repeated})
     expect("false abort", transfer=replace(paid, answers=[Answer("abort", xid)]))
+    expect("contradicted abort", transfer=replace(paid, answers=[Answer("unknown"), Answer("abort", called_ns=decision.at_ns)]))
     expect("mirror", "balance", "list", mirrors=erased, accounts=accounts,
            transactions=[row for row in state.transactions if xid_text(row.xid) != xid])

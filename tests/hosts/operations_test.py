@@ -146,9 +146,9 @@ def nginx_keeps_a_silent_stream(cluster):
 
 
 def the_primary_is_killed_during_an_import(cluster):
-    rows, victim = 1500, cluster.primary()
+    rows, victim = 600, cluster.primary()
     payroll = write_payroll(cluster, "salaries", rows)
-    importer = cluster.spawn("import", cluster.command("import", payroll, "--in-flight", 8, as_json=False))
+    importer = cluster.spawn("import", cluster.command("import", payroll, "--in-flight", 4, as_json=False))
     eventually(lambda: paid_rows(cluster, "salaries"))
     victim.kill()
     assert len(paid_rows(cluster, "salaries")) < rows, "the import ended before the kill"
@@ -178,10 +178,10 @@ def a_gateway_restarts_on_long_logs(cluster):
 
 
 def a_host_continues_with_an_empty_disk(cluster):
+    """This case runs first, because no other log would hold a payment within C that T3 has coordinated."""
     host = cluster.hosts["h3"]
-    with Workload([gateway.client for gateway in cluster.gateways], "disk", clients=4) as workload:
-        workload.wait_for_progress()
-    before = Books(verify(cluster, workload.history)[0])
+    history = [pay(cluster.primary().client, f"disk-{number}", banks) for number, banks in enumerate(["AC", "CB", "CAB"] * 5)]
+    before = Books(verify(cluster, history)[0])
     host.kill()
     shutil.rmtree(host.data)
     host.start("--accept-loss=C", "--accept-loss=T3", "--reason", "the disk has failed")
@@ -194,8 +194,25 @@ def a_host_continues_with_an_empty_disk(cluster):
         if bank == "C":
             cluster.retry("account", "open", account, "--node", bank, "--balance", f"{minor // 100}.{minor % 100:02}")
     eventually(lambda: all(equal(gateway.client.balances(), dict(before.balances)) for gateway in cluster.gateways))
-    verify(cluster, workload.history + [pay(cluster.primary().client, f"new-disk-{number}") for number in range(6)])
+    verify(cluster, history + [pay(cluster.primary().client, f"new-disk-{number}") for number in range(6)])
     assert cluster.retry("log", "verify").json["whole"]
+
+
+def a_lost_disk_is_replaced_from_the_mirrors(cluster):
+    host, gateway = cluster.hosts["h3"], cluster.standby()
+    history = [pay(gateway.client, f"within-C-{number}", "CC") for number in range(9)]
+    verify(cluster, history)
+    host.kill()
+    shutil.rmtree(host.data)
+    host.data.mkdir(0o700)
+    gateway.stop()
+    for node in host.nodes:
+        for path in (gateway.data / "gateway").glob(f"{node}.db*"):
+            shutil.copy(path, host.data)
+    gateway.start()
+    host.start("--accept-loss=C", "--accept-loss=T3", "--reason", "restored from the mirrors")
+    cluster.wait_until_healthy()
+    verify(cluster, [*history, pay(gateway.client, "after-mirrors")])
 
 
 def replace_etcd(cluster, snapshot=None):
@@ -239,6 +256,6 @@ def a_restored_etcd_snapshot_is_rejected(cluster):
 if __name__ == "__main__":
     require("nginx")
     run_cases(__doc__, [a_user_works_from_another_machine, certificates_are_renewed_under_load, nginx_balances_and_fails_over],
-              [the_primary_is_killed_during_an_import, a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream,
-               a_gateway_restarts_on_long_logs, a_host_continues_with_an_empty_disk],
+              [a_host_continues_with_an_empty_disk, a_lost_disk_is_replaced_from_the_mirrors, the_primary_is_killed_during_an_import,
+               a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream, a_gateway_restarts_on_long_logs],
               daemon_options=(*DAEMON_OPTIONS, "--trace", "all"))

@@ -27,6 +27,7 @@ class Answer:
     outcome: str
     xid: str = ""
     detail: str = ""
+    called_ns: int = 0
 
 
 @dataclass
@@ -40,17 +41,19 @@ class Transfer:
         """The first bank pays one share to each of the others."""
         share = share or rng.randint(1, 9999)
         amounts = [-share * (len(banks) - 1)] + [share] * (len(banks) - 1)
-        return cls(key, {(bank, f"{bank}-{rng.randint(1, ACCOUNTS):06}"): amount for bank, amount in zip(banks, amounts)})
+        numbers = rng.sample(range(1, ACCOUNTS + 1), len(banks))
+        return cls(key, {(bank, f"{bank}-{number:06}"): amount for bank, number, amount in zip(banks, numbers, amounts)})
 
     def submit(self, client, timeout=30, wait=operator.WAIT_DECIDED):
         legs = [{"node": bank, "account": account, "kind": events.LEG_KIND_DEBIT if amount < 0 else events.LEG_KIND_CREDIT,
                  "amount": {"minor": abs(amount), "currency": "EUR"}} for (bank, account), amount in self.legs.items()]
         payment = {"idempotency_key": self.key, "refs": {"reference": self.key}, "amount": legs[0]["amount"], "legs": legs}
+        called_ns = time.time_ns()
         try:
             reply = client.call("Submit", timeout, payment=payment, wait=wait)
-            answer = Answer(OUTCOMES[reply.outcome], xid_text(reply.xid), reply.text)
+            answer = Answer(OUTCOMES[reply.outcome], xid_text(reply.xid), reply.text, called_ns)
         except grpc.RpcError as error:
-            answer = Answer("unknown", detail=f"{error.code().name}: {error.details()}")
+            answer = Answer("unknown", detail=f"{error.code().name}: {error.details()}", called_ns=called_ns)
         self.answers.append(answer)
         return answer
 
@@ -91,7 +94,8 @@ class Workload:
             if self.stopping.wait(rng.uniform(0, 2 * self.pause_s)):
                 return
             unaffordable = 10 * OPENING_MINOR if rng.random() < 0.05 else None
-            transfer = Transfer.between(key, rng.sample(BANKS, rng.randint(2, 3)), rng, unaffordable)
+            banks = rng.choice(BANKS) * 2 if rng.random() < 0.15 else rng.sample(BANKS, rng.randint(2, 3))
+            transfer = Transfer.between(key, banks, rng, unaffordable)
             self.history.append(transfer)
             rival = self.pool.submit(transfer.submit, rng.choice(self.gateways), 3) if rng.random() < 0.1 else None
             self._submit_with_retries(transfer, rng)

@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Kills a coordinator's host while its branches are prepared. Only the expiry of its lease can end the payment in time."""
+import random
+import time
+
+from api import operator
+from checker import Books, read_logs, verify
+from harness import Cluster, argument_parser, report
+from process import equal, eventually
+from workload import DAEMON_OPTIONS, Transfer, pay
+
+PREPARE_TIMEOUT_MS = 600_000  # The test does not wait this long.
+
+
+def main():
+    programs = argument_parser(__doc__).parse_args().bin
+    with Cluster(programs, True, ("--prepare-timeout-ms", PREPARE_TIMEOUT_MS, "--gateways", 1), DAEMON_OPTIONS) as cluster:
+        cluster.start()
+        client, victim, history = cluster.primary().client, cluster.hosts["h3"], []
+        cluster.retry("fault", "add", "hold YES from A to T3 always")
+
+        def in_doubt():
+            return [(xid, bank) for xid, bank in Books(read_logs(cluster)).in_doubt if xid.startswith("T3.")]
+
+        def submit_another():
+            history.append(Transfer.between(f"orphan-{len(history)}", "AB", random.Random(len(history))))
+            history[-1].submit(client, wait=operator.WAIT_NONE)
+
+        eventually(lambda: {bank for _, bank in in_doubt()} == {"A", "B"} or submit_another())
+        victim.kill()
+        killed = time.monotonic()
+        eventually(lambda: equal(in_doubt(), []))
+        report(f"The branches ended {time.monotonic() - killed:.1f} s after the kill.")
+        history += [pay(client, f"without-h3-{number}", "AB") for number in range(6)]
+        victim.start()
+        cluster.wait_until_healthy()
+        verify(cluster, history)
+
+
+if __name__ == "__main__":
+    main()
