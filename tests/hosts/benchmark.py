@@ -71,7 +71,7 @@ class System:
     def wait_until_idle(self):
         """A daemon starts to update its read model some seconds after a peak, which must not slow down the next system."""
         used, started = 0, time.monotonic()
-        while (used > 0.25 or time.monotonic() < started + 7) and time.monotonic() < started + 20:
+        while (used > 0.5 or time.monotonic() < started + 7) and time.monotonic() < started + 20:
             before = self.sample()
             time.sleep(1)
             used = sum(seconds for (_, thread), seconds in (self.sample() - before).items() if not thread)
