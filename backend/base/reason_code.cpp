@@ -14,12 +14,12 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::request_withdrawn, "REQUEST_WITHDRAWN"},
     {ReasonCode::request_declined, "REQUEST_DECLINED"},
     {ReasonCode::approved_not_carried_out, "APPROVED_NOT_CARRIED_OUT"},
+    {ReasonCode::no_primary, "NO_PRIMARY"},
+    {ReasonCode::primary_lost, "PRIMARY_LOST"},
     {ReasonCode::data_too_new, "DATA_TOO_NEW"},
     {ReasonCode::data_in_use, "DATA_IN_USE"},
     {ReasonCode::port_in_use, "PORT_IN_USE"},
     {ReasonCode::token_unavailable, "TOKEN_UNAVAILABLE"},
-    {ReasonCode::no_primary, "NO_PRIMARY"},
-    {ReasonCode::primary_lost, "PRIMARY_LOST"},
 };
 
 // The names of gRPC's status codes, indexed by their numbers.

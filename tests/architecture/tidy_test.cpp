@@ -46,7 +46,7 @@ QStringList name_violations(const QVector<SourceFile>& tree) {
 // A header belongs to the namespace of its library. These libraries have a namespace of another name.
 const QMap<QString, QString> kNamespaces{{"service", "operators"}, {"files", "workload"}, {"import", "workload"}, {"load", "workload"}, {"indoubtctl", "cli"},
                                          {"course", "lessons"}, {"figure", "lessons"}, {"console_lessons", "console::teaching"},
-                                         {"takeover", "recovery"}};
+                                         {"takeover", "recovery"}, {"distributed", "cluster"}};
 
 QStringList namespace_violations(const QVector<SourceFile>& tree, const Graph& graph) {
     QStringList wrong;
@@ -99,7 +99,7 @@ QString renamable_code(const SourceFile& file) {
     // Newer files also use these names from the first release, whose code is not renamed.
     static const QRegularExpression inherited(
         "\\b(commit::Told(Kind)?|told_commit|told_abort|story\\.told|then\\.told|decidedNotTold|retold_events_max|"
-        "trace_ring_events_max|rule\\.both_ways|m_desk|asked_at_desk)\\b");
+        "trace_ring_events_max|rule\\.both_ways|m_desk|LeaderDesk|asked_at_desk)\\b");
 
     QString code = file.lines.join('\n');
     code.replace(prose, " ").replace(accessors, " ").replace(inherited, " ");

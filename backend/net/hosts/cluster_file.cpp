@@ -69,7 +69,7 @@ std::optional<security::TlsTarget> ClusterFile::etcd_tls() const {
 base::Result<std::uint64_t> parse_identity(std::string_view text) {
     std::uint64_t identity = 0;
     const char* last = text.data() + text.size();
-    if (text.size() != 16 || std::from_chars(text.data(), last, identity, 16).ptr != last || identity == 0)
+    if (text.size() != 16 || std::from_chars(text.data(), text.data() + text.size(), identity, 16).ptr != last || identity == 0)
         return base::invalid_argument(msg("identity: '%1' must be 16 hexadecimal digits that are not all zero", text));
     return identity;
 }

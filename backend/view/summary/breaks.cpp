@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/commit/declared.h"
+#include "view/fold/cause_text.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/reachability.h"
 #include "view/fold/rejections.h"

@@ -42,7 +42,6 @@ void HostsBar::refresh() {
 
 void HostsBar::showAll() {
     auto* box = new QMessageBox(QMessageBox::NoIcon, tr("Host problems"), {}, QMessageBox::NoButton, window());
-    box->setTextFormat(Qt::PlainText);
     box->setText(m_problems.join(QStringLiteral("\n\n")));
     box->addButton(tr("Close"), QMessageBox::RejectRole);
     box->setAttribute(Qt::WA_DeleteOnClose);

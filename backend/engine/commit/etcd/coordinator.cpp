@@ -8,9 +8,9 @@ namespace indoubt::commit::etcd {
 // NOLINTBEGIN(bugprone-parent-virtual-call): the overrides of raft::Coordinator that are skipped here deal with terms.
 
 void Coordinator::step(const Input& input, Effects& effects) {
-    if (const auto* told = std::get_if<Told>(&input)) return on_told(*told, effects);
+    if (const auto* notice = std::get_if<commit::Told>(&input)) return on_notice(*notice, effects);
     const auto* begin = m_phase == Phase::none ? std::get_if<Begin>(&input) : nullptr;
-    if (begin) notify(ToldKind::undecided, effects);
+    if (begin) notify(commit::ToldKind::undecided, effects);
     Base::step(input, effects);
     if (!begin || begin->payment->execution_date.empty()) return;
     // Only BEGIN connects a scheduled payment with its XID. If a crash lost it, a payment that has committed could still be cancelled.
@@ -18,24 +18,24 @@ void Coordinator::step(const Input& input, Effects& effects) {
         if (auto* append = std::get_if<Append>(&effect)) append->record.forced = true;
 }
 
-void Coordinator::on_told(const Told& told, Effects& effects) {
+void Coordinator::on_notice(const commit::Told& notice, Effects& effects) {
     if (m_phase != Phase::none && m_phase != Phase::deciding) return;
-    switch (told.kind) {
-        case ToldKind::chosen:
+    switch (notice.kind) {
+        case commit::ToldKind::chosen:
             return commit(two_phase::all_votes_in(), voters(), effects);
-        case ToldKind::adopt: {
-            Told stored = told;
+        case commit::ToldKind::adopt: {
+            commit::Told stored = notice;
             if (m_payment) stored.entry.idempotency_key = m_payment->idempotency_key;
             m_phase = Phase::none;
             m_branches.clear();
             return adopt(stored, effects);
         }
-        case ToldKind::fenced:
+        case commit::ToldKind::fenced:
             if (m_id.xid.incarnation != m_id.context.incarnation)
                 return abort(Refusal::coordinator_restart, msg("the coordinator failed before etcd stored a decision: presumed abort"),
                              effects);
             return abort(Refusal::terminated, msg("%1 was fenced before etcd stored the decision", m_id.context.self.name()), effects);
-        case ToldKind::deposed:
+        case commit::ToldKind::deposed:
             m_phase = Phase::none;
             effects.emplace_back(Answer{Outcome::none, Refusal::deposed, msg("etcd has lost data, so the outcome is unknown")});
             effects.emplace_back(Finish{});
@@ -53,18 +53,18 @@ void Coordinator::on_restart(const Restart& restart, Effects& effects) {
     m_payment = begin.payment;
     for (const Enrolled& enrolled : begin.enrolled) m_branches.emplace_back().enrolled = enrolled;
     m_phase = Phase::deciding;
-    notify(ToldKind::undecided, effects);
+    notify(commit::ToldKind::undecided, effects);
 }
 
 void Coordinator::finish(Effects& effects) {
     Base::finish(effects);
-    notify(ToldKind::ended, effects);
+    notify(commit::ToldKind::ended, effects);
 }
 
-void Coordinator::notify(ToldKind kind, Effects& effects) const {
-    Told told{kind, {}};
-    told.entry.xid = m_id.xid;
-    effects.emplace_back(Tell{Xid{}, std::move(told)});
+void Coordinator::notify(commit::ToldKind kind, Effects& effects) const {
+    commit::Told notice{kind, {}};
+    notice.entry.xid = m_id.xid;
+    effects.emplace_back(Tell{Xid{}, std::move(notice)});
 }
 
 base::Result<> Coordinator::permits(const Order& order) const {

@@ -16,11 +16,11 @@ class Coordinator final : public raft::Coordinator {
     std::string describe() const override;
 
   private:
-    void on_told(const Told& told, Effects& effects);
+    void on_notice(const commit::Told& notice, Effects& effects);
     void on_restart(const Restart& restart, Effects& effects) override;
     void finish(Effects& effects) override;
     void outfit(Message&) const override {}
-    void notify(ToldKind kind, Effects& effects) const;
+    void notify(commit::ToldKind kind, Effects& effects) const;
 };
 
 }  // namespace indoubt::commit::etcd

@@ -18,16 +18,16 @@ constexpr int timeouts_until_unavailable = 6;
 
 void DecisionLog::step(const Input& input, Effects& effects) {
     const bool was_ready = ready(), was_outstanding = outstanding();
-    if (const auto* told = std::get_if<Told>(&input)) on_told(*told, effects);
+    if (const auto* notice = std::get_if<commit::Told>(&input)) on_notice(*notice, effects);
     if (const auto* message = std::get_if<Message>(&input)) on_message(*message, effects);
     if (const auto* restart = std::get_if<Restart>(&input)) on_restart(*restart, effects);
     if (const auto* timeout = std::get_if<Timeout>(&input)) timeout->kind == TimerKind::retry ? on_retry(effects) : on_cleanup(effects);
     if (m_stage == Stage::fenced)
-        for (const LogEntry& entry : std::exchange(m_proposed, {})) effects.emplace_back(Tell{entry.xid, {ToldKind::fenced, {}}});
+        for (const LogEntry& entry : std::exchange(m_proposed, {})) effects.emplace_back(Tell{entry.xid, {commit::ToldKind::fenced, {}}});
     // After a failure, an empty append finds out when etcd accepts writes again.
     if (!m_proposed.empty() || !m_problem.empty()) append(effects);
     if (was_outstanding && !outstanding()) effects.emplace_back(CancelTimer{TimerKind::retry});
-    if (!was_ready && ready()) effects.emplace_back(Tell{Xid{}, {ToldKind::leads, {}}});
+    if (!was_ready && ready()) effects.emplace_back(Tell{Xid{}, {commit::ToldKind::leads, {}}});
 }
 
 void DecisionLog::on_restart(const Restart& restart, Effects& effects) {
@@ -38,18 +38,18 @@ void DecisionLog::on_restart(const Restart& restart, Effects& effects) {
     send_outstanding(effects);
 }
 
-void DecisionLog::on_told(const Told& told, Effects& effects) {
-    const Xid& xid = told.entry.xid;
+void DecisionLog::on_notice(const commit::Told& notice, Effects& effects) {
+    const Xid& xid = notice.entry.xid;
     if (xid.coordinator != m_id.context.self) return;
-    if (told.kind == ToldKind::undecided) {
+    if (notice.kind == commit::ToldKind::undecided) {
         m_undecided.insert(xid);
         if (head_of(xid) == own_head())
             m_next_counter = xid.counter + 1;
         else if (m_recovering.insert(xid.incarnation).second)
             send({Operation::close, head_of(xid)}, effects);
-    } else if (told.kind == ToldKind::propose) {
-        m_proposed.emplace_back(told.entry).idempotency_key.clear();
-    } else if (told.kind == ToldKind::ended) {
+    } else if (notice.kind == commit::ToldKind::propose) {
+        m_proposed.emplace_back(notice.entry).idempotency_key.clear();
+    } else if (notice.kind == commit::ToldKind::ended) {
         m_undecided.erase(xid);
         if (const auto stored = m_unfinished.extract(xid)) --m_batches.at({xid.incarnation, stored.mapped()});
         schedule_cleanup(effects);
@@ -101,7 +101,7 @@ void DecisionLog::on_appended(const Reply& reply, Effects& effects) {
     m_head = *reply.head;
     for (const LogEntry& commit : m_append->commits) {
         if (stored) track(commit);
-        effects.emplace_back(Tell{commit.xid, {stored ? ToldKind::chosen : ToldKind::fenced, {}}});
+        effects.emplace_back(Tell{commit.xid, {stored ? commit::ToldKind::chosen : commit::ToldKind::fenced, {}}});
     }
     m_append.reset();
     if (m_head.closed) return fence(msg("another coordinator has closed its incarnation in etcd"), effects);
@@ -114,11 +114,11 @@ void DecisionLog::on_recovered(const Reply& reply, Effects& effects) {
     for (const LogEntry& commit : reply.commits) {
         m_undecided.erase(commit.xid);
         track(commit);
-        effects.emplace_back(Tell{commit.xid, {ToldKind::adopt, commit}});
+        effects.emplace_back(Tell{commit.xid, {commit::ToldKind::adopt, commit}});
     }
     const auto recovered = [&](const Xid& xid) { return head_of(xid) == reply.id; };
     for (const Xid& xid : m_undecided)
-        if (recovered(xid)) effects.emplace_back(Tell{xid, {reply.head ? ToldKind::fenced : ToldKind::deposed, {}}});
+        if (recovered(xid)) effects.emplace_back(Tell{xid, {reply.head ? commit::ToldKind::fenced : commit::ToldKind::deposed, {}}});
     std::erase_if(m_undecided, recovered);
 }
 

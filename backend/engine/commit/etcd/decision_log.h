@@ -32,7 +32,7 @@ class DecisionLog final : public Machine {
     using BatchId = std::pair<Incarnation, std::uint64_t>;
 
     void on_restart(const Restart& restart, Effects& effects);
-    void on_told(const Told& told, Effects& effects);
+    void on_notice(const commit::Told& notice, Effects& effects);
     void on_message(const Message& message, Effects& effects);
     void on_opened(const Reply& reply, Effects& effects);
     void on_appended(const Reply& reply, Effects& effects);

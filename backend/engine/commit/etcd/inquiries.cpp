@@ -40,7 +40,7 @@ void Inquiries::answer(const Identity& self, const Reply& reply, Effects& effect
     for (const auto& [asker, takeover] : waiting.mapped()) {
         const auto& [xid, branch] = asker;
         if (const auto stored = std::ranges::find(reply.commits, xid, &events::LogEntry::xid); stored != reply.commits.end()) {
-            effects.emplace_back(Tell{xid, {ToldKind::adopt, *stored}});
+            effects.emplace_back(Tell{xid, {commit::ToldKind::adopt, *stored}});
         } else if (reply.head && (reply.head->closed || xid.counter < reply.head->mark)) {
             // It has aborted, or its batch was deleted because no branch is in doubt. This node cannot tell which, so it logs nothing.
             effects.emplace_back(Send{presumption(self, xid, branch, MessageKind::abort)});
