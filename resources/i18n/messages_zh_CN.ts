@@ -2244,8 +2244,8 @@
         <translation>节点 %1 已宕机：%2</translation>
     </message>
     <message>
-        <source>%1. Restart its host with the current files, or with --accept-loss %2 --reason TEXT to continue without the lost records</source>
-        <translation>%1。请放回其最新文件后重启其主机，或用 --accept-loss %2 --reason TEXT 重启其主机，在缺少这些记录的情况下继续</translation>
+        <source>%1. Restart its host with the current files, or replace them with the newest mirror of a gateway and add --accept-loss %2 --reason TEXT</source>
+        <translation>%1。请放回其最新文件后重启其主机，或用网关中最新的镜像替换这些文件，并在启动时加上 --accept-loss %2 --reason TEXT</translation>
     </message>
     <message>
         <source>go on without lost records</source>

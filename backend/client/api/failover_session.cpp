@@ -4,6 +4,7 @@
 //
 // A gateway knows the rows of an import only within one stream. The file is therefore compared again on each new stream, because its
 // remaining rows would otherwise look like duplicates of those that are already paid.
+#include <algorithm>
 #include <utility>
 
 #include "base/periodic_task.h"
@@ -174,6 +175,9 @@ class FailoverSession final : public SubmitSession {
                 lock.unlock();
                 return fail(failed, opened.error());
             }
+            // Rows that could not be compared, because their bank is still away, would be compared one at a time.
+            if (failing_over() && std::ranges::any_of(*opened, [](const auto& row) { return !row && is_transient(row); }))
+                return m_task.wake(failover_pause);
         }
         m_ready = !m_ended;
         for (const ItemPtr& item : std::exchange(m_queue, {})) {

@@ -15,8 +15,10 @@ constexpr std::size_t feed_bytes = 32U << 20;
 constexpr std::int64_t verdict_wait_ns = 30'000'000'000;
 
 Text with_remedy(base::NodeId node, const Text& missing) {
-    return msg("%1. Restart its host with the current files, or with --accept-loss %2 --reason TEXT to continue without the lost records",
-               missing, node.name());
+    return msg(
+        "%1. Restart its host with the current files, or replace them with the newest mirror of a gateway and add --accept-loss %2 "
+        "--reason TEXT",
+        missing, node.name());
 }
 
 base::Incarnation last_lost_incarnation(const events::Losses& losses) {
