@@ -73,7 +73,7 @@ const std::map<std::string, std::string>& examples() {
         {"manual", "manual indoubt-filter"},
         {"node", "node list"},
         {"node crash", "node crash B"},
-        {"node kill-host", "node kill-host B --cluster pay/cluster.json"},
+        {"node kill-host", "node kill-host B"},
         {"node list", "node list --json"},
         {"node pause", "node pause B"},
         {"node restart", "node restart T"},
