@@ -35,7 +35,9 @@ class EtcdTakeoverTest : public QObject {
         QVERIFY(m_world->submit(payment, std::nullopt, collect()));
     }
     void empty_the_store() {
+        m_world->disk(store).by_hand = true;  // Only then does the disk lose the given records.
         m_world->cut_power(store, 0, m_world->disk(store).durable_lsn());
+        m_world->disk(store).by_hand = false;
         m_world->start(store);
     }
     // As in a live cluster, where etcd has no events.
