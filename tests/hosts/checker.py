@@ -106,9 +106,7 @@ def check_gateway(books, logs, name, state):
         listed[xid_text(row.xid)].append(operator.PaymentState.Name(row.state))
     for xid in listed.keys() | {xid for xid, _ in books.prepared}:
         expected = "PAYMENT_STATE_COMMITTED" if xid in books.committed else "PAYMENT_STATE_ABORTED"
-        if xid not in books.begun_ns and listed[xid] == ["PAYMENT_STATE_PREPARING"]:
-            yield "unlogged", f"{name} lists {xid} as preparing, but it is in no log"
-        elif listed[xid] != [expected]:
+        if listed[xid] != [expected]:
             yield "list", f"{name} lists {xid} as {listed[xid]} instead of {expected}"
 
 
@@ -126,15 +124,12 @@ def read_logs(cluster):
     return {node: read_log(host.data / f"{node}.db") for host in cluster.hosts.values() for node in host.nodes}
 
 
-def verify(cluster, history=(), strict=False):
+def verify(cluster, history=()):
     """Waits until an idle, healed cluster passes all checks. Logs only grow, so waiting cannot hide a wrong outcome."""
     def passed():
         logs = read_logs(cluster)
         gateways = {host.name: GatewayState.read(host, logs) for host in cluster.gateways}
         found = violations(history, logs, gateways)
-        # The manual lists this as a known issue. It occurs at random, so only the long test fails for it.
-        if not strict and "unlogged" in found:
-            print("Known issue:", *found.pop("unlogged"), flush=True)
         assert not found, "".join(f"\n{kind} (1 of {len(details)}): {detail}" for kind, details in found.items() for detail in details[:4])
         return logs, gateways
     return eventually(passed)

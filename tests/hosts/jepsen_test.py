@@ -62,7 +62,7 @@ def main():
             cluster.wait_until_healthy()
             workload.wait_for_progress()
         report(workload.summary())
-        logs, gateways = verify(cluster, workload.history, strict=not arguments.loopback)
+        logs, gateways = verify(cluster, workload.history)
         books = Books(logs)
         assert books.posted.keys() <= {transfer.key for transfer in workload.history}, "a payment was made that no client submitted"
         assert min(books.balances.values()) >= 0, "an account is overdrawn"
