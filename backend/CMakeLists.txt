@@ -35,6 +35,9 @@ indoubt_library(xa/databases COMPILE_SOON ARROWS security base
                 PRIVATE_LIBRARIES OpenSSL::Crypto CURL::libcurl PkgConfig::LIBPQ PkgConfig::MARIADB nlohmann_json::nlohmann_json)
 indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 
+# Accounts in a user's own service or database.
+indoubt_library(accounts/adapter COMPILE_SOON ARROWS ports events base)
+
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
 indoubt_library(storage/read_model RUN_FAST ARROWS storage summary view wire)

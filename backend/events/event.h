@@ -74,6 +74,10 @@ enum class NoteTopic : std::uint8_t {
     daemon_failed = 13,   // note: the daemon ended without a clean stop, and was down for `duration_ns`
     unreachable = 14,     // note: the gateway has had no contact with the node since `count` (UTC ns); the detail is its host
     reachable = 15,       // note: contact is restored and the missed events are delivered; the detail is the host
+    accounts_unavailable = 22,  // note: this participant cannot use its external accounts; the text says why
+    accounts_available = 23,    // note: it can use them again
+    accounts_waiting = 24,      // note, wait: the branch waits for them to vote, or to book `outcome`; the text says why
+    external_account = 25,      // lock, apply, undo, unlock: the account is external, so its balance is unknown
 };
 
 struct ServerReport;

@@ -212,6 +212,7 @@ constexpr void visit_fields(V& v, In<V, ClusterShape::Member>& x) {
     v.name(2, "title", x.title);
     v.name(3, "bic", x.bic);
     v.word(4, "role", x.role, 4);
+    v.text(5, "accounts", x.accounts);
 }
 
 template <class V>

@@ -45,6 +45,10 @@ bool ClusterShape::manages(NodeId node) const {
     return node == coordinator || std::ranges::any_of(members, [&](const Member& m) { return m.node == node && (m.role & manager) != 0; });
 }
 
+bool ClusterShape::has_external_accounts(NodeId node) const {
+    return std::any_of(members.begin(), members.end(), [&](const Member& m) { return m.node == node && !m.accounts.empty(); });
+}
+
 bool ClusterShape::participates(NodeId node) const {
     const auto member = std::find_if(members.begin(), members.end(), [&](const Member& m) { return m.node == node; });
     if (member == members.end()) return false;

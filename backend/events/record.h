@@ -101,6 +101,7 @@ struct ClusterShape {
         NodeId node;
         std::string title, bic;
         Role role = by_place;
+        std::string accounts = {};  // the address of its external accounts, never with a password; empty: the built-in ledger
         friend bool operator==(const Member&, const Member&) = default;
     };
     std::vector<Member> members;  // the coordinator first
@@ -111,6 +112,7 @@ struct ClusterShape {
     // Whoever can host the coordinator's half: the coordinator, and with it the acceptors of Paxos Commit or the replicas of a Raft group.
     bool manages(NodeId node) const;
     bool participates(NodeId node) const;
+    bool has_external_accounts(NodeId node) const;
     std::vector<NodeId> managers() const;  // the coordinator first
     friend bool operator==(const ClusterShape&, const ClusterShape&) = default;
 };
@@ -173,5 +175,8 @@ std::size_t rough_bytes(const Record& record);  // in a message; rather too many
 // outcome. Every other refusal, in every released version, has the outcome `abort`.
 std::shared_ptr<Record> end_after_loss(const Record& scheduled, const Record& lost);
 bool is_end_after_loss(const Record& over);
+
+// A HEURISTIC record without an operator's note: the branch was ended in its external accounts, not through Indoubt.
+inline bool ended_externally(const Record& record) { return record.kind == RecordKind::heuristic && !record.order; }
 
 }  // namespace indoubt::events

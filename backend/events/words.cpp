@@ -163,6 +163,8 @@ constexpr Kind about(Refusal refusal) {
         case Refusal::type_not_allowed: return {translatable("type not allowed")};
         case Refusal::over_cap: return {translatable("above the bank's cap")};
         case Refusal::beyond_rest: return {translatable("beyond what is left")};
+        case Refusal::accounts_error: return {translatable("external accounts error")};
+        case Refusal::declined: return {translatable("declined by the bank")};
     }
     return {"unknown"};
 }

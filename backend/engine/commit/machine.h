@@ -73,7 +73,9 @@ enum class ToldKind : std::uint8_t {
     fenced = 11,    // from the group (etcd-2pc): the incarnation was closed without this COMMIT, so it can never be stored
 };
 struct Told { ToldKind kind; events::LogEntry entry; std::uint64_t term = 0; std::uint64_t index = 0;  friend bool operator==(const Told&, const Told&) = default; };
-using Input = std::variant<Begin, Message, Timeout, LocalVote, Order, Restart, Suspect, Told>;
+// Participant with external accounts: they have ended the branch with this outcome, in answer to Book or because it was ended by hand.
+struct Booked { Outcome outcome; };
+using Input = std::variant<Begin, Message, Timeout, LocalVote, Order, Restart, Suspect, Told, Booked>;
 
 // ---- effects, in order ----
 struct Send { Message message;  friend bool operator==(const Send&, const Send&) = default; };
@@ -92,7 +94,8 @@ struct Observe {                          // heuristic, damage, ask, forget, vot
 };
 struct Finish { bool remember = true;  friend bool operator==(const Finish&, const Finish&) = default; };  // the instance may go; remember: refuse this XID from now on
 struct Tell { Xid xid; Told told;  friend bool operator==(const Tell&, const Tell&) = default; };  // to the coordinator's half of `xid` at this node; empty: to the group
-using Effect = std::variant<Send, Append, SetTimer, CancelTimer, AskVote, Apply, Undo, Decide, Answer, Observe, Finish, Tell>;
+struct Book { Outcome outcome;  friend bool operator==(const Book&, const Book&) = default; };  // participant: end the branch in the external accounts; Booked follows
+using Effect = std::variant<Send, Append, SetTimer, CancelTimer, AskVote, Apply, Undo, Decide, Answer, Observe, Finish, Tell, Book>;
 using Effects = std::vector<Effect>;
 
 // The timeouts and log sizes that a node is configured with.
@@ -112,6 +115,7 @@ struct Context : Tuning {
     Incarnation incarnation = 0;
     NodeId coordinator;
     std::shared_ptr<const events::ClusterShape> shape = nullptr;  // never null inside a core
+    bool external_accounts = false;                               // of this node
     friend bool operator==(const Context&, const Context&) = default;
 };
 

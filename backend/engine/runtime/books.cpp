@@ -28,6 +28,7 @@ std::string Books::counts_on(const Xid& xid) const {
 }
 
 void Books::hold_again(const events::Record& prepared) {
+    if (external()) return;
     m_ledger.restore(prepared.xid, prepared.payment, events::day_of(prepared.text.english()).value_or(0));
 }
 
@@ -82,12 +83,14 @@ const events::Leg* Books::in_other_currency(const events::Payment& payment) cons
 }
 
 std::string Books::unknown_account(const events::Payment& payment) const {
+    if (external()) return {};
     for (const auto& leg : payment.legs)
         if (std::string name = leg.name(); !m_ledger.find(name)) return name;
     return {};
 }
 
 void Books::hold_known_part(const Xid& xid, const events::PaymentPtr& branch) {
+    if (external()) return;
     const auto unknown = [&](const events::Leg& leg) {
         const auto* account = m_ledger.find(leg.name());
         return !account || account->currency != leg.amount.currency;

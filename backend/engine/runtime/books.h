@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The only door between a node's core and money. A branch asks here whether its payment can be made, what it decided is booked here, and a
-// restart rebuilds the accounts here from the log. Behind the door is a ledger in memory, which answers at once. The core already bears an
-// answer that comes later (Voter::outside), so that accounts in a database can stand behind the same door.
+// restart rebuilds the accounts here from the log. The accounts are either a ledger in memory, which answers at once, or external
+// accounts, which answer later. In that case the ledger stays empty.
 #pragma once
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/ledger/ledger.h"
+#include "engine/runtime/external_accounts.h"
 
 namespace indoubt::runtime {
 
@@ -18,6 +19,7 @@ using base::Xid;
 enum class Voter : std::uint8_t {
     ledger,   // these accounts
     outside,  // whoever steps the core, with an ExternalVote: a search tries every answer
+    external_accounts,
 };
 
 class Books {
@@ -25,6 +27,10 @@ class Books {
     using Granted = std::vector<ledger::Granted>;  // whoever need not wait any more because of what was done
 
     explicit Books(Voter voter = Voter::ledger) : m_voter(voter) {}
+
+    // Null for the built-in ledger.
+    ExternalAccounts* external() { return m_voter == Voter::external_accounts ? &m_external : nullptr; }
+    const ExternalAccounts* external() const { return m_voter == Voter::external_accounts ? &m_external : nullptr; }
 
     // ---- the life of a branch ----
     // Locks and holds what the branch needs. `touched` gets one entry for each lock. Nothing: somebody outside is asked, and answers later.
@@ -78,12 +84,13 @@ class Books {
     std::vector<events::RecordPtr> records(const std::vector<events::RecordPtr>& posted_again) const;
 
     const ledger::Ledger& ledger() const { return m_ledger; }  // for tests: everybody else asks the functions above
-    friend bool operator==(const Books& a, const Books& b) { return a.m_ledger == b.m_ledger; }
-    std::uint64_t hash() const { return m_ledger.hash(); }
+    friend bool operator==(const Books& a, const Books& b) { return a.m_ledger == b.m_ledger && a.m_external == b.m_external; }
+    std::uint64_t hash() const { return external() ? m_external.hash() : m_ledger.hash(); }
 
   private:
     Voter m_voter;
     ledger::Ledger m_ledger;
+    ExternalAccounts m_external;
 };
 
 }  // namespace indoubt::runtime

@@ -38,6 +38,9 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
                    [&](const PeerUp& peer) { on_peer_up(peer, token, outputs); },
                    [&](const PeerDown& peer) { on_peer_down(peer, token, outputs); },
                    [&](const ExternalVote& vote) { on_vote(vote, token, outputs); },
+                   [&](const RecoverAccounts&) { recover_accounts(outputs); },
+                   [&](const ports::AccountsAnswer& answer) { on_accounts_answer(answer, outputs); },
+                   [&](const ports::AccountsWait& wait) { on_accounts_wait(wait, outputs); },
                    [&](const DayBegan& began) { on_day(began.day, token, outputs); },
                    [&](const WithdrawParked& withdraw) { on_withdraw(withdraw, token, outputs); },
                    [&](const AccountChanged& changed) {
@@ -77,6 +80,9 @@ base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& prot
     if (!found) return found.error();
     protocol = *found;
     if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counterexample for teaching and cannot be used for payments", protocol->name));
+    for (const auto& leg : submit.payment->legs)
+        if (m_config.shape->has_external_accounts(leg.node))
+            if (auto works = check_external_protocol(protocol->name, leg.node); !works) return works;
     const bool replicated = protocol->make_group != nullptr;
     if (protocol->declared.uses_store && !m_uses_store)
         return base::failed_precondition(msg("protocol: \"%1\" keeps its decisions in etcd, so the cluster must be created with this protocol", protocol->name));
@@ -299,7 +305,7 @@ void Core::presume(const events::Message& message, std::uint64_t token, Outputs&
         [&](const commit::Append& it) { never(it); }, [&](const commit::SetTimer& it) { never(it); }, [&](const commit::CancelTimer& it) { never(it); },
         [&](const commit::AskVote& it) { never(it); }, [&](const commit::Apply& it) { never(it); }, [&](const commit::Undo& it) { never(it); },
         [&](const commit::Decide& it) { never(it); }, [&](const commit::Answer& it) { never(it); }, [&](const commit::Observe& it) { never(it); },
-        [&](const commit::Tell& it) { never(it); }};
+        [&](const commit::Tell& it) { never(it); }, [&](const commit::Book& it) { never(it); }};
     for (auto& effect : effects) std::visit(base::Overloaded{answer, finish, of_an_instance}, effect);
 }
 
@@ -380,7 +386,9 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     instance.machine->step(commit::Order{asked.kind, note, asked.proof_lsn, asked.proof_node, asked.enrolled}, effects);
     for (auto& effect : effects) instance.held.emplace_back(std::move(effect), token);
     answer.text = msg("%1 carried out at %2", base::term(events::word(order.kind)), m_config.self.name());
-    instance.held.emplace_back(std::move(answer), token);
+    if (m_books.external() && (order.kind == OrderKind::force_commit || order.kind == OrderKind::force_rollback))
+        m_forced_answers[order.xid] = {order.kind == OrderKind::force_commit ? events::Outcome::commit : events::Outcome::abort, std::move(answer)};
+    else instance.held.emplace_back(std::move(answer), token);
     release(key, outputs);
 }
 
@@ -390,6 +398,7 @@ void Core::on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outpu
     answer.request = open.request;
     auto unopened = m_books.unopened(open.lines);
     if (const auto agree = can_open(*this, open.lines); unopened && !agree) unopened = agree.error();
+    if (m_books.external()) unopened = needs_ledger(m_config.self);
     if (const auto opened = unopened ? m_books.open(*unopened) : base::Result<std::size_t>(unopened.error()); !opened) {
         answer.reject(opened.error());
         outputs.push_back({std::move(answer), 0, token});
@@ -417,7 +426,9 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     answer.request = set.request;
     const auto line = m_books.line(set.account);
     const events::AccountLine after = line ? events::with_settings(*line, set.settings) : events::AccountLine{};
-    if (!line) {
+    if (m_books.external()) {
+        answer.reject(needs_ledger(m_config.self));
+    } else if (!line) {
         answer.reject(base::not_found(msg("account %1 does not exist at %2", set.account, m_config.self.name())));
     } else if (auto can = can_set(*this, set.account, after); !can) {
         answer.reject(can.error());

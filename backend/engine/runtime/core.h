@@ -91,7 +91,9 @@ struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Paymen
 struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
 // The settings of an account have changed, so scheduled payments that it could not cover may succeed now.
 struct AccountChanged { NodeId node; std::string account; };
-using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged>;
+struct RecoverAccounts {};  // Asks the external accounts for their prepared branches, and repeats the bookings that have failed.
+using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged,
+                               RecoverAccounts, ports::AccountsAnswer, ports::AccountsWait>;
 
 // ---- outputs, in order ----
 struct OutAppend { std::uint64_t lsn; events::RecordPtr record; std::vector<NodeId> quorum; };
@@ -117,7 +119,7 @@ struct OutAnswer {  // to a client or operator
 };
 struct OutFinished { Xid xid; bool coordinator; };  // the instance is gone: forget what was kept beside it
 struct OutBegin { events::RecordPtr scheduled; };      // the day of this payment has come: it is to be submitted like any other
-using OutBody = std::variant<OutAppend, OutSend, OutTimer, OutCancelTimer, OutAskVote, OutObserve, OutAnswer, OutFinished, OutBegin>;
+using OutBody = std::variant<OutAppend, OutSend, OutTimer, OutCancelTimer, OutAskVote, OutObserve, OutAnswer, OutFinished, OutBegin, ports::AccountsCall>;
 
 struct Output {
     OutBody body;
@@ -252,6 +254,17 @@ class Core {
     bool answer_paid(Instance& instance, OutAnswer& out) const;
     base::Digest128 digest_of(const Instance& instance) const;
     static events::LogEntry holder_entry(const ports::Paid& paid);
+    // ---- external accounts: core_accounts.cpp ----
+    void prepare_externally(const Xid& xid, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs);
+    void settle_externally(const Xid& xid, const Instance& instance, events::Outcome outcome, std::uint64_t token, Outputs& outputs);
+    void observe_legs(const Xid& xid, events::EventKind kind, const events::Payment& payment, std::uint64_t token, Outputs& outputs);
+    void recover_accounts(Outputs& outputs);
+    void on_accounts_wait(const ports::AccountsWait& wait, Outputs& outputs);
+    void on_accounts_answer(const ports::AccountsAnswer& answer, Outputs& outputs);
+    void on_prepared(const ports::AccountsAnswer& answer, Outputs& outputs);
+    void on_booked(const Xid& xid, events::Outcome outcome, Outputs& outputs);
+    void on_recovered(const ports::AccountsAnswer& answer, Outputs& outputs);
+    void end_orphan(const Xid& xid, Outputs& outputs);
     // ---- a log that has lost records: core_losses.cpp ----
     bool outdated(const Key& key, const Instance& instance) const;
     bool distrusts(const Xid& xid) const;
@@ -312,7 +325,7 @@ class Core {
     void chain(events::Record& order);
     std::uint64_t append(events::RecordPtr record, std::vector<NodeId> quorum, std::uint64_t token, std::uint64_t after, Outputs& outputs);
     std::uint64_t low_water() const;
-    commit::Context context(NodeId coordinator) const { return {m_config, m_config.self, m_incarnation, coordinator, m_config.shape}; }
+    commit::Context context(NodeId coordinator) const { return {m_config, m_config.self, m_incarnation, coordinator, m_config.shape, m_books.external() != nullptr}; }
     base::Result<> replay(const events::RecordPtr& record, std::uint64_t lsn);  // 0: from a snapshot
     void resume_instances(Outputs& outputs);
 
@@ -342,6 +355,8 @@ class Core {
     std::map<base::Digest128, Xid> m_guarded;         // by open branches here; follows from the instances
     std::uint64_t m_order_hash = 0;
     Books m_books;
+    struct ForcedAnswer { events::Outcome outcome; OutAnswer answer; };
+    std::map<Xid, ForcedAnswer> m_forced_answers;     // for operators whose forced outcome the external accounts have yet to confirm
     ScheduledPayments m_scheduled;
     events::Day m_today = 0;                          // 0: nobody has told. No part of the value, as all that follows
     int m_scheduled_tries = 0;

@@ -68,6 +68,7 @@ void take_words(commit::Effect& effect) {
                    [](commit::Undo&) {},
                    [](commit::Finish&) {},
                    [](commit::Tell&) {},
+                   [](commit::Book&) {},
                },
                effect);
 }
@@ -206,6 +207,10 @@ void Core::perform(const Key& key, Instance& instance, Held&& held, Outputs& out
         void operator()(commit::Answer& answer) { core.send_answer(key, instance, answer, token, outputs); }
         void operator()(commit::Observe& observe) { core.observe(key.xid, observe.kind, std::move(observe.note), after, token, outputs); }
         void operator()(commit::Tell& tell) { core.tell(tell, token, outputs); }
+        void operator()(commit::Book& book) {
+            if (instance.machine->phase() != commit::Phase::prepared) return;  // Recover has meanwhile reported its end.
+            outputs.push_back({core.m_books.external()->end(key.xid, book.outcome, ExternalAccounts::Step::booking, token), after, token});
+        }
         void operator()(commit::Finish& finish) {
             instance.finishing = true;
             instance.remember = finish.remember;
@@ -245,6 +250,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
 void Core::ask_vote(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {
     const std::uint64_t after = m_instances.at(key).released_by;
     if (!guard_key(key, m_instances.at(key), token, outputs)) return;
+    if (m_books.external()) return prepare_externally(key.xid, payment, token, outputs);
     std::vector<ledger::Touch> touched;
     const std::optional<ledger::Verdict> verdict = m_books.prepare(key.xid, payment, touched);
     if (!verdict) {
@@ -296,6 +302,7 @@ void Core::observe_locks(const Xid& xid, const std::vector<ledger::Touch>& touch
 }
 
 void Core::settle(const Key& key, Instance& instance, events::Outcome outcome, std::uint64_t token, Outputs& outputs) {
+    if (m_books.external()) return settle_externally(key.xid, instance, outcome, token, outputs);
     std::vector<ledger::Granted> list;
     const auto touches = m_books.settle(key.xid, outcome, list);
     const bool post = outcome == events::Outcome::commit;
@@ -367,6 +374,7 @@ void Core::synced(std::uint64_t lsn, Outputs& outputs) {
     if (!m_started && m_synced_lsn >= m_start_lsn) {
         m_started = true;
         resume_instances(outputs);
+        recover_accounts(outputs);
         auto deferred = std::move(m_deferred);
         m_deferred.clear();
         for (auto& input : deferred) step(input.input, input.token, outputs);

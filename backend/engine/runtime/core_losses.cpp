@@ -150,6 +150,7 @@ void Core::book_again(const events::Record& record, std::vector<ledger::Granted>
 // This node had agreed to the payment, so the accounts that its log does not know were opened in the part that is lost: with how much,
 // nobody can tell.
 void Core::open_unknown(const events::Payment& payment, std::uint64_t token, Outputs& outputs) {
+    if (m_books.external()) return;
     std::vector<events::AccountLine> lines;
     for (const auto& leg : payment.legs) {
         const bool named = std::any_of(lines.begin(), lines.end(), [&](const auto& line) { return line.name() == leg.name(); });
@@ -221,6 +222,17 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     };
     if (m_instances.contains(key)) return m_losses.cover(key.xid, m_config.self) && deliver();  // in doubt, or somebody has forced it since
     if (decision->outcome != Outcome::commit || m_finished.contains(decision->xid)) return false;
+    if (m_books.external()) {  // They know whether they have booked it, so the branch is restored as prepared and Commit is repeated.
+        auto prepared = std::make_shared<events::Record>();
+        prepared->kind = RecordKind::prepared;
+        prepared->forced = true;
+        prepared->xid = decision->xid;
+        prepared->protocol = decision->protocol;
+        prepared->enrolled = decision->enrolled;
+        prepared->payment = decision->payment;
+        stand_again(prepared, token, outputs);
+        return deliver();
+    }
     open_unknown(*decision->payment, token, outputs);
     Text why = decision->text;  // it is not to be booked unseen
     if (const auto* leg = m_books.in_other_currency(*decision->payment))

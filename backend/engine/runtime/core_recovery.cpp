@@ -28,7 +28,8 @@ events::RecordPtr with_own_lsn(bool coordinator, const events::RecordPtr& record
 base::Result<Core> Core::replay_log(CoreConfig config, const ports::Recovered& log) {
     Core core;
     core.m_config = std::move(config);
-    core.m_books = Books(core.m_config.voter);
+    const bool external = core.m_config.shape && core.m_config.shape->has_external_accounts(core.m_config.self);
+    core.m_books = Books(external ? Voter::external_accounts : core.m_config.voter);
     core.m_several_managers = core.m_config.shape && core.m_config.shape->managers().size() > 1;
     core.m_guards_keys = core.m_config.guards_keys();
     core.m_uses_store = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).uses_store;

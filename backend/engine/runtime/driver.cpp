@@ -33,6 +33,7 @@ base::Result<std::unique_ptr<Driver>> Driver::start(CoreConfig config, const por
     // The token of a step is the seq of the event that caused it; the restart event is the first of its incarnation.
     auto core = Core::recover(std::move(config), log, 1, outputs);
     if (!core) return core.error();
+    INDOUBT_CHECK(!core->books().external() || ports.accounts, "a participant with external accounts needs their port");
     std::unique_ptr<Driver> driver(new Driver(std::move(ports), std::move(core).value()));
     driver->m_hlc = std::max(after_hlc, log.last_hlc);
     driver->read_clock();
@@ -86,6 +87,9 @@ bool Driver::handle(DriverInput&& input) {
                           [&](ExternalVote& vote) { return step(vote, {}); },
                           [&](WithdrawParked& withdraw) { return step(withdraw, {}); },
                           [&](AccountChanged& changed) { return step(changed, {}); },
+                          [&](RecoverAccounts& recover) { return step(recover, {}); },
+                          [&](ports::AccountsAnswer& answer) { return answered(std::move(answer)); },
+                          [&](ports::AccountsWait& wait) { return step(wait, {}); },
                           [&](KeyQuery& query) { return query_key(std::move(query)), true; },
                           [&](KeyScan& scan) { return scan_keys(std::move(scan)), true; },
                           [&](AskNow& ask) { return ask_now(ask.coordinator), true; },
@@ -199,6 +203,7 @@ bool Driver::perform_one(Output& output) {
                           [&](OutAnswer& out) { return m_ports.answer(out), true; },
                           [&](OutFinished& out) { return finished(out), true; },
                           [&](OutBegin& out) { return m_due.push_back(std::move(out.scheduled)), true; },
+                          [&](ports::AccountsCall& call) { return m_ports.accounts->call(std::move(call)), true; },
                           [](OutAskVote&) { return true; },  // whoever votes for the ledger sees the PREPARE, and sends an ExternalVote
                       },
                       output.body);
@@ -207,7 +212,9 @@ bool Driver::perform_one(Output& output) {
 void Driver::observe(const Output& output, OutObserve& out) {
     // Whoever first has a reason to keep a trace announces it on its next messages.
     const bool abort = out.kind == EventKind::decide && out.note->outcome == events::Outcome::abort;
-    if (abort || out.kind == EventKind::ask || out.kind == EventKind::heuristic || out.kind == EventKind::damage) keep(out.xid);
+    if (abort || out.kind == EventKind::ask || out.kind == EventKind::heuristic || out.kind == EventKind::damage ||
+        out.note->topic == events::NoteTopic::accounts_waiting)
+        keep(out.xid);
     Event event = make(out.kind, out.xid, causes_of(output, out.xid, out.quorum));
     event.payload = std::move(out.note);
     const EventRef ref = record_event(std::move(event));
@@ -320,7 +327,20 @@ bool Driver::fire_timers() {
         armed->second.armed = false;
         if (!expire(due.key)) return false;
     }
+    if (m_recover_ns && *m_recover_ns <= now) {
+        m_recover_ns.reset();  // The next answer sets it again.
+        if (!step(RecoverAccounts{}, {})) return false;
+    }
     return begin_due();
+}
+
+bool Driver::answered(ports::AccountsAnswer&& answer) {
+    constexpr std::int64_t retry_ms = 1000;
+    if (!step(std::move(answer), {})) return false;
+    const std::int64_t delay_ms = m_core.books().external()->needs_recovery() ? retry_ms : m_ports.recover_interval_ms;
+    const std::int64_t due_ns = m_ports.clock.cluster_ns() + delay_ms * 1'000'000;
+    if (delay_ms > 0) m_recover_ns = std::min(due_ns, m_recover_ns.value_or(due_ns));
+    return true;
 }
 
 bool Driver::expire(const TimerKey& key) {
@@ -362,6 +382,7 @@ std::optional<std::int64_t> Driver::next_timer_ns() const {
     if (!m_deadlines.empty()) next = m_deadlines.top().at_ns;
     if (!m_delayed.empty() && (!next || m_delayed.begin()->first < *next)) next = m_delayed.begin()->first;
     if (m_core.scheduled().waiting() > 0 && (!next || m_day_until_ns < *next)) next = m_day_until_ns;
+    if (m_recover_ns && (!next || *m_recover_ns < *next)) next = m_recover_ns;
     if (!m_due.empty()) next = m_ports.clock.cluster_ns();
     return next;
 }

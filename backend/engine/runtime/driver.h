@@ -31,7 +31,7 @@ struct Suspension { bool on = true; Text text; };  // the shell suspends this no
 struct Kept { ports::PaidList list; };  // the index has it on disk
 struct AskNow { NodeId coordinator; };  // it can be reached again: branches in doubt need not wait for their back-off
 using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, AskNow,
-                                 ports::PaidAnswer, Kept, AccountChanged, KeyQuery, KeyScan>;
+                                 ports::PaidAnswer, Kept, AccountChanged, KeyQuery, KeyScan, RecoverAccounts, ports::AccountsAnswer, ports::AccountsWait>;
 
 struct Ports {
     ports::Log& log;
@@ -41,6 +41,9 @@ struct Ports {
     FaultBox& faults;
     std::function<void(const OutAnswer&)> answer;       // to clients; called on the loop thread
     std::function<void(const Text& why)> crash;         // the shell must drop this driver; nothing is done after the call
+    ports::Accounts* accounts = nullptr;                // of a participant with external accounts
+    // Recover is called at the start, a second after a failed call, and at this interval. A simulation sets 0, so that it can come to rest.
+    std::int64_t recover_interval_ms = 10'000;
 };
 
 struct DriverStats {
@@ -156,6 +159,7 @@ class Driver {
     void tell_of(const FaultNotice& fault);
     bool tell_day();
     bool begin_due();
+    bool answered(ports::AccountsAnswer&& answer);
 
     Ports m_ports;
     Core m_core;
@@ -165,6 +169,7 @@ class Driver {
     events::Day m_day = 0;                                                  // as the core was told; 0: not yet
     events::Day m_day_named = 0;                                            // in the trace
     std::int64_t m_day_until_ns = 0;
+    std::optional<std::int64_t> m_recover_ns;                               // cluster time of the next Recover
     bool m_crashed = false, m_announced = false;
     std::vector<events::Event> m_early;                                     // made before the incarnation record was durable
     std::int64_t m_now_ns = 0, m_host_ns = 0;                               // as of the input at hand

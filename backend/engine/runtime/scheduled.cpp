@@ -209,6 +209,7 @@ bool passes(Refusal refusal) {
         case Refusal::type_not_allowed:
         case Refusal::over_cap:
         case Refusal::beyond_rest:
+        case Refusal::declined:
             return false;
         case Refusal::none:
         case Refusal::lock_timeout:
@@ -223,6 +224,7 @@ bool passes(Refusal refusal) {
         case Refusal::deposed:
         case Refusal::terminated:
         case Refusal::paid_before:
+        case Refusal::accounts_error:
             return true;
     }
     return true;

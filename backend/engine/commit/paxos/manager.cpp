@@ -20,6 +20,7 @@ void Manager::step(const Input& input, Effects& effects) {
                    [&](const Timeout& timeout) { on_timeout(timeout.kind, effects); },
                    [&](const Order& order) { on_order(order, effects); },
                    [&](const Restart& restart) { on_restart(restart, effects); },
+                   [](const Booked&) {},  // for participants
                    [&](const Suspect& suspect) { on_suspect(suspect.node, effects); },
                    [](const Told&) {},       // only raft-2pc has a group to hear from
                    [](const LocalVote&) {},  // for participants

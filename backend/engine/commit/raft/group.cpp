@@ -34,6 +34,7 @@ void Group::step(const Input& input, Effects& effects) {
                    [&](const Timeout& timeout) { on_timeout(timeout.kind, effects); },
                    [&](const Told& told) { on_told(told, effects); },
                    [&](const Restart& restart) { on_restart(restart, effects); },
+                   [](const Booked&) {},  // for participants
                    [&](const Suspect& suspect) {
                        if (suspect.node != m_leader || m_role != Role::follower) return;
                        m_asked = true;  // the report says what no answer would have said: the leader is gone

@@ -2,6 +2,7 @@
 #include "engine/commit/two_phase/participant.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/overloaded.h"
 #include "base/text.h"
@@ -23,6 +24,7 @@ void Participant::step(const Input& input, Effects& effects) {
                    [&](const Timeout& timeout) { on_timeout(timeout.kind, effects); },
                    [&](const Order& order) { on_order(order, effects); },
                    [&](const Restart& restart) { on_restart(restart, effects); },
+                   [&](const Booked& booked) { on_booked(booked.outcome, effects); },
                    [](const Suspect&) {},  // nothing here rests on reports of failures
                    [](const Begin&) {},    // for coordinators
                    [](const Told&) {},     // for coordinators
@@ -116,6 +118,23 @@ void Participant::on_decision(Outcome outcome, const Message& message, Effects& 
 }
 
 void Participant::conclude(Outcome outcome, std::uint64_t proof_lsn, NodeId proof_node, NodeId tell, Effects& effects) {
+    if (!m_id.context.external_accounts) return log_decision(outcome, proof_lsn, proof_node, tell, effects);
+    if (m_booking.decided != Outcome::none) return;
+    effects.push_back(CancelTimer{TimerKind::inquiry});
+    if (m_booking.forced == Outcome::none) effects.push_back(Book{outcome});
+    m_booking = {outcome, m_booking.forced, tell, proof_node, proof_lsn, m_booking.order};
+}
+
+// Any ending other than the booking of the decision is a heuristic outcome. It has an operator's note only if that operator chose it.
+void Participant::on_booked(Outcome outcome, Effects& effects) {
+    if (m_phase != Phase::prepared) return;
+    const Booking booking = std::exchange(m_booking, {});
+    if (booking.forced == Outcome::none && booking.decided == outcome) return log_decision(outcome, booking.proof_lsn, booking.proof_node, booking.tell, effects);
+    log_heuristic(outcome, booking.forced == outcome ? booking.order : nullptr, effects);
+    if (booking.decided != Outcome::none) settle_heuristic(booking.decided, booking.tell, effects);
+}
+
+void Participant::log_decision(Outcome outcome, std::uint64_t proof_lsn, NodeId proof_node, NodeId tell, Effects& effects) {
     effects.push_back(CancelTimer{TimerKind::inquiry});
     Record decision = m_id.record(RecordKind::decision, m_policy->acknowledges(outcome));  // the ACK rests on it
     decision.outcome = outcome;
@@ -281,6 +300,8 @@ void Participant::ask_peer(NodeId peer, Effects& effects) const {
 base::Result<> Participant::permits(const Order& order) const {
     const std::string here = m_id.context.self.name();
     const Text stands = base::term(word(m_phase));
+    if (m_booking.asked() != Outcome::none)
+        return base::failed_precondition(msg("the branch at %1 is waiting for its external accounts to book %2, and retries automatically", here, events::word(m_booking.asked())));
     switch (order.kind) {
         case OrderKind::force_commit:
         case OrderKind::force_rollback:
@@ -305,8 +326,11 @@ base::Result<> Participant::permits(const Order& order) const {
                                                                                   "forced outcome", here));
             if (m_known == Outcome::none) return base::failed_precondition(msg("%1 has not received the decision yet, so it is unknown "
                                                                                "whether there is heuristic damage", here));
-            if ((m_known == Outcome::commit) != (m_heuristic == Heuristic::commit)) return base::Ok{};
-            return base::failed_precondition(msg("nothing to compensate: the forced outcome at %1 matches the decision", here));
+            if ((m_known == Outcome::commit) == (m_heuristic == Heuristic::commit))
+                return base::failed_precondition(msg("nothing to compensate: the forced outcome at %1 matches the decision", here));
+            if (!m_id.context.external_accounts) return base::Ok{};
+            return base::failed_precondition(msg("compensation needs the built-in ledger; correct the balances in the external accounts of %1, "
+                                                 "and then forget the branch", here));
         case OrderKind::refuse:
             if (m_phase != Phase::none && m_phase != Phase::active) return base::failed_precondition(msg("the branch at %1 has already voted and can no longer vote NO", here));
             if (may_refuse(m_phase == Phase::none ? order.enrolled : m_enrolled)) return base::Ok{};
@@ -385,17 +409,24 @@ void Participant::compensate(const Order& order, Effects& effects) {
 }
 
 void Participant::force(Outcome outcome, const Order& order, Effects& effects) {
+    if (!m_id.context.external_accounts) return log_heuristic(outcome, order.note, effects);
+    m_booking.forced = outcome;
+    m_booking.order = order.note;
+    effects.push_back(Book{outcome});
+}
+
+void Participant::log_heuristic(Outcome outcome, const std::shared_ptr<const events::OperatorNote>& order, Effects& effects) {
     m_phase = Phase::heuristic;
     m_heuristic = outcome == Outcome::commit ? Heuristic::commit : Heuristic::rollback;
     Record heuristic = m_id.record(RecordKind::heuristic, true);
     heuristic.outcome = outcome;
     heuristic.heuristic = m_heuristic;
-    heuristic.order = order.note;
+    heuristic.order = order;
     effects.push_back(Append{std::move(heuristic), {}});
     events::Note note;
     note.outcome = outcome;
     note.heuristic = m_heuristic;
-    note.order = order.note;
+    note.order = order;
     effects.push_back(Observe{events::EventKind::heuristic, std::move(note)});
     if (outcome == Outcome::commit) effects.push_back(Apply{});
     else effects.push_back(Undo{});
@@ -446,19 +477,21 @@ void Participant::on_restart(const Restart& restart, Effects& effects) {
 bool Participant::equals(const Machine& other) const {
     const auto* o = dynamic_cast<const Participant*>(&other);
     return o && m_policy == o->m_policy && m_id == o->m_id && m_phase == o->m_phase && m_heuristic == o->m_heuristic &&
-           m_known == o->m_known && m_enrolled == o->m_enrolled;
+           m_known == o->m_known && m_enrolled == o->m_enrolled && m_booking == o->m_booking;
 }
 
 std::uint64_t Participant::hash() const {
     base::Hasher hasher;
     hasher.add(m_id.context.self.packed()).add(base::hash_value(m_id.xid)).add(static_cast<std::uint64_t>(m_phase));
     hasher.add(static_cast<std::uint64_t>(m_heuristic)).add(static_cast<std::uint64_t>(m_known));
+    if (m_booking.asked() != Outcome::none) hasher.add(static_cast<std::uint64_t>(m_booking.decided)).add(static_cast<std::uint64_t>(m_booking.forced));
     return hasher.value();
 }
 
 std::string Participant::describe() const {
     std::string text = "participant " + std::string(word(m_phase));
     if (m_heuristic != Heuristic::none) text += " (" + std::string(events::word(m_heuristic)) + ", decision " + (m_known == Outcome::none ? "unknown" : std::string(events::word(m_known))) + ")";
+    if (m_booking.asked() != Outcome::none) text += ", booking " + std::string(events::word(m_booking.asked()));
     return text;
 }
 

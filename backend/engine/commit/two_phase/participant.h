@@ -32,7 +32,7 @@ class Participant : public Machine {
     virtual void ask(Effects& effects);
     void ask_peer(NodeId peer, Effects& effects) const;
     void ask_peers(Effects& effects) const;
-    virtual bool in_doubt() const { return m_phase == Phase::prepared; }  // and nobody has forced it
+    virtual bool in_doubt() const { return m_phase == Phase::prepared && m_booking.decided == Outcome::none; }  // and nobody has forced it
 
     void on_prepare(const Message& message, Effects& effects);
     void on_decision(Outcome outcome, const Message& message, Effects& effects);
@@ -41,9 +41,12 @@ class Participant : public Machine {
     void on_order(const Order& order, Effects& effects);
     void recall(const Restart& restart);
     void conclude(Outcome outcome, std::uint64_t proof_lsn, NodeId proof_node, NodeId tell, Effects& effects);
+    void log_decision(Outcome outcome, std::uint64_t proof_lsn, NodeId proof_node, NodeId tell, Effects& effects);
+    void on_booked(Outcome outcome, Effects& effects);
     void settle_heuristic(Outcome outcome, NodeId tell, Effects& effects);
     void tell_damage(Effects& effects) const;
     void force(Outcome outcome, const Order& order, Effects& effects);
+    void log_heuristic(Outcome outcome, const std::shared_ptr<const events::OperatorNote>& order, Effects& effects);
     void compensate(const Order& order, Effects& effects);
     void forget(const Order& order, Effects& effects);
     // Of a delivery: that it names a record, and a node that could hold it: the coordinator, or another branch that moves money. A
@@ -66,6 +69,15 @@ class Participant : public Machine {
     std::vector<Enrolled> m_enrolled;
     std::uint64_t m_low_water = 0;
     bool m_orphaned = false;                  // the coordinator has lost its records; says only what a person may do, so no part of the value
+    // What is logged once the external accounts have answered. The branch stays prepared until then.
+    struct Booking {
+        Outcome decided = Outcome::none, forced = Outcome::none;
+        NodeId tell, proof_node;
+        std::uint64_t proof_lsn = 0;
+        std::shared_ptr<const events::OperatorNote> order;
+        Outcome asked() const { return forced == Outcome::none ? decided : forced; }
+        friend bool operator==(const Booking& a, const Booking& b) { return a.decided == b.decided && a.forced == b.forced && a.tell == b.tell; }
+    } m_booking;
 };
 
 }  // namespace indoubt::commit::two_phase

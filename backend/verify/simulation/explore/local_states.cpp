@@ -63,6 +63,7 @@ class Stepping {
     void take(runtime::OutAnswer& out) {
         if (out.outcome != Outcome::none) state().deeds |= out.outcome == Outcome::commit ? told_commit : told_abort;
     }
+    void take(ports::AccountsCall&) { INDOUBT_CHECK(false, "this search has no external accounts"); }
     void take(runtime::OutBegin&) { INDOUBT_CHECK(false, "no day begins in a search, so nothing waits for one"); }
     void take(runtime::OutFinished& out) {
         std::erase_if(state().armed, [&](const ArmedTimer& timer) { return timer.xid == out.xid && timer.coordinator == out.coordinator; });

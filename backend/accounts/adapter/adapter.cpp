@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "accounts/adapter/adapter.h"
+
+namespace indoubt::adapter {
+
+std::string BranchIds::id(const base::Xid& xid) const { return "indoubt-" + node.name() + "-" + xid.text(); }
+
+std::optional<base::Xid> BranchIds::parse(std::string_view text) const {
+    const auto xid = base::Xid::parse(text.substr(text.rfind('-') + 1));
+    if (!xid || xid->cluster != cluster || id(*xid) != text) return std::nullopt;
+    return *xid;
+}
+
+}  // namespace indoubt::adapter

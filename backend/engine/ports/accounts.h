@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The port to external accounts: those that a participant keeps in a user's service or database instead of the built-in ledger.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "events/message.h"
+
+namespace indoubt::ports {
+
+enum class AccountsMethod : std::uint8_t { prepare, commit, abort, recover };
+
+struct AccountsCall {
+    AccountsMethod method = AccountsMethod::recover;
+    base::Xid xid = {};                    // empty for recover
+    events::PaymentPtr payment = nullptr;  // prepare: `legs` are those of this participant
+    std::vector<base::Xid> expected = {};  // recover: the node believes that these branches are prepared
+    // abort: the node no longer remembers this branch, or never logged it. If the log on disk shows that it committed, the accounts have
+    // lost a commit, and the shell sends Commit instead.
+    bool orphan = false;
+};
+
+struct AccountsBranch {
+    base::Xid xid;
+    events::Outcome outcome = events::Outcome::none;  // none: it is prepared
+    friend auto operator<=>(const AccountsBranch&, const AccountsBranch&) = default;
+};
+
+struct AccountsAnswer {
+    AccountsMethod method = AccountsMethod::recover;
+    base::Xid xid = {};
+    // An error, a timeout or an invalid reply, described by `text`. The call may have taken effect, or may still take effect later.
+    bool failed = false;
+    events::Refusal refusal = events::Refusal::none;  // prepare: none is a YES. After a NO, nothing is prepared.
+    events::Outcome outcome = events::Outcome::none;  // commit and abort: how the branch really ended
+    Text text = {};
+    // recover: every prepared branch of this participant, and optionally those expected branches that have ended
+    std::vector<AccountsBranch> branches = {};
+};
+
+// Says why a Prepare has not been answered yet.
+struct AccountsWait {
+    base::Xid xid;
+    Text text;
+    std::string account = {};  // if known
+    base::Xid blocker = {};    // if the lock belongs to another payment of this cluster
+};
+
+class Accounts {
+  public:
+    virtual ~Accounts() = default;
+    // Never blocks. Each call gets exactly one answer within a bounded time, as an input of the driver. A node has at most one call under
+    // way for each branch, and one Recover. It never repeats a Prepare.
+    virtual void call(AccountsCall call) = 0;
+};
+
+}  // namespace indoubt::ports

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Connects the branches of a participant to its external accounts. The accounts act first and the log follows: PREPARED is written after
+// their YES, and an outcome after they have booked it. A record therefore means the same as with the built-in ledger. A crash in between
+// leaves an orphan, which Recover finds, or a branch in doubt, which learns the decision again and repeats the call.
+#include <algorithm>
+#include <utility>
+
+#include "base/check.h"
+#include "engine/runtime/core.h"
+
+namespace indoubt::runtime {
+
+using events::EventKind;
+using events::NoteTopic;
+using events::Outcome;
+using events::Refusal;
+using events::Vote;
+using ports::AccountsMethod;
+using AccountsStep = ExternalAccounts::Step;
+
+namespace {
+
+events::Note accounts_note(NoteTopic topic, Text text, Outcome outcome = Outcome::none) {
+    events::Note note;
+    note.topic = topic;
+    note.text = std::move(text);
+    note.outcome = outcome;
+    return note;
+}
+
+// How a finished branch was booked. None: the node does not remember.
+Outcome booked_outcome(const FinishedXids& finished, const Xid& xid) {
+    if (const auto forced = finished.heuristic(xid); forced != events::Heuristic::none)
+        return forced == events::Heuristic::commit ? Outcome::commit : Outcome::abort;
+    const events::Knowledge known = finished.knowledge(xid);
+    if (known == events::Knowledge::unknown) return Outcome::none;
+    return known == events::Knowledge::committed ? Outcome::commit : Outcome::abort;
+}
+
+}  // namespace
+
+void Core::prepare_externally(const Xid& xid, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {
+    ExternalAccounts& accounts = *m_books.external();
+    // Waiting for a timeout would keep the locks of the payment's other branches.
+    if (const auto& outage = accounts.outage())
+        return run({xid, false}, commit::LocalVote{Vote::no, Refusal::accounts_error, *outage}, token, outputs);
+    if (accounts.find(xid))
+        return run({xid, false}, commit::LocalVote{Vote::no, Refusal::already_finished, msg("this transaction has already finished here")},
+                   token, outputs);
+    outputs.push_back({accounts.prepare(xid, payment, token), 0, token});
+}
+
+// Handles Apply and Undo. A branch that has voted YES is booked by now, so only its events remain.
+void Core::settle_externally(const Xid& xid, const Instance& instance, Outcome outcome, std::uint64_t token, Outputs& outputs) {
+    for (const auto& record : instance.records) {
+        if (record->kind != events::RecordKind::prepared) continue;
+        observe_legs(xid, outcome == Outcome::commit ? EventKind::apply : EventKind::undo, *record->payment, token, outputs);
+        return observe_legs(xid, EventKind::unlock, *record->payment, token, outputs);
+    }
+    if (auto* branch = m_books.external()->find(xid); branch && branch->step == AccountsStep::preparing)
+        branch->step = AccountsStep::abandoned;
+}
+
+void Core::observe_legs(const Xid& xid, EventKind kind, const events::Payment& payment, std::uint64_t token, Outputs& outputs) {
+    for (const events::Leg& leg : payment.legs) {
+        if (!leg.moves_money()) continue;
+        events::Note note = accounts_note(NoteTopic::external_account, {});
+        note.account = leg.name();
+        note.leg = leg.kind;
+        note.amount = {kind == EventKind::apply ? leg.signed_minor() : leg.amount.minor, leg.amount.currency};
+        observe(xid, kind, std::move(note), m_instances.at({xid, false}).released_by, token, outputs);
+    }
+}
+
+void Core::recover_accounts(Outputs& outputs) {
+    if (!m_books.external()) return;
+    for (auto& call : m_books.external()->recover()) outputs.push_back({std::move(call)});
+}
+
+void Core::on_accounts_wait(const ports::AccountsWait& wait, Outputs& outputs) {
+    const auto* branch = m_books.external()->find(wait.xid);
+    if (!branch || branch->step != AccountsStep::preparing) return;
+    events::Note note = accounts_note(NoteTopic::accounts_waiting, wait.text);
+    note.account = wait.account;
+    note.other = wait.blocker;
+    observe(wait.xid, wait.blocker.empty() ? EventKind::note : EventKind::wait, std::move(note), 0, branch->token, outputs);
+}
+
+void Core::on_accounts_answer(const ports::AccountsAnswer& answer, Outputs& outputs) {
+    ExternalAccounts& accounts = *m_books.external();
+    if (answer.failed) accounts.call_failed();
+    if (answer.method == AccountsMethod::recover) return on_recovered(answer, outputs);
+    auto* branch = accounts.find(answer.xid);
+    INDOUBT_CHECK(branch, "the accounts port answers each call once");
+    if (answer.method == AccountsMethod::prepare) return on_prepared(answer, outputs);
+    INDOUBT_CHECK(answer.failed || answer.outcome != Outcome::none, "the accounts port reports a reply without an outcome as a failure");
+
+    if (branch->step != AccountsStep::booking) {
+        if (!answer.failed && (branch->step == AccountsStep::orphaned || answer.outcome != branch->outcome)) {
+            const Text text = msg("the external accounts still had a branch of %1, which has now ended with %2", answer.xid.text(),
+                                  events::word(answer.outcome));
+            observe({}, EventKind::note, accounts_note(NoteTopic::none, text), 0, 0, outputs);
+        }
+        return accounts.forget(answer.xid);
+    }
+    if (!answer.failed) return on_booked(answer.xid, answer.outcome, outputs);
+
+    branch->step = AccountsStep::failed;
+    if (std::exchange(branch->reported, true)) return;
+    observe(answer.xid, EventKind::note, accounts_note(NoteTopic::accounts_waiting, answer.text, branch->outcome), 0, branch->token,
+            outputs);
+    if (auto forced = m_forced_answers.extract(answer.xid)) {
+        forced.mapped().answer.reject(base::unavailable(
+            msg("the external accounts of %1 have not confirmed the forced outcome, and %1 will retry until it restarts: %2",
+                m_config.self.name(), answer.text)));
+        outputs.push_back({std::move(forced.mapped().answer), 0, branch->token});
+    }
+}
+
+void Core::on_prepared(const ports::AccountsAnswer& answer, Outputs& outputs) {
+    ExternalAccounts& accounts = *m_books.external();
+    const ExternalAccounts::Branch branch = *accounts.find(answer.xid);
+    // The branch may have aborted while its Undo still waits for a forced write.
+    const commit::Machine* machine = instance(answer.xid, false);
+    const bool awaited = branch.step == AccountsStep::preparing && machine && machine->phase() == commit::Phase::active;
+    commit::LocalVote vote{Vote::no, answer.failed ? Refusal::accounts_error : answer.refusal, answer.text};
+    if (vote.refusal == Refusal::none)
+        vote = {std::ranges::any_of(branch.payment->legs, &events::Leg::moves_money) ? Vote::yes : Vote::read_only};
+
+    if (awaited && vote.vote == Vote::yes) {
+        accounts.find(answer.xid)->step = AccountsStep::prepared;
+        observe_legs(answer.xid, EventKind::lock, *branch.payment, branch.token, outputs);
+    } else if (answer.failed || vote.vote != Vote::no) {
+        outputs.push_back({accounts.end(answer.xid, Outcome::abort, AccountsStep::releasing, branch.token), 0, branch.token});
+    } else {
+        accounts.forget(answer.xid);
+    }
+    if (awaited) run({answer.xid, false}, vote, branch.token, outputs);
+}
+
+void Core::on_booked(const Xid& xid, Outcome outcome, Outputs& outputs) {
+    const Key key{xid, false};
+    const std::uint64_t token = m_books.external()->find(xid)->token;
+    m_books.external()->forget(xid);
+    run(key, commit::Booked{outcome}, token, outputs);
+    auto forced = m_forced_answers.extract(xid);
+    if (!forced) return;
+    if (forced.mapped().outcome != outcome)
+        forced.mapped().answer.reject(base::failed_precondition(
+            msg("the external accounts of %1 had already ended this branch with %2", m_config.self.name(), events::word(outcome))));
+    m_instances.at(key).held.emplace_back(std::move(forced.mapped().answer), token);  // behind the HEURISTIC record
+    release(key, outputs);
+}
+
+void Core::on_recovered(const ports::AccountsAnswer& answer, Outputs& outputs) {
+    ExternalAccounts& accounts = *m_books.external();
+    if (answer.failed != accounts.outage().has_value())
+        observe({}, EventKind::note,
+                answer.failed ? accounts_note(NoteTopic::accounts_unavailable, answer.text)
+                              : accounts_note(NoteTopic::accounts_available, msg("the external accounts are available again")),
+                0, 0, outputs);
+    for (const ports::AccountsBranch& listed : accounts.recovered(answer)) {
+        if (listed.xid.cluster != m_config.shape->tag()) continue;
+        const auto* branch = accounts.find(listed.xid);
+        if (listed.outcome == Outcome::none && !branch) end_orphan(listed.xid, outputs);
+        // Only an expected branch can have been ended by hand. An earlier incarnation may have ended any other.
+        if (listed.outcome != Outcome::none && branch && branch->step == AccountsStep::prepared)
+            on_booked(listed.xid, listed.outcome, outputs);
+    }
+}
+
+void Core::end_orphan(const Xid& xid, Outputs& outputs) {
+    Outcome outcome = booked_outcome(m_finished, xid);
+    if (const auto* open = records(xid, false)) {
+        const auto forced = std::ranges::find(*open, events::RecordKind::heuristic, &events::Record::kind);
+        if (forced == open->end()) return;  // It is in doubt, or about to finish.
+        outcome = (*forced)->outcome;
+    }
+    if (outcome == Outcome::none && m_losses.cover(xid, m_config.self)) {
+        const Text text =
+            msg("the external accounts have a prepared branch of %1, but %2 has lost its records of that period; the branch "
+                "is left in doubt",
+                xid.text(), m_config.self.name());
+        return observe({}, EventKind::note, accounts_note(NoteTopic::none, text), 0, 0, outputs);
+    }
+    // Without a PREPARED record no YES has left this node, so the payment cannot have committed with this branch.
+    auto call = m_books.external()->end(xid, outcome == Outcome::none ? Outcome::abort : outcome, AccountsStep::orphaned, 0);
+    call.orphan = outcome == Outcome::none;
+    outputs.push_back({std::move(call)});
+}
+
+}  // namespace indoubt::runtime
