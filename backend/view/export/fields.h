@@ -71,6 +71,10 @@ constexpr void visit_fields(V& v, In<V, Branch>& x) {
     v.number(32, "stand_lsn", x.stand_lsn);
     v.shared(33, "closed_by", x.closed_by);
     v.ids(34, "reason_ids", x.reason);
+    v.text(35, "accounts_wait", x.accounts_wait);
+    v.ids(36, "accounts_wait_ids", x.accounts_wait);
+    v.word(37, "booking", x.booking, any_value);
+    v.flag(38, "ended_externally", x.ended_externally);
 }
 
 template <class V>
@@ -208,6 +212,8 @@ constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.ids(19, "problem_ids", x.problem);
     v.name(20, "host", x.host);
     v.fixed(21, "unreachable_since_ns", x.unreachable_since_ns);
+    v.text(22, "accounts_problem", x.accounts_problem);
+    v.ids(23, "accounts_problem_ids", x.accounts_problem);
 }
 
 template <class V>

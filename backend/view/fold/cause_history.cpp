@@ -10,24 +10,22 @@
 
 namespace indoubt::view {
 
-static bool is_node_outage(const Outage& outage, NodeId id) { return outage.node == id && outage.kind != Cause::Kind::cut_link; }
-
 void CauseHistory::node_up(const Diagnosis& diagnosis, NodeId id, bool only_coordinator, std::int64_t hlc) {
     // Nodes received no requests while the only coordinator was away, so their episodes continue across the outage.
     if (only_coordinator)
         for (const Outage& broken : m_outages)
             for (Episode& one : m_episodes)
-                if (is_node_outage(broken, id) && broken.lasts() && root(one.kind) == Cause::Kind::no_answer && one.node != id &&
-                    !one.in_time && broken.since_hlc <= one.fresh_hlc() + quiet_ns)
+                if (broken.of_node(id) && broken.lasts() && root(one.kind) == Cause::Kind::no_answer && one.node != id && !one.in_time &&
+                    broken.since_hlc <= one.fresh_hlc() + quiet_ns)
                     one.asked_hlc = hlc;
     end_outages(
-        diagnosis, [id](const Outage& one) { return is_node_outage(one, id); }, hlc);
+        diagnosis, [id](const Outage& one) { return one.of_node(id); }, hlc);
 }
 
 // A crash replaces a suspension as the cause.
 void CauseHistory::node_away(const Diagnosis& diagnosis, NodeId id, NodeState state, CauseBegin known, std::int64_t hlc) {
     know_all(diagnosis, hlc);
-    std::erase_if(m_outages, [id](const Outage& one) { return is_node_outage(one, id) && one.lasts(); });
+    std::erase_if(m_outages, [id](const Outage& one) { return one.of_node(id) && one.lasts(); });
     if (state == NodeState::unknown) return;
     Cause::Kind kind = state == NodeState::down ? Cause::Kind::node_down : Cause::Kind::node_suspended;
     if (state == NodeState::unreachable) kind = Cause::Kind::node_unreachable;
@@ -41,6 +39,12 @@ void CauseHistory::begin(const Diagnosis& diagnosis, Outage broken) {
     else
         know(broken.kind, broken.node, {});
     m_outages.push_back(std::move(broken));
+}
+
+void CauseHistory::accounts_changed(const Diagnosis& diagnosis, NodeId id, bool available, std::int64_t hlc) {
+    const auto current = [id](const Outage& one) { return one.lasts() && one.kind == Cause::Kind::external_accounts && one.node == id; };
+    if (available) return end_outages(diagnosis, current, hlc);
+    if (std::ranges::none_of(m_outages, current)) begin(diagnosis, {Cause::Kind::external_accounts, id, {}, false, 0, {}, hlc});
 }
 
 void CauseHistory::end_cut(const Diagnosis& diagnosis, std::uint64_t fault, std::int64_t hlc) {

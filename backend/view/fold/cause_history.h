@@ -13,7 +13,7 @@ namespace indoubt::view {
 
 class Diagnosis;
 
-// A node that is down or suspended, or a link that is cut. It is kept until the payments of that time have been retried.
+// A node that is away, a cut link, or unavailable external accounts. It is kept until the payments of that time have been retried.
 struct Outage {
     Cause::Kind kind;
     NodeId node, peer;  // As in Cause.
@@ -24,6 +24,7 @@ struct Outage {
     bool hurts = false;                    // A payment has been stuck because of it.
     CauseBegin begin = CauseBegin::known;  // How reliable since_hlc is.
     bool lasts() const { return repaired_hlc == 0; }
+    bool of_node(NodeId id) const { return node == id && kind != Cause::Kind::cut_link && kind != Cause::Kind::external_accounts; }
 };
 
 // A cause that only shows in payments, such as a slow node or a lock. It lasts while affected payments follow each other closely.
@@ -71,6 +72,7 @@ class CauseHistory {
     void node_up(const Diagnosis& diagnosis, NodeId id, bool only_coordinator, std::int64_t hlc);
     void node_away(const Diagnosis& diagnosis, NodeId id, NodeState state, CauseBegin known, std::int64_t hlc);
     void begin(const Diagnosis& diagnosis, Outage broken);
+    void accounts_changed(const Diagnosis& diagnosis, NodeId id, bool available, std::int64_t hlc);
     void end_cut(const Diagnosis& diagnosis, std::uint64_t fault, std::int64_t hlc);
     void fault_removed(const Diagnosis& diagnosis, std::uint64_t fault, std::int64_t hlc);
     void process_ended(const Diagnosis& diagnosis, std::int64_t hlc);  // Earlier faults, slowness and lock waits have ended with it.

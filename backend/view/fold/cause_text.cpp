@@ -89,6 +89,8 @@ Text text(const View& view, const Cause& cause) {
                 return msg("%1 cannot store its decisions: %2", name, row->store_problem);
             if (!cause.said.empty()) return msg("%1 is slow: %2", name, cause.said);
             return cause.late ? msg("%1 is responding slowly", name) : msg("%1 is up but not responding", name);
+        case Kind::external_accounts:
+            return msg("the external accounts of %1 are unavailable", name);
         case Kind::held_message:
             return msg("a message to %1 is held back", name);
         case Kind::cut_link: {

@@ -80,6 +80,7 @@ std::string_view word(Kind kind) {
         case Kind::node_down: return "node-down";
         case Kind::node_suspended: return "node-suspended";
         case Kind::node_unreachable: return "node-unreachable";
+        case Kind::external_accounts: return "external-accounts";
         case Kind::no_answer: return "no-answer";
         case Kind::held_message: return "held-message";
         case Kind::cut_link: return "cut-link";

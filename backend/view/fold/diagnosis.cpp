@@ -13,8 +13,7 @@ namespace indoubt::view {
 std::optional<Reason> Diagnosis::broken_node(NodeId id) const {
     const auto& outages = m_causes.outages();
     for (std::size_t i = outages.size(); i-- > 0;)
-        if (outages[i].lasts() && outages[i].kind != Cause::Kind::cut_link && outages[i].node == id)
-            return Reason{outages[i].kind, id, outages[i].since_hlc, i};
+        if (outages[i].lasts() && outages[i].of_node(id)) return Reason{outages[i].kind, id, outages[i].since_hlc, i};
     return std::nullopt;
 }
 

@@ -23,6 +23,7 @@ struct NodeFacts {
 
     std::string host = {};                  // empty if the cluster runs in one process
     std::int64_t unreachable_since_ns = 0;  // if not 0, the other members are as of this time, and the node may still be running
+    Text accounts_problem = {};             // why it cannot use its external accounts; the service takes this from its view
 };
 
 // A link between two nodes that its sender cannot establish.

@@ -80,6 +80,7 @@ CauseBegin View::begin_of(const Cause& cause) const {
             return cause.since_hlc <= state.watermark_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
         case Kind::node_suspended:
         case Kind::node_unreachable:
+        case Kind::external_accounts:
         case Kind::cut_link:
         case Kind::heuristic:
         case Kind::damage:

@@ -63,6 +63,9 @@ struct Branch {
     std::int64_t waiting_hlc = 0;            // since when it waits behind a lock; 0 = it does not
     std::int64_t damage_minor = 0;           // at stake here, in the payment's currency
     std::shared_ptr<const events::OperatorNote> closed_by;  // has forgotten, or compensated, what was forced here; null: nobody
+    Text accounts_wait = {};                 // why it waits for its external accounts, as they reported it
+    Outcome booking = Outcome::none;         // its external accounts have not confirmed this outcome, and the node retries
+    bool ended_externally = false;           // `heuristic` happened in its external accounts, not through Indoubt
 
     std::string_view state() const;  // "prepared", "pre-committed", ...: where it stands
     // Voted YES on disk and knows no outcome.

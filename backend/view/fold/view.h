@@ -40,6 +40,7 @@ struct NodeRow {
     Text store_problem = {};                  // etcd-2pc: why this coordinator cannot write to etcd; empty if it can
     std::string host = {};                    // empty unless the node has been unreachable (reachability.h)
     std::int64_t unreachable_hlc = 0, reachable_hlc = 0;  // when contact was last lost and last restored; 0: never
+    Text accounts_problem = {};               // why this participant cannot use its external accounts; empty if it can
 };
 
 struct LockRow {
@@ -133,7 +134,7 @@ struct CutLink {
 
 // Why payments are stuck, grouped: one dead coordinator is one cause.
 struct Cause {
-    enum class Kind : std::uint8_t { node_down, node_suspended, no_answer, held_message, cut_link, lock_wait, not_delivered, heuristic, damage, lost_records, not_known, node_unreachable, rule } kind = Kind::no_answer;
+    enum class Kind : std::uint8_t { node_down, node_suspended, no_answer, held_message, cut_link, lock_wait, not_delivered, heuristic, damage, lost_records, not_known, node_unreachable, external_accounts, rule } kind = Kind::no_answer;
     NodeId node;                              // what is broken, who does not answer, who has not been told; cut_link: whose messages are lost
     NodeId peer;                              // cut_link: on their way to this one; else empty
     bool bidirectional = false;               // cut_link: and the other way round

@@ -32,6 +32,7 @@ struct LockQueue {
     std::string account;
     std::vector<LockHolder> holders;  // the gravest first, then who has it longest. Empty: it was let go this moment
     std::vector<LockWaiter> waiters;  // first come first; never empty
+    Text external = {};               // what external accounts report about the lock; its holder need not be a payment
     const LockHolder* head() const { return holders.empty() ? nullptr : &holders.front(); }
 };
 
