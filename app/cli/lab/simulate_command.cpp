@@ -18,6 +18,7 @@ namespace {
 struct SimulateOptions {
     std::string file, protocol, trace;
     std::uint64_t seed = 1;
+    bool external_accounts = false;
 };
 
 std::string hash_text(std::uint64_t hash) { return fmt::format("{:016x}", hash); }
@@ -137,6 +138,9 @@ void run_seed(Context& context, const SimulateOptions& options) {
     simulation::SeedOptions how;
     if (!options.protocol.empty()) how.protocol = options.protocol;
     how.check_determinism = true;
+    how.external_accounts = options.external_accounts;
+    if (const auto works = runtime::check_external_protocol(how.protocol, base::NodeId::of("A")); how.external_accounts && !works)
+        return context.fail(works.error());
     how.keep_trace = !options.trace.empty();
     const auto report = simulation::run_seed(options.seed, how);
     if (!write_trace(context, options.trace, report.trace)) return;
@@ -170,6 +174,7 @@ void add_simulate_command(CLI::App& app, Context& context) {
         command->add_option("file", options->file, "a *.scenario.textproto file; without one, the run is generated from --seed")->type_name("FILE");
     command->add_option("--protocol", options->protocol, "override the scenario's protocol")->type_name("NAME");
     auto* seed = command->add_option("--seed", options->seed, "the random seed");
+    command->add_flag("--external-accounts", options->external_accounts, "give every second participant simulated external accounts")->needs(seed);
     command->add_option("--trace", options->trace, "write all events to this file: as text, or as JSON lines if the name ends in .json")
         ->type_name("OUT");
     command->footer("Exit code 1: an invariant or an expectation does not hold.");

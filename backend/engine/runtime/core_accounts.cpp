@@ -63,7 +63,7 @@ void Core::settle_externally(const Xid& xid, const Instance& instance, Outcome o
 
 void Core::observe_legs(const Xid& xid, EventKind kind, const events::Payment& payment, std::uint64_t token, Outputs& outputs) {
     for (const events::Leg& leg : payment.legs) {
-        if (!leg.moves_money()) continue;
+        if (!leg.moves_money() && (kind == EventKind::apply || kind == EventKind::undo)) continue;
         events::Note note = accounts_note(NoteTopic::external_account, {});
         note.account = leg.name();
         note.leg = leg.kind;

@@ -39,7 +39,7 @@ class BoundsJudge {
                 writes(i, *event.record());
                 break;
             case EventKind::lock:
-                locks(i, *event.note());
+                if (!on_external_account(event)) locks(i, *event.note());
                 break;
             case EventKind::unlock:
                 m_expected[{event.node, event.note()->account}].erase(event.xid);

@@ -76,7 +76,8 @@ void check_heuristics(const Trace& trace, const CheckContext& context, Finding& 
                                              [&](const Written& w) { return w.node == event.node && w.durable != never && w.durable < i; });
             if (!durable) finding.broken(i, msg("%1 applies a forced outcome for %2 before its record is durable", event.node.name(), story.xid.short_text()));
             const Index ordered = trace.find_between(story, event.node, 0, i, [](const Event& e) { return e.kind == EventKind::order; });
-            if (ordered == never) finding.broken(i, msg("%1 has a forced outcome at %2 without an operator action", story.xid.short_text(), event.node.name()));
+            const bool ended_externally = !event.note()->order && trace.find_between(story, event.node, 0, i, on_external_account) != never;
+            if (ordered == never && !ended_externally) finding.broken(i, msg("%1 has a forced outcome at %2 without an operator action", story.xid.short_text(), event.node.name()));
         }
         for (const Written& heuristic : story.heuristics) {
             const Index freed = trace.find_between(story, heuristic.node, heuristic.append, std::min(heuristic.durable, trace.size()), [&](const Event& e) {

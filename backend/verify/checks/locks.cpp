@@ -110,7 +110,7 @@ void check_locks(const Trace& trace, const CheckContext&, Finding& finding) {
                 const bool excludes = trace.whole() && lines.of(event.node, note.account).alone;  // else a change of it may be missing
                 if (excludes && ((debit && (others(holders.debits) || others(holders.checks))) || (check && others(holders.debits))))
                     finding.broken(i, msg("%1 acquires a lock that %2 has already granted to another transaction", event.xid.short_text(), event.node.name()));
-                if (debit && trace.whole() && holders.held > note.balance_minor - lines.floor(event.node, note.account))
+                if (debit && trace.whole() && !on_external_account(event) && holders.held > note.balance_minor - lines.floor(event.node, note.account))
                     finding.broken(i, msg("%1 has %2 on hold for %3, but only %4 is available", event.node.name(), base::text({holders.held, note.amount.currency}), note.account, base::text({note.balance_minor, note.amount.currency})));
                 break;
             }

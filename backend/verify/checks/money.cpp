@@ -384,7 +384,7 @@ class Books {
         const events::Note& note = *event.note();
         const Currency currency = note.amount.currency;
         Line& account = m_accounts[{event.node, note.account}];
-        const std::int64_t moved = m_trace.whole() ? note.balance_minor - account.balance : note.amount.minor;
+        const std::int64_t moved = m_trace.whole() && !on_external_account(event) ? note.balance_minor - account.balance : note.amount.minor;
         account.balance = note.balance_minor;
         m_posted[currency] += moved;
         const Story* story = m_trace.story(event.xid);

@@ -195,6 +195,8 @@ void check_no_unilateral_exit(const Trace& trace, const CheckContext&, Finding& 
                 return there && w.record->coordinator && w.node == exit.node && w.append < exit.append && w.record->outcome == exit.record->outcome;
             });
             if (beside) return;
+            // Only the external accounts know who ended it there. The simulator compares that with its own (compare_accounts).
+            if (events::ended_externally(*exit.record) && trace.find_between(story, exit.node, 0, exit.append, on_external_account) != never) return;
             // In this life of the node. It may have come before the prepare: a node that is starting keeps its messages waiting.
             const Index ground = trace.find_between(story, exit.node, 0, exit.append, [&](const Event& event) {
                 if (event.incarnation != trace[exit.append].incarnation) return false;

@@ -126,6 +126,7 @@ bool commit_announced(const Trace& trace, const Story& story);
 
 inline bool announces(const Event& event, Outcome outcome) { return event.kind == EventKind::decide && event.note() && event.note()->outcome == outcome; }
 inline bool receives(const Event& event, MessageKind kind) { return event.kind == EventKind::receive && event.message() && event.message()->kind == kind; }
+inline bool on_external_account(const Event& event) { return event.topic() == events::NoteTopic::external_account; }  // its balance is unknown
 inline bool appends(const Event& event, RecordKind kind) { return event.kind == EventKind::append && event.record() && event.record()->kind == kind; }
 
 }  // namespace indoubt::checks

@@ -11,6 +11,7 @@
 #include "verify/simulation/seed_clearing.h"
 #include "verify/simulation/seed_cards.h"
 #include "verify/simulation/seed_dated.h"
+#include "verify/simulation/seed_external_accounts.h"
 #include "verify/simulation/seed_payments.h"
 
 namespace indoubt::simulation {
@@ -29,6 +30,7 @@ WorldSetup setup_of(std::uint64_t seed, base::Prng& prng, const SeedOptions& opt
     setup.seed = base::mix64(seed ^ 0x5eedULL);
     const std::uint64_t count = 2 + prng.below(4);
     for (std::uint64_t i = 0; i < count; ++i) setup.participants.push_back(NodeId::of(std::string(1, static_cast<char>('A' + i))));
+    for (std::uint64_t i = 0; options.external_accounts && i < count; i += 2) setup.external_accounts.push_back(setup.participants[i]);
     setup.protocol.name = options.protocol;
     setup.loses_disks = options.lost_disks > 0;
     setup.protocol.cooperative = prng.chance(400);
@@ -59,7 +61,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     if (!world.run_until(20 * ms)) return;
     for (const NodeId node : participants) world.open_accounts(node, seed_accounts(node));
     Treasurer treasurer(world, run.coverage);
-    const bool counts = clears(seed) && options.lost_disks == 0;
+    const bool counts = clears(seed) && options.lost_disks == 0 && !options.external_accounts;
     if (counts) treasurer.open_accounts(Treasurer::means_in(seed));
     const bool cards = options.lost_disks == 0 && (has_cards(seed) || options.clerks_ignore_numbers);
     if (cards)
@@ -77,6 +79,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     if (cards) plan_cards(world, run.coverage, seed, trouble, options.clerks_ignore_numbers ? Numbers::ignored : Numbers::kept);
     if (midnight_ns) plan_dated(world, clients, run.coverage, seed, trouble, *midnight_ns);
     if (options.faults) {
+        plan_accounts_faults(world, prng, heal_ns);
         run.faults = static_cast<std::uint64_t>(prng.between(5, 11));
         for (std::uint64_t i = 0; i < run.faults; ++i) faults.plan(trouble_from_ns, 3500 * ms);
         if (prng.chance(500))
@@ -116,6 +119,11 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     operators.forget_all();
     world.run_until_quiet(world.now_ns() + 5000 * ms);
     if (midnight_ns) world.run_until_quiet(world.now_ns() + 1'800'000 * ms);  // what was hindered on its day is tried again after minutes
+    if (!options.external_accounts) return;
+    world.recover_accounts();
+    world.run_until_quiet(world.now_ns() + 5000 * ms);
+    for (const NodeId node : participants)
+        if (const auto* accounts = world.accounts(node)) run.coverage.merge(accounts->coverage());
 }
 
 Run run_once(std::uint64_t seed, const SeedOptions& options) {
@@ -123,7 +131,7 @@ Run run_once(std::uint64_t seed, const SeedOptions& options) {
     Run run;
     World world(setup_of(seed, prng, options));
     play(run, world, prng, seed, options);
-    run.problem = world.problem();
+    run.problem = world.problem().empty() ? compare_accounts(world) : world.problem();
     if (options.at_end) options.at_end(world);
     run.trace = world.take_trace();
     return run;
@@ -142,6 +150,7 @@ SeedReport run_seed(std::uint64_t seed, const SeedOptions& options) {
     SeedReport& report = run;
     report.seed = seed;
     report.protocol = options.protocol;
+    report.external_accounts = options.external_accounts;
     report.trace_hash = trace_hash(run.trace);
     report.events = run.trace.size();
     if (options.check_determinism) run.context.trace_hashes = {report.trace_hash, trace_hash(run_once(seed, options).trace)};
@@ -171,7 +180,7 @@ std::string SeedReport::failure() const {
         if (check.event) text += " (event " + check.event->node.name() + "." + std::to_string(check.event->incarnation) + "." + std::to_string(check.event->seq) + ")";
         text += "\n";
     }
-    return text + "replay: indoubtctl simulate --protocol " + protocol + " --seed " + std::to_string(seed) + "\n";
+    return text + "replay: indoubtctl simulate --protocol " + protocol + " --seed " + std::to_string(seed) + (external_accounts ? " --external-accounts\n" : "\n");
 }
 
 }  // namespace indoubt::simulation

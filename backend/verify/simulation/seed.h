@@ -17,6 +17,7 @@ struct SeedOptions {
     bool faults = true;                               // false: the same payments in a healthy cluster
     int lost_disks = 0;                               // nodes that come back with an older disk or an empty one; 2: one is the coordinator.
                                                       // No protocol promises anything then; this cluster does
+    bool external_accounts = false;                   // every second participant has them
     bool check_determinism = false;                   // runs the seed twice
     bool keep_trace = false;                          // else only a failing seed keeps it
     std::function<bool(bool shown)> distort_label;    // tests only: a liar that the blocked checker must catch
@@ -27,6 +28,7 @@ struct SeedOptions {
 struct SeedReport {
     std::uint64_t seed = 0;
     std::string protocol;
+    bool external_accounts = false;
     std::vector<checks::CheckResult> checks;
     Coverage coverage;
     std::uint64_t trace_hash = 0, events = 0, payments = 0, faults = 0, committed = 0, aborted = 0;

@@ -15,7 +15,8 @@ World::Node::Node(NodeId node, World& world)
                world.deliver(*this, runtime::Synced{lsn, duration_ns, records});
            }),
       endpoint(world.m_network),
-      tracer(world) {
+      tracer(world),
+      accounts(world.m_scheduler, world.m_prng) {
     disk.on_answer = [this, &world](const ports::PaidAnswer& answer) { world.deliver(*this, answer); };
     disk.on_kept = [this, &world](const ports::PaidList& list) { world.deliver(*this, runtime::Kept{list}); };
 }
@@ -37,6 +38,8 @@ World::World(const WorldSetup& setup)
         m_order.push_back(spare);
         shape->members.push_back({spare, "Manager " + spare.name(), "", events::ClusterShape::manager});
     }
+    for (auto& member : shape->members)
+        if (std::ranges::count(setup.external_accounts, member.node) > 0) member.accounts = "simulated";
     add_store(*shape);
     if (shape->members.back().role == events::ClusterShape::store) m_order.push_back(shape->members.back().node);
     m_managers = shape->managers();
@@ -100,7 +103,10 @@ void World::start(NodeId id) {
                              if (!m_answers.contains(answer.request)) return;
                              m_scheduler.after(0, [this, answer] { m_answers.at(answer.request)(answer); });
                          },
-                         [](const Text&) {}};
+                         [](const Text&) {}, &node.accounts, 0};
+    node.accounts.answered = [this, &node, life = node.life](ports::AccountsAnswer answer) {
+        if (node.life == life) deliver(node, std::move(answer));
+    };
     auto driver = runtime::Driver::start(std::move(config), node.disk.recover(), std::move(ports), node.last_hlc);
     if (!driver) {
         node.failed = true;
@@ -299,6 +305,11 @@ bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer
     note->actor = "ana";
     note->reason = base::verbatim("cancelled at the customer's request");
     return deliver(at(keeper), runtime::WithdrawParked{request_for(std::move(answer)), idempotency_key, std::move(note)});
+}
+
+void World::recover_accounts() {
+    for (const NodeId node : m_participants)
+        if (accounts(node)) deliver(at(node), runtime::RecoverAccounts{});
 }
 
 void World::set_midnight(std::int64_t at_ns) {

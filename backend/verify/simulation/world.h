@@ -11,6 +11,7 @@
 #include "verify/simulation/clock.h"
 #include "verify/simulation/disk.h"
 #include "verify/simulation/network.h"
+#include "verify/simulation/simulated_accounts.h"
 
 namespace indoubt::simulation {
 
@@ -31,6 +32,7 @@ struct WorldSetup : commit::Tuning {
     bool loses_disks = false;               // a node may come back with an older disk, or an empty one: lost_disk.cpp
     bool busy_index = false;                // idempotency keys soon move to the index on disk, which is asked more often than need be
     bool spreads_payments = false;          // etcd-2pc: the key of a payment chooses its coordinator, as at a gateway
+    std::vector<NodeId> external_accounts = {};  // the participants that have them
 };
 
 class World {
@@ -68,6 +70,8 @@ class World {
     const runtime::Core* core(NodeId node) const;       // null: down
     Disk& disk(NodeId node) { return at(node).disk; }
     NodeClock& clock(NodeId node) { return at(node).clock; }
+    SimulatedAccounts* accounts(NodeId node) { return m_config.shape->has_external_accounts(node) ? &at(node).accounts : nullptr; }
+    void recover_accounts();                            // the periodic Recover of all nodes, which is not automatic here
     // Called after a node crashed, by order or by a fault.
     std::function<void(NodeId, bool by_fault, Disk::Landed)> on_crash;
 
@@ -120,6 +124,7 @@ class World {
         Disk disk;
         Endpoint endpoint;
         Tracer tracer;
+        SimulatedAccounts accounts;
         std::unique_ptr<runtime::Driver> driver;
         std::uint64_t life = 0;
         base::Incarnation incarnation = 0;           // of the last life, also when it never reached the disk

@@ -28,7 +28,8 @@ std::vector<events::AccountLine> accounts_of(NodeId node) {
 
 ClusterModel::ClusterModel(const ClusterSetup& setup) : m_setup(setup) {
     INDOUBT_CHECK(setup.participants >= 1 && setup.participants <= 6 && setup.crashes < 16 && setup.restarts < 16, "a budget that fits its packing");
-    const auto shape = std::make_shared<const events::ClusterShape>(make_shape({setup.protocol, setup.participants, setup.faults, setup.colocated}));
+    const auto shape = std::make_shared<events::ClusterShape>(make_shape({setup.protocol, setup.participants, setup.faults, setup.colocated}));
+    if (setup.external_accounts) shape->members[setup.colocated ? 0 : 1].accounts = "explored";
     INDOUBT_CHECK(shape->members.size() <= 15, "node numbers that fit their packing");
     const auto protocol = commit::find_protocol(setup.protocol.name);
     m_listens = protocol.ok() && ((*protocol)->hears_failures || setup.hints);
@@ -155,6 +156,7 @@ ClusterModel::Taken ClusterModel::compute(std::uint32_t local, const Action& act
         case Move::restart: step = introduced(on_restart(from, m_configs[action.node]), action.node); break;
         case Move::suspect: step = on_suspect(from, m_configs[action.with].self); break;
         case Move::order: step = on_input(from, order_of(action)); break;
+        case Move::accounts: step = on_accounts_move(from, m_xid, action.with); break;
     }
     if (waits && same_machines(from, step.next, m_xid)) return {local, {}, 0};
     Taken taken = number(std::move(step));
@@ -288,6 +290,7 @@ std::vector<std::uint32_t> ClusterModel::start() {
     elect(steps);
     for (std::uint32_t i = 0; i < nodes(); ++i) {
         LocalStep started = std::move(steps[i]);
+        if (started.next.accounts) started.next.accounts->left = *m_setup.external_accounts;
         const std::vector<events::Message> first = started.sent;
         if (i == 0) {
             for (std::uint32_t peer = 0; peer < nodes(); ++peer) started = on_input(started.next, runtime::PeerUp{m_configs[peer].self, 1});
@@ -356,6 +359,7 @@ bool ClusterModel::reported(const std::uint32_t* state, const Action& action) co
 void ClusterModel::own_moves(std::uint32_t node, std::uint32_t number, std::vector<Action>& out) const {
     const LocalState& local = m_locals[number];
     if ((local.deeds & fell_apart) != 0) return;
+    for (const std::uint32_t move : accounts_moves(local, m_xid)) out.push_back({Move::accounts, node, move});
     if (!local.core) return out.push_back({Move::restart, node, 0});
     if (!local.unsynced.empty()) out.push_back({Move::sync, node, 0});
     if (!local.asked.empty()) {
@@ -415,6 +419,7 @@ std::string ClusterModel::broken_by(const std::uint32_t* all_deeds) const {
     for (std::uint32_t i = 0; i < nodes(); ++i) {
         const std::uint32_t deeds = all_deeds[i];
         if ((deeds & fell_apart) != 0) return translatable("log matching");
+        if ((deeds & misbooked) != 0) return translatable("booked before logged");
         if ((deeds & did_commit) != 0 && (deeds & did_abort) != 0) return translatable("stability");
         if ((deeds & led_commit) != 0 && (deeds & led_abort) != 0) return translatable("stability");
         managers |= deeds & (led_commit | led_abort | told_commit | told_abort);
@@ -451,6 +456,7 @@ Text ClusterModel::describe(std::uint32_t packed) const {
             return msg("%1 crashes; %2 unsynced records had reached the disk", name, action.with);
         case Move::restart: return msg("%1 restarts", name);
         case Move::suspect: return msg("%1 receives a report that %2 is down", name, node(action.with).name());
+        case Move::accounts: return msg("the external accounts of %1 make move %2", name, action.with);
         case Move::order: return action.with != 0 ? msg("an operator requests an abort at %1", name) : msg("an operator requests a NO vote at %1", name);
     }
     return {};

@@ -48,11 +48,13 @@ struct ClusterSetup {
     bool watched = false;
     // Outside of what the protocols promise for: a crash may also lose records, newest first, whose sync was reported done.
     bool lying_disks = false;
+    // Participant A has external accounts. Only the exact search of ClusterModel supports this, not the reduced ones.
+    std::optional<AccountsBudget> external_accounts = {};
 };
 
 // What may happen in one step. `with`: deliver: message; timer: place among the armed; vote: Vote; crash: records kept,
-// or crash_lost + durable records lost; order: 1 to abort, 0 to refuse.
-enum class Move : std::uint8_t { deliver = 0, timer = 1, vote = 2, sync = 3, crash = 4, restart = 5, suspect = 6, order = 7 };
+// or crash_lost + durable records lost; order: 1 to abort, 0 to refuse; accounts: see accounts_move().
+enum class Move : std::uint8_t { deliver = 0, timer = 1, vote = 2, sync = 3, crash = 4, restart = 5, suspect = 6, order = 7, accounts = 8 };
 inline constexpr std::uint32_t crash_lost = 0x10000;
 struct Action { Move move; std::uint32_t node; std::uint32_t with; };
 std::uint32_t pack_action(const Action& action);

@@ -46,6 +46,8 @@ class Stepping {
     void take(runtime::OutAppend& out) {
         INDOUBT_CHECK(out.lsn == state().voided + state().log.size() + state().unsynced.size() + 1, "records are dense");
         if (!out.record->forced) state().deeds |= deed_of(*out.record);
+        const bool ends = !out.record->coordinator && (out.record->kind == RecordKind::decision || out.record->kind == RecordKind::heuristic);
+        if (ends && state().accounts && state().accounts->model.outcome(out.record->xid) != out.record->outcome) state().deeds |= misbooked;
         state().unsynced.push_back(std::move(out.record));
     }
     void take(runtime::OutSend& out) { m_step.sent.push_back(*out.message); }
@@ -63,7 +65,7 @@ class Stepping {
     void take(runtime::OutAnswer& out) {
         if (out.outcome != Outcome::none) state().deeds |= out.outcome == Outcome::commit ? told_commit : told_abort;
     }
-    void take(ports::AccountsCall&) { INDOUBT_CHECK(false, "this search has no external accounts"); }
+    void take(ports::AccountsCall& call) { state().accounts->add(std::move(call)); }
     void take(runtime::OutBegin&) { INDOUBT_CHECK(false, "no day begins in a search, so nothing waits for one"); }
     void take(runtime::OutFinished& out) {
         std::erase_if(state().armed, [&](const ArmedTimer& timer) { return timer.xid == out.xid && timer.coordinator == out.coordinator; });
@@ -100,12 +102,13 @@ bool LocalState::awaited() const {
 
 bool operator==(const LocalState& a, const LocalState& b) {
     return a.self == b.self && a.deeds == b.deeds && a.core.has_value() == b.core.has_value() && a.armed == b.armed && a.asked == b.asked && a.log == b.log &&
-           a.unsynced == b.unsynced && (!a.core || *a.core == *b.core);
+           a.unsynced == b.unsynced && a.accounts == b.accounts && (!a.core || *a.core == *b.core);
 }
 
 std::uint64_t LocalState::hash() const {
     base::Hasher hasher;
     hasher.add(self.packed()).add(deeds).add(core ? core->hash() : 0).add(log.size()).add(unsynced.size()).add(asked.size());
+    if (accounts) hasher.add(accounts->hash());
     for (const auto* records : {&log, &unsynced})
         for (const RecordPtr& record : *records) hasher.add(reinterpret_cast<std::uintptr_t>(record.get()));
     for (const ArmedTimer& timer : armed) hasher.add(base::hash_value(timer.xid)).add(static_cast<std::uint64_t>(timer.kind) * 2 + (timer.coordinator ? 1 : 0));
@@ -126,9 +129,10 @@ bool same_machines(const LocalState& before, const LocalState& after, const Xid&
 LocalStep first_start(const runtime::CoreConfig& config, const std::vector<events::AccountLine>& accounts) {
     LocalState nothing;
     nothing.self = config.self;
+    if (config.shape->has_external_accounts(config.self)) nothing.accounts.emplace();
     LocalStep started = on_restart(nothing, config);
     started = on_sync(started.next);
-    if (accounts.empty()) return started;
+    if (accounts.empty() || nothing.accounts) return started;
     started = on_input(started.next, runtime::OpenAccounts{0, accounts});
     return on_sync(started.next);
 }
@@ -184,6 +188,8 @@ LocalStep on_crash(const LocalState& from, std::size_t kept) {
     down.log = from.log;
     down.log.insert(down.log.end(), from.unsynced.begin(), from.unsynced.begin() + static_cast<std::ptrdiff_t>(kept));
     down.deeds = from.deeds;
+    down.accounts = from.accounts;
+    if (down.accounts) down.accounts->node_crashed();
     for (std::size_t i = 0; i < kept; ++i)
         if (from.unsynced[i]->forced) down.deeds |= deed_of(*from.unsynced[i]);
     return {std::move(down), {}, 0};

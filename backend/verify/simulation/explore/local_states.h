@@ -10,6 +10,7 @@
 
 #include "base/hash.h"
 #include "engine/runtime/core.h"
+#include "verify/simulation/explore/explored_accounts.h"
 
 namespace indoubt::simulation::explore {
 
@@ -34,6 +35,7 @@ enum Deed : std::uint32_t {
     led_commit = 256,     // the coordinator's half decided so
     led_abort = 512,
     fell_apart = 1024,    // was handed what cannot be true beside what it knows: its replicas have lost their one history
+    misbooked = 2048,     // logged an outcome that its external accounts had not booked
 };
 
 struct LocalState {
@@ -45,6 +47,7 @@ struct LocalState {
     std::vector<ArmedTimer> armed;                   // sorted
     std::vector<Xid> asked;                          // votes the core waits for
     std::uint32_t deeds = 0;
+    std::optional<ExploredAccounts> accounts;        // external accounts, which survive a crash
 
     bool awaited() const;                            // something unsynced is a forced record, or a refusal
     // Both take records for equal only where they are the same object: ClusterModel keeps each once.

@@ -69,6 +69,7 @@ std::string move_text(const ClusterModel& model, const LocalState& local, const 
             return "crash { " + node + (action.with > 0 ? " kept: " + std::to_string(action.with) : "") + " }";
         case Move::restart: return "restart: " + in_quotes(model.node(action.node).name());
         case Move::suspect: return "report { " + node + " down: " + in_quotes(model.node(action.with).name()) + " }";
+        case Move::accounts:      // scenarios have no external accounts
         case Move::order: break;  // only the advisor's proof gives orders, and it writes no scenario
     }
     return {};
