@@ -4,7 +4,8 @@ file(GLOB message_protos CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v
 set(service_protos ${message_protos})
 list(FILTER service_protos INCLUDE REGEX "(peer_service|host_service|operator_service)\\.proto$")
 set(lesson_proto ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/lesson.proto)
-list(REMOVE_ITEM message_protos ${service_protos} ${lesson_proto})
+set(accounts_proto ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/accounts_service.proto)
+list(REMOVE_ITEM message_protos ${service_protos} ${lesson_proto} ${accounts_proto})
 
 function(indoubt_messages target)
   add_library(${target} STATIC ${ARGN})
@@ -24,6 +25,8 @@ indoubt_precompile(messages ${protobuf_headers})
 # Only the lessons' library reads these, so a change to the format rebuilds nothing else.
 indoubt_messages(lesson_messages ${lesson_proto})
 target_link_libraries(lesson_messages PUBLIC messages)
+# Only accounts/remote reads these.
+indoubt_messages(accounts_messages ${accounts_proto})
 # Only net/etcd reads these.
 indoubt_messages(etcd_messages ${CMAKE_CURRENT_SOURCE_DIR}/etcd/etcd.proto)
 # What reflection tells of the services. Most hold no message, so nothing calls for these files, and a linker would leave them out.

@@ -55,9 +55,9 @@ struct Fence {
 };
 const Fence kFences[] = {
     {"qcustomplot", "^app/console/ui/plots/", "only ui/plots sees QCustomPlot, behind its facade"},
-    {"\\.grpc\\.pb\\.h$|^grpc", "^(backend/(net/transport|service|client/api|cluster)/|backend/net/etcd/client\\.cpp$|tests/)",
-     "gRPC stays in net/transport, the etcd client, service, client/api and cluster"},
-    {"\\.pb\\.h$", "^(backend/(wire|net/transport|net/etcd|service|client/api|verify/simulation|lessons/course)/|backend/alerts/rules/codec\\.|tests/)",
+    {"\\.grpc\\.pb\\.h$|^grpc", "^(backend/(net/transport|accounts/remote|service|client/api|cluster)/|backend/net/etcd/client\\.cpp$|tests/)",
+     "gRPC stays in net/transport, the etcd client, accounts/remote, service, client/api and cluster"},
+    {"\\.pb\\.h$", "^(backend/(wire|net/transport|net/etcd|accounts/remote|service|client/api|verify/simulation|lessons/course)/|backend/alerts/rules/codec\\.|tests/)",
      "generated code stays behind wire and the services"},
     {"\\.pb\\.h$", "\\.cpp$|^backend/(wire|net/transport|service|client/api)/(?!operator_client\\.h)|^backend/alerts/rules/codec\\.h$|^tests/",
      "a public header shows no generated type"},

@@ -5,16 +5,30 @@
 #include <chrono>
 #include <ctime>
 
+#include "net/security/key_pair.h"
 #include "net/security/x509.h"
 
 namespace indoubt::security {
 namespace {
 void free_stack(STACK_OF(X509) * stack) { sk_X509_free(stack); }
+
+base::Result<> match_key(const X509* certificate, const std::string& certificate_file, const std::string& key_file) {
+    const auto key = x509::read_key(key_file);
+    if (!key) return key.error();
+    if (EVP_PKEY_eq(X509_get0_pubkey(certificate), key->get()) == 1) return base::Ok{};
+    return base::invalid_argument(msg("the private key in %1 does not match the certificate in %2", key_file, certificate_file));
+}
 }  // namespace
 
 Certificate parse_certificate(std::string_view pem) {
     const auto found = x509::parse_certificates(pem);
     return found.empty() ? Certificate{} : x509::describe(found.front().get());
+}
+
+base::Result<> verify_key_pair(const std::string& certificate_file, const std::string& key_file) {
+    const auto chain = x509::read_certificates(certificate_file);
+    if (!chain) return chain.error();
+    return match_key(chain->front().get(), certificate_file, key_file);
 }
 
 base::Result<Certificate> verify_files(const TlsFiles& files, std::int64_t now_ns) {
@@ -23,12 +37,8 @@ base::Result<Certificate> verify_files(const TlsFiles& files, std::int64_t now_n
     if (files.identity_file.empty()) return Certificate{};
     const auto chain = x509::read_certificates(files.identity_file);
     if (!chain) return chain.error();
-    const auto key = x509::read_key(files.identity_file);
-    if (!key) return key.error();
     X509* leaf = chain->front().get();
-    if (EVP_PKEY_eq(X509_get0_pubkey(leaf), key->get()) != 1)
-        return base::invalid_argument(
-            msg("the private key in %1 does not match the certificate in %2", files.identity_file, files.identity_file));
+    if (const auto matched = match_key(leaf, files.identity_file, files.identity_file); !matched) return matched.error();
 
     const x509::Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
     for (const auto& root : *roots) X509_STORE_add_cert(trusted.get(), root.get());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The TLS functions of channel.h.
+// The TLS functions of channel.h and service_channel.h.
 #include <grpcpp/create_channel.h>
 #include <grpcpp/impl/grpc_library.h>
 #include <grpcpp/security/credentials.h>
@@ -15,6 +15,7 @@
 #include "net/security/certificates.h"
 #include "net/security/host_port.h"
 #include "net/transport/channel_options.h"
+#include "net/transport/service_channel.h"
 
 namespace indoubt::transport {
 namespace {
@@ -39,15 +40,15 @@ void filter_tls_log() {
     });
 }
 
-auto watch_files(const security::TlsFiles& files) {
+auto watch_files(const ServiceTls& files) {
     filter_tls_log();
-    return std::make_shared<grpc::experimental::FileWatcherCertificateProvider>(files.identity_file, files.identity_file, files.ca_file,
+    return std::make_shared<grpc::experimental::FileWatcherCertificateProvider>(files.key_file, files.certificate_file, files.ca_file,
                                                                                 reload_seconds);
 }
 
-}  // namespace
+ServiceTls separate_files(const security::TlsFiles& files) { return {files.ca_file, files.identity_file, files.identity_file}; }
 
-std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, const security::TlsTarget& tls) {
+grpc::ChannelArguments network_arguments(Use use) {
     const Keepalive keepalive = use == Use::link ? link_keepalive : calls_keepalive;
     grpc::ChannelArguments arguments = channel_arguments(use);
     arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_timeout_ms);  // despite its name, this limits a connection attempt
@@ -55,14 +56,33 @@ std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use,
     arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, keepalive.interval_ms);
     arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, keepalive.timeout_ms);
     arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
-    if (!tls.server_name.empty()) arguments.SetString(GRPC_ARG_DEFAULT_AUTHORITY, tls.server_name);
+    return arguments;
+}
 
+std::shared_ptr<grpc::ChannelCredentials> tls_credentials(const ServiceTls& files) {
+    filter_tls_log();
     const grpc::GrpcLibraryCodegen library;  // the file watcher does not initialize gRPC itself
     grpc::experimental::TlsChannelCredentialsOptions options;
-    if (tls.files != security::TlsFiles{}) options.set_certificate_provider(watch_files(tls.files));
-    if (!tls.files.ca_file.empty()) options.watch_root_certs();
-    if (!tls.files.identity_file.empty()) options.watch_identity_key_cert_pairs();
-    return grpc::CreateCustomChannel(address, grpc::experimental::TlsCredentials(options), arguments);
+    if (!files.ca_file.empty() || !files.certificate_file.empty()) options.set_certificate_provider(watch_files(files));
+    if (!files.ca_file.empty()) options.watch_root_certs();
+    if (!files.certificate_file.empty()) options.watch_identity_key_cert_pairs();
+    return grpc::experimental::TlsCredentials(options);
+}
+
+}  // namespace
+
+std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, const security::TlsTarget& tls) {
+    grpc::ChannelArguments arguments = network_arguments(use);
+    if (!tls.server_name.empty()) arguments.SetString(GRPC_ARG_DEFAULT_AUTHORITY, tls.server_name);
+    return grpc::CreateCustomChannel(address, tls_credentials(separate_files(tls.files)), arguments);
+}
+
+std::shared_ptr<grpc::Channel> open_service_channel(const security::HostPort& server, const std::optional<ServiceTls>& tls) {
+    grpc::ChannelArguments arguments = network_arguments(Use::calls);
+    arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
+    // Without the scheme, gRPC would take a host named "unix" for one.
+    return grpc::CreateCustomChannel("dns:///" + server.text(), tls ? tls_credentials(*tls) : grpc::InsecureChannelCredentials(),
+                                     arguments);
 }
 
 base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& address, int* port, const security::TlsFiles& tls, bool mutual) {
@@ -85,7 +105,7 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
     builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PING_STRIKES, 0);  // never answer keepalive with "too many pings"
 
     const grpc::GrpcLibraryCodegen library;
-    grpc::experimental::TlsServerCredentialsOptions options(watch_files(tls));
+    grpc::experimental::TlsServerCredentialsOptions options(watch_files(separate_files(tls)));
     options.watch_identity_key_cert_pairs();
     if (mutual) {
         options.watch_root_certs();
