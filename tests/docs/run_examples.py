@@ -21,6 +21,8 @@ PATIENCE_S = 60
 
 # These keep running, so they are started in the background. The value starts the line that says that they are ready.
 SERVERS = {"indoubtd": ("ready", "{"), "indoubtctl database drill": ("Two temporary servers are running",),
+           "/usr/bin/python3 ~/bank/python/service.py": ("listening on",),
+           "python3 resources/examples/accounts/python/service.py": ("listening on",),
            "indoubtctl cluster demo": ("The demo cluster is ready",)}
 
 # A cluster reaches some states a moment after a command returns. These commands change nothing, so they are repeated until they match.
