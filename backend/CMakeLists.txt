@@ -38,6 +38,7 @@ indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 # Accounts in a user's own service or database.
 indoubt_library(accounts/adapter COMPILE_SOON ARROWS ports events base)
 indoubt_library(accounts/remote  COMPILE_SOON ARROWS adapter security PRIVATE_LIBRARIES transport accounts_messages)
+indoubt_library(accounts/sql     ARROWS adapter databases LIBRARIES Threads::Threads)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)

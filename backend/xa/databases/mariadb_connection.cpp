@@ -90,9 +90,12 @@ class OptionsInMemory {
 }  // namespace
 
 void MariadbConnection::End::operator()(st_mysql* connection) const { mysql_close(connection); }
+void MariadbConnection::End::operator()(st_mysql_stmt* statement) const { mysql_stmt_close(statement); }
+int MariadbConnection::socket() const { return mysql_get_socket(m_connection.get()); }
 
 base::Error MariadbConnection::error() {
     m_error = mysql_errno(m_connection.get());
+    m_state = mysql_sqlstate(m_connection.get());
     const std::string_view message = mysql_error(m_connection.get());
     const bool unconnected = m_error == CR_CONNECTION_ERROR || m_error == CR_CONN_HOST_ERROR;
     return {code_of(m_error), unconnected ? connect_failure(message) : base::verbatim(message)};
@@ -125,6 +128,8 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
                                address->port, or_null(address->socket), 0)) {
             if (tls.effective_mode() >= TlsMode::required && connection.tls().empty())  // in case another version of the library goes on
                 return base::failed_precondition(msg("TLS is required, but the server does not offer it"));
+            const my_bool reconnect = 0;  // An option file can turn it on, and statements would then run outside their transaction.
+            mysql_options(raw, MYSQL_OPT_RECONNECT, &reconnect);
             return connection;
         }
         const Error error = connection.error();
@@ -153,6 +158,40 @@ Result<Rows> MariadbConnection::ask(const std::string& query) {
             texts.push_back(row[column] ? std::optional(std::string(row[column], sizes[column])) : std::nullopt);
     }
     return rows;
+}
+
+Result<std::uint64_t> MariadbConnection::execute(const std::string& statement, std::vector<std::string> values) {
+    m_error = 0;
+    const auto failure = [this](MYSQL_STMT* failed) {
+        if (mysql_stmt_errno(failed) == 0) return error();
+        m_error = mysql_stmt_errno(failed);
+        m_state = mysql_stmt_sqlstate(failed);
+        return Error{code_of(m_error), base::verbatim(mysql_stmt_error(failed))};
+    };
+    auto& kept = m_statements[statement];
+    if (!kept) {
+        std::unique_ptr<MYSQL_STMT, End> created(mysql_stmt_init(m_connection.get()));
+        if (!created) return error();
+        if (mysql_stmt_prepare(created.get(), statement.data(), statement.size()) != 0) return failure(created.get());
+        kept = std::move(created);
+    }
+    MYSQL_STMT* const raw = kept.get();
+    if (mysql_stmt_param_count(raw) != values.size()) return base::unavailable(msg("the server expects another number of parameters"));
+    std::vector<MYSQL_BIND> bound(values.size());
+    for (std::size_t at = 0; at < values.size(); ++at) {
+        bound[at].buffer_type = MYSQL_TYPE_STRING;
+        bound[at].buffer = values[at].data();
+        bound[at].buffer_length = values[at].size();
+    }
+    if (mysql_stmt_bind_param(raw, bound.data()) != 0 || mysql_stmt_execute(raw) != 0) return failure(raw);
+    for (std::uint64_t rows = 0;;) {  // A procedure can return several results, and fail after any of them.
+        if (mysql_stmt_field_count(raw) != 0) {
+            if (mysql_stmt_store_result(raw) != 0) return failure(raw);
+            rows += mysql_stmt_num_rows(raw);
+        }
+        if (mysql_stmt_more_results(raw) == 0) return rows;
+        if (mysql_stmt_next_result(raw) != 0) return failure(raw);
+    }
 }
 
 bool MariadbConnection::reset() { return mysql_reset_connection(m_connection.get()) == 0; }

@@ -38,6 +38,18 @@ bool is_about_who_connects(const std::string& said) {
            std::any_of(said.begin(), said.end(), [](char letter) { return static_cast<unsigned char>(letter) >= 0x80; });
 }
 
+Rows rows_of(const PGresult* result) {
+    Rows rows(static_cast<std::size_t>(PQntuples(result)));
+    for (int row = 0; row < PQntuples(result); ++row)
+        for (int column = 0; column < PQnfields(result); ++column)
+            rows[static_cast<std::size_t>(row)].push_back(
+                PQgetisnull(result, row, column) == 1
+                    ? std::nullopt
+                    : std::optional(
+                          std::string(PQgetvalue(result, row, column), static_cast<std::size_t>(PQgetlength(result, row, column)))));
+    return rows;
+}
+
 }  // namespace
 
 void PostgresConnection::End::operator()(pg_conn* connection) const { PQfinish(connection); }
@@ -87,11 +99,51 @@ Result<PostgresConnection> PostgresConnection::open(const Opening& opening, cons
     return TypedPasswords::here().connect<PostgresConnection>(opening, password, attempt);
 }
 
+int PostgresConnection::socket() const { return PQsocket(m_connection.get()); }
+Error PostgresConnection::lost() const { return {ErrorCode::unavailable, base::verbatim(one_line(PQerrorMessage(m_connection.get())))}; }
+
 Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& query) {
+    m_state.clear();
+    if (PQsendQuery(m_connection.get(), query.c_str()) != 1) return lost();
+    return collect();
+}
+
+Result<> PostgresConnection::define(const std::string& name, const std::string& text) {
+    m_state.clear();
+    if (PQsendPrepare(m_connection.get(), name.c_str(), text.c_str(), 0, nullptr) != 1) return lost();
+    const auto answer = collect();
+    return answer ? Result<>(base::Ok{}) : answer.error();
+}
+
+Result<Rows> PostgresConnection::pipeline(const std::vector<Statement>& statements) {
     PGconn* const raw = m_connection.get();
     m_state.clear();
-    const auto lost = [&] { return Error{ErrorCode::unavailable, base::verbatim(one_line(PQerrorMessage(raw)))}; };
-    if (PQsendQuery(raw, query.c_str()) != 1) return lost();
+    m_completed = 0;
+    if (PQenterPipelineMode(raw) != 1) return lost();
+    std::vector<const char*> values;
+    for (const Statement& statement : statements) {
+        values.clear();
+        for (const std::string& value : statement.values) values.push_back(value.c_str());
+        const int count = static_cast<int>(values.size());
+        const char* const text = statement.text.c_str();
+        const int sent = statement.defined ? PQsendQueryPrepared(raw, text, count, values.data(), nullptr, nullptr, 0)
+                                           : PQsendQueryParams(raw, text, count, nullptr, values.data(), nullptr, nullptr, 0);
+        if (sent != 1) return lost();
+    }
+    if (PQpipelineSync(raw) != 1) return lost();
+    Result<Rows> result = Rows{};
+    for (std::size_t at = 0; at <= statements.size(); ++at) {  // The synchronization point has an answer too.
+        const auto answer = collect();
+        if (!answer && answer.error().code == ErrorCode::unavailable) return answer.error();
+        if (!answer) result = answer.error();
+        if (result && at < statements.size()) result = rows_of(answer->get()), ++m_completed;
+    }
+    if (PQexitPipelineMode(raw) != 1) return lost();
+    return result;
+}
+
+Result<PostgresConnection::Answer> PostgresConnection::collect() {
+    PGconn* const raw = m_connection.get();
     const auto until = Clock::now() + std::chrono::milliseconds(m_timeout_ms);
     Answer kept;
     for (;;) {
@@ -131,16 +183,7 @@ Result<Rows> PostgresConnection::read(const std::string& query) {
         }
         return answer.error();
     }
-    const PGresult* const result = answer->get();
-    Rows rows(static_cast<std::size_t>(PQntuples(result)));
-    for (int row = 0; row < PQntuples(result); ++row)
-        for (int column = 0; column < PQnfields(result); ++column)
-            rows[static_cast<std::size_t>(row)].push_back(
-                PQgetisnull(result, row, column) == 1
-                    ? std::nullopt
-                    : std::optional(
-                          std::string(PQgetvalue(result, row, column), static_cast<std::size_t>(PQgetlength(result, row, column)))));
-    return rows;
+    return rows_of(answer->get());
 }
 
 Result<std::string> PostgresConnection::command(const std::string& command) {

@@ -25,6 +25,18 @@ class PostgresConnection {
     Result<Rows> read(const std::string& query);
     // Outside a transaction, with its answer's tag ("COMMIT PREPARED"). UNAVAILABLE: nobody knows whether it was done.
     Result<std::string> command(const std::string& command);
+
+    struct Statement {
+        std::string text;                      // SQL, or the name given to define()
+        std::vector<std::string> values = {};  // for $1, $2...; without NUL characters
+        bool defined = false;
+    };
+    Result<> define(const std::string& name, const std::string& text);  // a prepared statement, which stays in the session
+    // Runs the statements in one round trip and returns the rows of the last one. It stops at the first error.
+    Result<Rows> pipeline(const std::vector<Statement>& statements);
+    std::size_t completed() const { return m_completed; }  // how many statements of the last pipeline succeeded
+    int socket() const;
+
     std::string quoted(const std::string& text) const;  // as a literal
     int version() const;                                // 150018
     std::string version_text() const;
@@ -43,10 +55,13 @@ class PostgresConnection {
     PostgresConnection(pg_conn* connection, int timeout_ms) : m_connection(connection), m_timeout_ms(timeout_ms) {}
     static PostgresConnection connect(const Opening& opening, const std::string& database, const std::string& password);  // may have failed
     Result<Answer> ask(const std::string& query);  // the last answer that has rows, or the last one
+    Result<Answer> collect();                      // the same for what has been sent already
+    base::Error lost() const;
 
     std::unique_ptr<pg_conn, End> m_connection;
     int m_timeout_ms;
     std::string m_state;
+    std::size_t m_completed = 0;
 };
 
 }  // namespace indoubt::databases

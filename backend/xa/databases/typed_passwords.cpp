@@ -13,8 +13,8 @@ constexpr auto refused_for = std::chrono::minutes(1);  // a file may have anothe
 }  // namespace
 
 TypedPasswords& TypedPasswords::here() {
-    static TypedPasswords passwords;
-    return passwords;
+    static auto* const passwords = new TypedPasswords;  // never destroyed, because a thread may still be connecting at exit
+    return *passwords;
 }
 
 std::vector<TypedPasswords::Wanted> TypedPasswords::wanted() const {

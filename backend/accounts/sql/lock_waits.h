@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Explains why a Prepare waits, from the server's list of lock waits.
+#pragma once
+#include <map>
+#include <string>
+
+#include "accounts/adapter/adapter.h"
+
+namespace indoubt::sql {
+
+struct LockHolder {
+    std::int64_t session = 0;  // 0: a prepared transaction, or unknown
+    std::string user = {};
+    bool prepared = false;
+    std::string branch = {};  // Only PostgreSQL names a prepared transaction.
+};
+using LockWaits = std::map<std::int64_t, LockHolder>;  // by the waiting session
+
+// What the adapter knows about its own branches.
+struct OwnBranches {
+    std::map<std::int64_t, base::Xid> by_session;
+    const std::map<base::Xid, events::PaymentPtr>& prepared;
+};
+
+// `waits` must contain `session`.
+ports::AccountsWait explain_wait(const ports::AccountsCall& call, std::int64_t session, const LockWaits& waits, const OwnBranches& own,
+                                 const adapter::BranchIds& ids);
+
+}  // namespace indoubt::sql

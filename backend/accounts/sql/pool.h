@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Runs calls on a bounded number of sessions, each with its own thread, and answers every call by its deadline. Prepares have their own
+// sessions, so the calls that release locks never queue behind those that wait for them.
+#pragma once
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <list>
+#include <mutex>
+#include <thread>
+
+#include "accounts/sql/session.h"
+#include "xa/databases/server.h"
+
+namespace indoubt::sql {
+
+// The threads share its ownership, because one that is connecting cannot be interrupted and may outlive stop().
+class Pool : public std::enable_shared_from_this<Pool> {
+  public:
+    Pool(adapter::Settings settings, databases::Engine engine);
+    void start();
+    void submit(ports::AccountsCall call);
+    void stop();  // No callback runs after it has returned.
+
+  private:
+    using Clock = std::chrono::steady_clock;
+    using Lock = std::unique_lock<std::mutex>;
+
+    struct Job {
+        ports::AccountsCall call;
+        Clock::time_point submitted;
+        bool expired = false;  // It has been answered, although its worker is still busy.
+        Text wait = {};        // the last reported reason
+    };
+    struct Worker;
+    struct Lane {
+        std::size_t workers_max, queue_max;
+        std::size_t workers = 0;
+        std::deque<Job> queue = {};
+        std::vector<Worker*> idle = {};  // The last one is used first, so a light load needs few connections.
+    };
+    struct Worker {
+        Lane* lane = nullptr;  // null for the two that watch the others
+        std::thread thread;
+        std::condition_variable wake;
+        std::optional<Job> job;
+        std::unique_ptr<Session> session;
+        std::int64_t session_number = 0;
+        int socket = -1;     // a duplicate, which other threads can shut down even if the client library has closed its own
+        base::Xid attached;  // see Session::keeps_branches()
+        bool finished = false;
+    };
+
+    // These are called with the mutex held. Those that take the lock release it while they block.
+    Worker& spawn(Lane* lane, void (Pool::*loop)(Worker&, Lock&));
+    Worker* free_worker(Lane& lane, const base::Xid& xid);
+    void work(Worker& worker, Lock& lock);
+    void await_job(Worker& worker, Lock& lock);
+    void await_decision(Worker& worker, Lock& lock);
+    void await_detachment(Worker& worker, Lock& lock);
+    Result<> connect(Worker& worker, Lock& lock);
+    void disconnect(Worker& worker, Lock& lock);
+    bool hand_over(Worker& worker, Lock& lock);
+    Result<ports::AccountsAnswer> execute(Worker& worker, Lock& lock);
+    void finish(Worker& worker, Result<ports::AccountsAnswer> result, Lock& lock);
+    void watch_deadlines(Worker& self, Lock& lock);
+    void watch_locks(Worker& self, Lock& lock);
+    bool pause(Worker& worker, Clock::duration time, Lock& lock);  // false: the pool is stopping
+    template <class Report>
+    void deliver(const std::function<void(Report)>& callback, Report report, Lock& lock);
+
+    const adapter::Settings m_settings;
+    const databases::Engine m_engine;
+    const Clock::time_point m_started = Clock::now();
+
+    std::mutex m_mutex;
+    // With the one that watches locks, these are 29 connections. PostgreSQL allows 97 by default, which is enough for three participants.
+    Lane m_prepares{16, 1024}, m_decisions{12, 65'536};
+    std::list<Worker> m_workers;
+    std::map<base::Xid, events::PaymentPtr> m_prepared;
+    std::map<base::Xid, Clock::time_point> m_detaching;  // when the connection of a branch was closed
+    bool m_installed = false, m_stopping = false;
+    int m_callbacks = 0;                 // how many are running
+    std::condition_variable m_progress;  // for stop()
+};
+
+}  // namespace indoubt::sql
