@@ -41,20 +41,19 @@ class MysqlSession final : public Session {
         if (databases::text(*about, 2).empty())
             return base::failed_precondition(msg("the address names no database; expected a URI such as mysql://USER@HOST:3306/DATABASE"));
         // Older servers lose prepared branches when the connection closes (MariaDB), or in a crash (MySQL).
-        const auto recent = first_row(m_mariadb ? "SELECT 0 /*M!100502 + 1 */" : "SELECT 0 /*!80030 + 1 */");
+        const auto recent = first_row(m_mariadb ? "SELECT 0 /*M!100502 + 1 */" : "SELECT 0 /*!80030 + 1, @@xa_detach_on_prepare */");
         if (!recent) return recent.error();
         if (databases::text(*recent, 0) != "1")
             return base::failed_precondition(
                 msg("MySQL 8.0.30 or MariaDB 10.5.2 or later is required, but the server has version %1", databases::text(*about, 1)));
-        if (!m_mariadb)
-            if (const auto detaches = m_connection.ask("SET xa_detach_on_prepare = ON"); !detaches) return detaches.error();
+        m_detaches = databases::text(*recent, 1) == "1";
         if (auto checked = check_server(); !checked || !install) return checked;
         return create_missing();
     }
 
     std::int64_t number() const override { return m_number; }
     int socket() const override { return m_connection.socket(); }
-    bool keeps_branches() const override { return m_mariadb; }
+    bool keeps_branches() const override { return !m_detaches; }
 
     Result<LockWaits> lock_waits() override {
         const std::string pairs = m_mariadb ? "requesting_trx_id waiter, blocking_trx_id holder FROM information_schema.innodb_lock_waits"
@@ -147,7 +146,7 @@ class MysqlSession final : public Session {
             if (const auto posted = post(posting); !posted) return refuse(branch, posted.error(), &posting);
         for (const char* verb : {"END", "PREPARE"})
             if (const auto done = xa(verb, branch); !done) return done.error();
-        m_attached = m_mariadb;
+        m_attached = !m_detaches;
         return Vote{};
     }
 
@@ -163,7 +162,7 @@ class MysqlSession final : public Session {
 
     Result<Outcome> end(const std::string& branch, Outcome outcome) override {
         // For a branch of another connection, MariaDB can answer OK and do nothing. It also lets a replica end it.
-        const bool reliable = std::exchange(m_attached, false) || !m_mariadb;
+        const bool reliable = std::exchange(m_attached, false) || m_detaches;
         if (!reliable)
             if (const auto checked = check_server(); !checked) return checked.error();
         const auto done = xa(outcome == Outcome::commit ? "COMMIT" : "ROLLBACK", branch);
@@ -200,7 +199,7 @@ class MysqlSession final : public Session {
     MariadbConnection m_connection;
     std::int64_t m_number = 0;
     std::string m_user;
-    bool m_mariadb = false, m_attached = false;
+    bool m_mariadb = false, m_detaches = false, m_attached = false;
 };
 
 }  // namespace
