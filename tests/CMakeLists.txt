@@ -11,6 +11,8 @@ set_target_properties(test_commit PROPERTIES UNITY_BUILD OFF)  # each has its ow
 indoubt_tests(engine/ledger LINK ledger LABELS core)
 indoubt_tests(view LINK view simulation LABELS core)
 target_sources(test_view PRIVATE wire/random_events.cpp)
+indoubt_tests(view/external LINK service batch simulation)
+target_sources(test_external PRIVATE view/script.cpp view/script_outcomes.cpp)
 indoubt_tests(alerts/rules LINK rules LABELS core)
 indoubt_tests(payments/types LINK types LABELS core)
 indoubt_tests(alerts/channels LINK channels PkgConfig::HTTPLIB PkgConfig::SYSTEMD)

@@ -119,6 +119,10 @@ Text record_title(const Event& event, const Record& record) {
 Text note_title(const Event& event, const Note& note) {
     const EventKind kind = event.kind;
     const auto and_money = [&](const Text& line) { return note.amount.currency.empty() ? line : line + " " + base::text(note.amount, true); };
+    if (note.topic == NoteTopic::accounts_unavailable) return with_detail(msg("external accounts unavailable"), note.text);
+    if (note.topic == NoteTopic::accounts_available) return msg("external accounts available");
+    if (note.topic == NoteTopic::accounts_waiting)
+        return with_detail(note.outcome == Outcome::none ? msg("wait for external accounts") : msg("wait to book %1", word(note.outcome)), note.text);
     switch (kind) {
         case EventKind::submit: return note.payment ? titled_data(kind, best_reference(*note.payment)) : titled(kind, note.text);
         case EventKind::vote: return with_detail(titled_data(kind, word(note.vote)), refusal_words(note));
@@ -156,6 +160,7 @@ Text note_title(const Event& event, const Note& note) {
 Text title(const Event& event) {
     if (const Message* message = event.message()) return message_title(event, *message);
     if (const Record* record = event.record()) return record_title(event, *record);
+    if (event.kind == EventKind::heuristic && event.note() && !event.note()->order) return msg("%1, ended outside Indoubt", note_title(event, *event.note()));
     return event.note() ? note_title(event, *event.note()) : titled(event.kind);
 }
 

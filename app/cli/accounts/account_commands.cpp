@@ -19,6 +19,7 @@
 #include "cli/common/time_given.h"
 #include "view/fold/account_choice.h"
 #include "view/fold/balance_at.h"
+#include "view/fold/external.h"
 
 namespace indoubt::cli {
 
@@ -55,12 +56,12 @@ std::string unclear_bank(const view::AccountRow& row) {
 // at one bank and not yet at another, or an operator forced a branch against the decision.
 struct Sum {
     base::WideSum posted = 0, held = 0, opened = 0;
-    bool known = true;  // false: what one of the accounts was opened with is lost
+    bool known = true;  // false: what one of the accounts was opened with is lost, or money also moves to external accounts
 };
 using Sums = std::map<base::Currency, Sum>;
 
 // Nothing where the list does not hold every account as it is now: half the accounts agree with nothing.
-std::optional<Sums> sums_of(const client::AccountList& found, const AccountOptions& options) {
+std::optional<Sums> sums_of(const client::AccountList& found, const AccountOptions& options, bool external) {
     const bool all = options.filter.empty() && options.at.empty() && found.matched == found.accounts.size();
     const bool now = std::all_of(found.coverage.begin(), found.coverage.end(), [](const auto& one) { return one.reached; });
     if (!all || !now) return std::nullopt;
@@ -70,7 +71,7 @@ std::optional<Sums> sums_of(const client::AccountList& found, const AccountOptio
         sum.posted += row.posted_minor;
         sum.held += row.held_minor;
         sum.opened += row.opening_minor;
-        sum.known = sum.known && !row.unopened;
+        sum.known = sum.known && !row.unopened && !external;
     }
     return sums;
 }
@@ -87,11 +88,20 @@ Json sums_json(const Sums& sums) {
     return list;
 }
 
-void print_sums(const Sums& sums) {
+Json external_json(const events::ClusterShape& shape) {
+    Json list = Json::array();
+    for (const auto& member : shape.members)
+        if (!member.accounts.empty()) list.push_back({{"node", member.node.name()}, {"address", member.accounts}});
+    return list;
+}
+
+void print_sums(const Sums& sums, bool external) {
     for (const auto& [currency, sum] : sums) {
         const std::string posted = base::wide_sum_text(sum.posted, currency);
         const std::string held = sum.held ? ", " + base::wide_sum_text(sum.held, currency) + " of it on hold" : "";
-        if (!sum.known) {
+        if (external) {
+            say("Total {}{}: covers only the built-in ledger, so it is not compared with the opening balances\n", posted, held);
+        } else if (!sum.known) {
             say("Total {}{}: cannot be checked, because some opening balances are lost\n", posted, held);
         } else if (sum.posted == sum.opened) {
             say("Total {}{}: matches the opening balances\n", posted, held);
@@ -111,8 +121,13 @@ void list(Context& context, const AccountOptions& options) {
     auto found = client->accounts(options.filter, options.limit, *at);
     if (!context.take(found)) return;
     if (*at != 0) context.message(balances_at(*client, *at, *found));
+    const auto info = client->info();
+    if (!info) return context.fail(info.error());
+    const std::vector<Text> locations = view::external_locations(info->shape);
+    const auto sums = sums_of(*found, options, !locations.empty());
     if (options.csv) {
         print_accounts_csv(found->accounts);
+        for (const Text& location : locations) context.message(location);
         return context.message(missing_coverage(found->coverage));
     }
     if (context.json) {
@@ -121,8 +136,8 @@ void list(Context& context, const AccountOptions& options) {
             rows.push_back(to_json(found->accounts[i]));
             if (*at != 0) rows.back().update(at_json(found->accounts[i], *at, found->at_minor[i]));
         }
-        const auto sums = sums_of(*found, options);
-        return context.print({{"accounts", rows}, {"matched", found->matched}, {"sums", sums ? sums_json(*sums) : Json()}, {"coverage", to_json(found->coverage)}});
+        return context.print({{"accounts", rows}, {"matched", found->matched}, {"sums", sums ? sums_json(*sums) : Json()},
+                              {"external", external_json(info->shape)}, {"coverage", to_json(found->coverage)}});
     }
     const bool special = *at == 0 && std::any_of(found->accounts.begin(), found->accounts.end(), [](const auto& row) { return !settings_text(row).empty(); });
     std::vector<Table::Column> columns{{"NODE"}, {"ACCOUNT"}, {"HOLDER"}};
@@ -153,7 +168,8 @@ void list(Context& context, const AccountOptions& options) {
         table.print();
     if (found->matched > found->accounts.size())
         say("{} of {}; --limit shows more\n", count_text(found->accounts.size()), count_text(found->matched));
-    if (const auto sums = sums_of(*found, options)) print_sums(*sums);
+    if (sums) print_sums(*sums, !locations.empty());
+    for (const Text& location : locations) say("{}\n", location);
     tell_unopened(context, found->accounts);
     context.message(missing_coverage(found->coverage));
 }

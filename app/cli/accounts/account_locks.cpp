@@ -34,7 +34,11 @@ Json queue_json(const view::LockQueue& queue, const References& references) {
         holders.back()["why"] = std::string(view::word(one.why));
     }
     for (const auto& one : queue.waiters) waiters.push_back(one_json(one.xid, one.since_hlc, references));
-    return {{"node", queue.node.name()}, {"account", queue.account}, {"holders", holders}, {"waiters", waiters}};
+    return {{"node", queue.node.name()},
+            {"account", queue.account},
+            {"holders", holders},
+            {"waiters", waiters},
+            {"external", nullable(queue.external.english())}};
 }
 
 void print_queues(const std::vector<view::LockQueue>& queues, const References& references, std::int64_t now_hlc) {
@@ -44,7 +48,7 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
                  {"PAYMENT"},
                  {"REFERENCE", Align::left, 24},
                  {"DURATION", Align::right},
-                 {"REASON"}});
+                 {"REASON", Align::left, 0}});
     std::size_t waiting = 0;
     for (const auto& queue : queues) {
         const auto row = [&](const base::Xid& xid, const std::string& place, std::int64_t since_hlc, const std::string& why) {
@@ -54,7 +58,8 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
         };
         for (const auto& one : queue.holders) row(one.xid, "holder", one.since_hlc, why_text(one.why));
         for (std::size_t i = 0; i < queue.waiters.size(); ++i)
-            row(queue.waiters[i].xid, std::to_string(i + 1), queue.waiters[i].since_hlc, "waiting");
+            row(queue.waiters[i].xid, std::to_string(i + 1), queue.waiters[i].since_hlc,
+                queue.external.empty() ? "waiting" : queue.external.english());
         waiting += queue.waiters.size();
     }
     table.print();

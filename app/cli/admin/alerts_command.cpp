@@ -60,6 +60,8 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
             return "indoubtctl node resume " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_unreachable:
             return "check the node's host and the network: indoubtctl cluster check" + besides(view, cause);
+        case Kind::external_accounts:
+            return "check the service or database; " + cause.node.name() + " retries automatically";
         case Kind::cut_link:
             if (batch::prospects_of(view, cause.payments, actor).deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);

@@ -7,6 +7,7 @@
 #include "cli/common/server_names.h"
 #include "client/api/host_problems.h"
 #include "engine/runtime/impossible_faults.h"
+#include "view/fold/external.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {
@@ -64,11 +65,15 @@ void list_nodes(Context& context, client::OperatorClient& client) {
     for (const auto& node : info->nodes)
         table.row({node.node.name(), events::stored_name(node.title), role_of(node, info->shape), state_colour(node.state),
                    std::to_string(node.incarnation), count_text(node.last_lsn), count_text(node.forced_writes), count_text(node.syncs),
-                   count_text(node.messages), count_text(node.in_doubt), node.problem});
+                   count_text(node.messages), count_text(node.in_doubt),
+                   node.problem.empty() && !node.accounts_problem.empty() ? msg("external accounts unavailable") : node.problem});
     table.print();
     say("Forced writes, syncs and messages are counted since each node last started.\n");
     for (const auto& node : info->nodes)  // whole, since it says what to do: the table cuts it
         if (!node.problem.empty()) say("{}: {}\n", node.node.name(), node.problem);
+    for (const Text& location : view::external_locations(info->shape)) say("{}\n", location);
+    for (const auto& node : info->nodes)
+        if (!node.accounts_problem.empty()) say("{} cannot use its external accounts and votes NO: {}\n", node.node.name(), node.accounts_problem);
     if (!info->hosts.empty()) list_hosts(*info);
 }
 

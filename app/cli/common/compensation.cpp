@@ -3,6 +3,7 @@
 
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 
 namespace indoubt::cli {
 
@@ -42,11 +43,24 @@ Json to_json(const std::vector<Owed>& owed) {
     return list;
 }
 
+bool print_corrections(const events::ClusterShape* shape, const view::Transaction& tx) {
+    const view::DamageRepair repair = view::damage_repair(shape, tx);
+    for (const base::NodeId node : repair.correct)
+        say("{}\nAfter the correction: indoubtctl tx forget {} --branch {} --reason TEXT\n", view::correction_text(node), tx.xid.text(), node.name());
+    return !repair.compensate.empty();
+}
+
+bool print_corrections(client::OperatorClient& client, const view::Transaction& tx) {
+    const auto info = client.info();
+    return print_corrections(info ? &info->shape : nullptr, tx);
+}
+
 void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
     const auto owed = owed_of(client, tx);
     if (owed.empty()) return;
     say("\n");
     print_owed_table(owed);
+    if (!print_corrections(client, tx)) return;
     say("To compensate the heuristic damage by posting the decided outcome: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
 }
 

@@ -17,6 +17,9 @@ std::vector<Owed> owed_of(client::OperatorClient& client, const view::Transactio
 void print_owed_table(const std::vector<Owed>& owed);
 Json to_json(const std::vector<Owed>& owed);
 void print_owed(client::OperatorClient& client, const view::Transaction& tx);  // nothing where nothing is owed
+// Explains how to repair the damage in external accounts. Returns whether other damage is left, which can be compensated.
+bool print_corrections(const events::ClusterShape* shape, const view::Transaction& tx);
+bool print_corrections(client::OperatorClient& client, const view::Transaction& tx);
 std::string damage_word(const view::Transaction& tx);  // " DAMAGE", " damage compensated"; empty: none
 
 inline const std::string overdraft_hint =

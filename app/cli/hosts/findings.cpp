@@ -86,6 +86,9 @@ class HostFindings {
             if (node.host == m_host.name && node.state != "up")
                 add("nodes", Status::failed,
                     node.node.name() + " is " + node.state + (node.problem.empty() ? "" : ": " + node.problem.english()));
+        for (const view::NodeFacts& node : m_seen.nodes)
+            if (node.host == m_host.name && !node.accounts_problem.empty())
+                add("nodes", Status::failed, node.node.name() + " cannot use its external accounts: " + node.accounts_problem.english());
         if (m_findings.size() == before) add("nodes", Status::ok, "all up");
     }
 

@@ -14,6 +14,8 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
+#include "view/fold/forced_outcomes.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {
@@ -37,7 +39,10 @@ std::string forced_next(const commit::Advice& advice, const view::Transaction& t
 }
 
 // A branch that was forced against the decision: nobody waits for an answer, and money is wrong all the same.
-std::string damage_text(const advice::ForcedAgainst& against) {
+std::string damage_text(const view::Transaction& tx, const advice::ForcedAgainst& against) {
+    if (std::ranges::any_of(tx.branches, &view::Branch::ended_externally))
+        return fmt::format("Heuristic damage: the decision is {}, but {}{}", events::word(against.proved), view::forced_text(tx),
+                           against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
     return "Heuristic damage: the decision is " + std::string(events::word(against.proved)) + ", and " + join(names_of(against.branches), " and ") + (against.branches.size() == 1 ? " was" : " were") + " forced to the opposite outcome" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
 }
 
@@ -64,6 +69,15 @@ void print_apart(const view::Transaction& tx) {
     for (const auto& leg : view::wrong_if(tx, events::Outcome::commit)) table.row({leg.node.name(), leg.name(), "no", wrong(leg), "none"});
     for (const auto& leg : view::wrong_if(tx, events::Outcome::abort)) table.row({leg.node.name(), leg.name(), "yes", "none", wrong(leg)});
     table.print_section();
+}
+
+void print_external(const view::View& known, const view::Transaction& tx, const advice::ForcedAgainst& against) {
+    for (const auto& branch : tx.branches) {
+        if (branch.waiting && !branch.accounts_wait.empty()) say("{}.\n", capitalized(view::accounts_wait_text(branch)));
+        if (branch.ended_externally && against.branches.empty()) say("{} was {}.\n", branch.node.name(), view::ended_externally_text(branch.heuristic));
+    }
+    if (const Text booking = view::booking_text(known, tx); !booking.empty())
+        say("{}.\nCheck that service or database. The branch retries automatically and rejects operator actions until then.\n", capitalized(booking));
 }
 
 struct Known {
@@ -119,7 +133,8 @@ void advise(Context& context, const base::Xid& xid) {
         for (const auto& one : readings)
             evidence.push_back({{"node", full_name(one.node)}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
         return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", xa ? there.reason : advice::reason_of(advice).english()}, {"what_to_do", xa ? Json(there.title) : Json()}, {"next", nullable(next)},
-                                            {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer}, {"evidence", evidence}}, coverage));
+                                            {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer},
+                                            {"awaited_booking", nullable(view::booking_text(known, *payment).english())}, {"correct_externally", names_of(view::damage_repair(known.shape(), *payment).correct)}, {"evidence", evidence}}, coverage));
     }
     if (xa) {
         say_xa(there);
@@ -128,14 +143,15 @@ void advise(Context& context, const base::Xid& xid) {
         print_evidence(asked_here, quorum);
         return context.message(missing_coverage(coverage));
     }
-    if (!against.branches.empty()) say("{}.\n", damage_text(against));
+    if (!against.branches.empty()) say("{}.\n", damage_text(*payment, against));
     if (against.branches.empty() || advice.verdict != Verdict::settled)
         say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
     if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at risk: any step that could produce the "
                                                                                    "opposite outcome is unsafe.\n", amounts(stake));
     if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would resolve it. The waiting time is not evidence "
                                                                                "of the outcome.\n", capitalized(settled));
-    if (payment->damage_open()) say("To compensate by posting the decided outcome: {}\n{}\n", next, overdraft_hint);
+    print_external(known, *payment, against);
+    if (print_corrections(known.shape(), *payment)) say("To compensate by posting the decided outcome: {}\n{}\n", next, overdraft_hint);
     else if (!safe.empty()) say("Next step (forces nothing): {}\n", safe);
     else if (advice.ground == Ground::records_lost) say("To force an outcome: {}\n", next);
     else if (advice.ground == Ground::ended_apart) print_apart(*payment);

@@ -37,6 +37,7 @@ void preview(Context& context, client::OperatorClient& client, const CompensateO
                    : tx.damage           ? "nothing is left to compensate"
                                          : "no heuristic damage; there is nothing to compensate");
     print_owed_table(owed);
+    if (!print_corrections(client, tx)) return;
     say("Nothing has been posted yet. To post it: indoubtctl tx compensate {} --reason TEXT [--ticket TICKET]\n{}\n", tx.xid.text(),
         overdraft_hint);
 }

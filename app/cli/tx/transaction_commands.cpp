@@ -29,6 +29,7 @@
 #include "cli/common/time_given.h"
 #include "cli/payments/typed_payment.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/forced_outcomes.h"
 #include "view/filter/filter.h"
 #include "view/queries/iso_status.h"
@@ -102,6 +103,7 @@ void list(Context& context, const PaymentOptions& options) {
         const auto& payment = tx->payment ? *tx->payment : none;
         std::string forced;  // not the sum of what all branches did: nobody can force "mixed"
         for (const auto& way : view::forced_outcomes(*tx)) forced += way.outcome == events::Outcome::commit ? ", forced COMMIT" : ", forced ROLLBACK";
+        if (view::ended_externally(*tx)) forced = ", ended outside Indoubt";
         table.row({tx->xid.short_text(), events::best_reference(payment), parties(payment),
                    money(payment.amount.minor, payment.amount.currency),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),

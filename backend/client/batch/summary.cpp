@@ -5,6 +5,7 @@
 
 #include "view/advice/evidence.h"
 #include "view/filter/filter.h"
+#include "view/fold/external.h"
 
 namespace indoubt::batch {
 
@@ -85,7 +86,12 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
     judged.for_a_person = advice.verdict == Verdict::undetermined && !advice::remedy_of(advice);
     const auto forced = [](const view::Branch& branch) { return branch.heuristic != events::Heuristic::none; };
     if (std::any_of(payment.branches.begin(), payment.branches.end(), forced))
-        return leave(std::move(judged), Left::other, msg("a branch was forced: review this payment individually"));
+        return leave(std::move(judged), Left::other,
+                     view::ended_externally(payment) ? msg("a branch was ended outside Indoubt: review this payment individually")
+                                                     : msg("a branch was forced: review this payment individually"));
+    if (view::only_awaits_booking(nodes, payment))
+        return leave(std::move(judged), Left::out_of_reach,
+                     msg("external accounts have not confirmed the outcome; the branch retries automatically"));
     const auto remedy = advice::remedy_of(advice);
     const Left kind = advice.verdict == Verdict::settled        ? Left::over
                       : advice.verdict == Verdict::undetermined ? Left::undetermined

@@ -39,10 +39,21 @@ bool delivered_already(const view::View& known, const client::NodeStatus& node) 
     return row && row->incarnation == node.incarnation && view::word(row->state) == node.state;
 }
 
+// An outage of external accounts may have begun before the recent events.
+void say_accounts_state(view::View& known, const client::NodeStatus& node) {
+    const auto* row = known.node(node.node);
+    if (!row || row->accounts_problem == node.accounts_problem) return;
+    events::Note note;
+    note.topic = node.accounts_problem.empty() ? events::NoteTopic::accounts_available : events::NoteTopic::accounts_unavailable;
+    note.text = node.accounts_problem;
+    say(known, node.node, node.incarnation, EventKind::note, 0, std::make_shared<const events::Note>(std::move(note)));
+}
+
 void say_how_nodes_are(view::View& known, const client::ClusterInfo& info) {
     for (const auto& node : info.nodes) {
         const bool delivered = delivered_already(known, node);
         if (node.synced_lsn > 0) say(known, node.node, node.incarnation, EventKind::sync, node.synced_lsn);
+        say_accounts_state(known, node);
         if (delivered) continue;
         if (node.state == "unreachable") {
             known.fold(view::unreachable_event(node.node, node.host, node.unreachable_since_ns, known.last_hlc() + 1));

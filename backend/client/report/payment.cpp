@@ -18,6 +18,8 @@
 #include "view/advice/remedy.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
+#include "view/fold/forced_outcomes.h"
 #include "view/fold/xa.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/same_payer.h"
@@ -65,7 +67,9 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
     const auto against = t.damage && !t.damage_open() ? advice::ForcedAgainst{} : advice::forced_against(view, t);
     std::vector<Text> branches;
     for (const base::NodeId node : against.branches) branches.push_back(verbatim(node.name()));
-    if (!branches.empty())
+    if (!branches.empty() && std::ranges::any_of(t.branches, &view::Branch::ended_externally))
+        facts.push_back({msg("heuristic damage"), msg("the decision is %1, but %2", events::word(against.proved), view::forced_text(t))});
+    else if (!branches.empty())
         facts.push_back({msg("heuristic damage"), msg("the decision is %1, but the opposite was forced at %2", events::word(against.proved),
                                                       base::join_and(branches))});
     facts.push_back({msg("discrepancy"), against.stake.empty() ? "" : amounts_text(against.stake)});
@@ -75,6 +79,9 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
         facts.push_back({msg("rationale"), advice::reason_of(advised)});
     }
     facts.push_back({msg("needed to resolve"), advice::settled_by(advised)});
+    facts.push_back({msg("retried automatically"), view::booking_text(view, t)});
+    for (const base::NodeId node : view::damage_repair(view.shape(), t).correct)
+        facts.push_back({msg("repair"), view::correction_text(node)});
     facts.push_back({msg("safe next step"), advice::next_command(view, t, advised)});
 }
 
@@ -133,6 +140,8 @@ Text by_whom(const auto& order) {
 
 // When it was forced, by whom and why: its order in the branch's log tells. What made that good later is a step of its own.
 void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Branch& branch, const client::OrderList& known) {
+    if (branch.ended_externally)
+        return steps.push_back({branch.decided_hlc, branch.node, view::ended_externally_text(branch.heuristic), branch.decided_lsn});
     const bool commits = branch.heuristic == events::Heuristic::commit, compensated = view::compensated(t, branch);
     const auto action = events::word(commits ? events::OrderKind::force_commit : events::OrderKind::force_rollback);
     const auto order = std::find_if(known.orders.begin(), known.orders.end(),

@@ -97,6 +97,13 @@ std::string metrics_text(Host& host, const rules::Totals& totals) {
         page.metric("indoubt_node_unreachable", "gauge", "1 if this gateway cannot reach the node, which may still be running.");
         for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "unreachable" ? 1U : 0U);
     }
+    const events::ClusterShape shape = host.facts().shape;
+    const auto external = [&](const view::NodeRow& row) { return shape.has_external_accounts(row.node); };
+    if (std::ranges::any_of(rows, external))
+        page.metric("indoubt_external_accounts_unavailable", "gauge",
+                    "1 if the participant reports that it cannot use its external accounts.");
+    for (const auto& row : rows)
+        if (external(row)) page.value(label("node", row.node.name()), row.accounts_problem.empty() ? 0U : 1U);
     page.metric("indoubt_log_syncs_total", "counter", "Number of times the node's log was synced to disk.");
     for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");

@@ -134,7 +134,14 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             reply->set_compares_files(true);
             reply->set_keeps_dated(true);
             reply->set_reminds(true);
-            for (const auto& node : m_host.nodes()) to_message(node, *reply->add_nodes());
+            const events::ClusterShape shape = m_host.facts().shape;
+            for (auto& node : m_host.nodes()) {
+                if (shape.has_external_accounts(node.node))
+                    m_host.hub().with_view([&](const view::View& view) {
+                        if (const view::NodeRow* row = view.node(node.node)) node.accounts_problem = row->accounts_problem;
+                    });
+                to_message(node, *reply->add_nodes());
+            }
             for (const auto& host : m_host.hosts()) to_message(host, *reply->add_hosts());
             return covered(m_host, *reply);
         });

@@ -10,6 +10,7 @@
 #include "base/account_number.h"
 #include "view/fold/account_line.h"
 #include "view/fold/cow.h"
+#include "view/fold/external.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/reachability.h"
 #include "view/fold/retries.h"
@@ -118,7 +119,8 @@ bool only_delivered_once(const events::Event& event) {
         case events::EventKind::elect:
             return event.note() && event.note()->outcome != events::Outcome::none;
         case events::EventKind::note:
-            return view::begins_gap(event) || view::changes_reachability(event);
+            return view::begins_gap(event) || view::changes_reachability(event) || view::changes_accounts_state(event) ||
+                   event.topic() == events::NoteTopic::store_unavailable || event.topic() == events::NoteTopic::store_available;
         default:
             return false;
     }
@@ -207,7 +209,7 @@ void Folded::thin_node_events() {
         const bool fault = event->kind == events::EventKind::fault_on || event->kind == events::EventKind::fault_off;
         const auto kind = record ? record->kind : events::RecordKind::order;
         std::uint64_t variant = fault && event->note() ? event->note()->count : 0;
-        if (view::changes_reachability(*event)) variant = static_cast<std::uint64_t>(event->topic());
+        if (event->kind == events::EventKind::note) variant = static_cast<std::uint64_t>(event->topic());
         const bool news = seen.emplace(fault ? base::NodeId{} : event->node, event->kind, kind, variant).second;
         const auto down = went_down.find(event->node);
         if (news || kind == events::RecordKind::lost || (down != went_down.end() && down->second == &*event))

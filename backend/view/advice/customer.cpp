@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/reachability.h"
 #include "view/queries/same_payer.h"
 
@@ -40,7 +41,9 @@ Hold hold_at_payer(const view::View& view, const view::Transaction& t) {
     Hold hold = t.payment ? Hold::none : Hold::unknown;
     for (const auto& branch : t.branches) {
         if (!t.payment || !takes_from_payer(*t.payment, branch.node)) continue;
-        if (branch.locked && !view::is_unreachable(view, branch.node)) return Hold::on;
+        // A booking that was not confirmed may have taken effect.
+        const bool booking = view::awaited_booking(view.node(branch.node), t, branch) != events::Outcome::none;
+        if (branch.locked && !booking && !view::is_unreachable(view, branch.node)) return Hold::on;
         if (branch.locked || branch_fact(view, t, branch) == commit::Fact::unknown) hold = Hold::unknown;
     }
     return hold;
@@ -165,9 +168,10 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
 // Whether the refusal concerns the payment or an account, so that the same payment would be refused again.
 bool declines(events::Refusal refusal) {
     using enum events::Refusal;
-    static constexpr std::array lasting{insufficient_funds, unknown_account,     wrong_currency,   over_limit,     balance_overflow,
-                                        paid_before,        suspected_duplicate, bank_unclear,     account_closed, account_frozen,
-                                        over_ceiling,       over_day_limit,      type_not_allowed, over_cap,       beyond_rest};
+    static constexpr std::array lasting{insufficient_funds, unknown_account, wrong_currency,      over_limit,
+                                        balance_overflow,   paid_before,     suspected_duplicate, bank_unclear,
+                                        account_closed,     account_frozen,  over_ceiling,        over_day_limit,
+                                        type_not_allowed,   over_cap,        beyond_rest,         declined};
     return std::ranges::find(lasting, refusal) != lasting.end();
 }
 

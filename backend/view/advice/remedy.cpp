@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/node_names.h"
 
 namespace indoubt::advice {
@@ -166,13 +167,16 @@ base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
 
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice) {
     const std::string payment = transaction.xid.text();  // short ones may be alike
-    if (transaction.damage_open()) return "indoubtctl tx compensate " + payment + " --reason TEXT";
+    const auto [compensate, correct] = view::damage_repair(view.shape(), transaction);
+    if (!compensate.empty())
+        return "indoubtctl tx compensate " + payment + (correct.empty() ? "" : " --branch " + compensate.front().name()) + " --reason TEXT";
+    if (!correct.empty()) return {};  // Forgetting the branch is safe only after the user has corrected the balances.
     if (!forced_at_risk(transaction, advice).empty()) return {};
     if (const auto node = start_first(view, advice); !node.empty())
         return (view.node(node)->state == view::NodeState::suspended ? "indoubtctl node resume " : "indoubtctl node restart ") +
                node.name();
     const auto remedy = remedy_of(advice);
-    if (!remedy) return {};
+    if (!remedy || view::only_awaits_booking(view, transaction)) return {};
     return "indoubtctl tx " + std::string(events::word(remedy->order)) + " " + payment +
            (remedy->branch.empty() ? "" : " --branch " + remedy->branch.name());
 }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "engine/commit/declared.h"
 #include "view/fold/causes.h"
+#include "view/fold/external.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/reachability.h"
 #include "view/fold/text_match.h"
@@ -63,6 +64,34 @@ Text unreachable_cause_text(const Text& name, const NodeRow* row, bool repaired)
     return row && !row->host.empty() ? msg("%1 is unreachable on host %2", name, row->host) : msg("%1 is unreachable", name);
 }
 
+// What the external accounts reported for the first payment of the cause; empty if that is not known.
+Text first_accounts_wait(const View& view, const Cause& cause) {
+    const TransactionPtr tx = cause.payments.empty() ? nullptr : view.find(cause.payments.front());
+    const Branch* branch = tx ? tx->branch(cause.node) : nullptr;
+    return branch ? branch->accounts_wait : Text();
+}
+
+Text with_report(const Text& text, const Text& report) { return report.empty() ? text : msg("%1: %2", text, report); }
+
+Text accounts_cause_text(const Text& name, const View& view, const Cause& cause) {
+    if (cause.repaired_hlc != 0) return msg("payments that waited for the external accounts of %1 are being retried", name);
+    if (const NodeRow* row = view.node(cause.node); row && !row->accounts_problem.empty())
+        return msg("the external accounts of %1 are unavailable: %2", name, row->accounts_problem);
+    return with_report(msg("the external accounts of %1 do not confirm outcomes", name), first_accounts_wait(view, cause));
+}
+
+// A report has no payments in its view, so it cannot tell who ended an external branch.
+Text heuristic_cause_text(const Text& name, const View& view, const Cause& cause) {
+    const bool damage = cause.kind == Cause::Kind::damage;
+    if (ended_externally(view, cause))
+        return damage ? msg("a branch at %1 was ended outside Indoubt, against the decision", name)
+                      : msg("branches at %1 were ended outside Indoubt", name);
+    if (is_external(view, cause.node))
+        return damage ? msg("a heuristic outcome at %1 contradicts the decision", name)
+                      : msg("branches at %1 have heuristic outcomes", name);
+    return damage ? msg("an outcome forced at %1 contradicts the decision", name) : msg("outcomes were forced at %1", name);
+}
+
 }  // namespace
 
 Text text(const View& view, const Cause& cause) {
@@ -90,7 +119,7 @@ Text text(const View& view, const Cause& cause) {
             if (!cause.said.empty()) return msg("%1 is slow: %2", name, cause.said);
             return cause.late ? msg("%1 is responding slowly", name) : msg("%1 is up but not responding", name);
         case Kind::external_accounts:
-            return msg("the external accounts of %1 are unavailable", name);
+            return accounts_cause_text(name, view, cause);
         case Kind::held_message:
             return msg("a message to %1 is held back", name);
         case Kind::cut_link: {
@@ -102,16 +131,15 @@ Text text(const View& view, const Cause& cause) {
                                        : msg("the link from %1 to %2 is cut", from, to);
         }
         case Kind::lock_wait:
-            return msg("payments are waiting for locks at %1", name);
+            return with_report(msg("payments are waiting for locks at %1", name), first_accounts_wait(view, cause));
         case Kind::not_delivered:
             if (cause.late) return msg("%1 is responding slowly", name);
             if (!lacks_votes(view, cause)) return msg("a decision has not reached %1", name);
             if (view.find(cause.payments.front())->xid.coordinator == cause.node) return msg("a vote has not reached %1", name);
             return msg("a vote from %1 was lost; it is responding to other payments", name);
         case Kind::heuristic:
-            return msg("outcomes were forced at %1", name);
         case Kind::damage:
-            return msg("an outcome forced at %1 contradicts the decision", name);
+            return heuristic_cause_text(name, view, cause);
         case Kind::lost_records:
             return msg("%1 has lost its records, and no reachable branch knows the outcome", name);
         case Kind::not_known:

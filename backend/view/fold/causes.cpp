@@ -23,7 +23,7 @@ using Kind = Cause::Kind;
 
 // Wrong money first; then what holds up most payments, and of those alike what broke before what follows from it.
 std::tuple<int, std::size_t, std::size_t, std::int64_t> urgency(const Cause& cause, bool hurts) {
-    static constexpr Kind order[] = {Kind::node_down, Kind::node_suspended, Kind::node_unreachable, Kind::cut_link, Kind::lost_records, Kind::no_answer, Kind::held_message, Kind::lock_wait, Kind::not_known, Kind::heuristic};
+    static constexpr Kind order[] = {Kind::node_down, Kind::node_suspended, Kind::node_unreachable, Kind::external_accounts, Kind::cut_link, Kind::lost_records, Kind::no_answer, Kind::held_message, Kind::lock_wait, Kind::not_known, Kind::heuristic};
     enum Rank { wrong, holds_up, forced, firing, hurts_nobody, over };  // a forced outcome holds up nothing: it waits for a person
     const Rank rank = cause.over()                    ? over
                       : cause.kind == Kind::damage    ? wrong

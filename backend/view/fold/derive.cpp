@@ -107,7 +107,7 @@ void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
         if (branch.in_doubt()) {
             any_in_doubt = true;
             if (tx.in_doubt_hlc == 0 || branch.prepared_hlc < tx.in_doubt_hlc) tx.in_doubt_hlc = branch.prepared_hlc;
-            blocked = is_blocked(*m_payments.get(slot), branch, m_nodes, m_faults);
+            blocked = branch.booking == Outcome::none && is_blocked(*m_payments.get(slot), branch, m_nodes, m_faults);
         }
         if (blocked != branch.blocked) branch.blocked_hlc = blocked ? hlc : 0;
         branch.blocked = blocked;

@@ -5,6 +5,7 @@
 
 #include "view/fold/causes.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/why.h"
 
@@ -25,6 +26,8 @@ static bool keeps_apart(const Outage& cut, const Transaction& tx, const NodeRow*
 static bool concerns(const Outage& broken, const Transaction& tx, const NodeRow* coordinator) {
     if (broken.kind == Cause::Kind::cut_link) return keeps_apart(broken, tx, coordinator);
     const Branch* branch = tx.branch(broken.node);
+    if (broken.kind == Cause::Kind::external_accounts)
+        return branch && (branch->booking != Outcome::none || (tx.decision_durable ? branch->in_doubt() : branch->vote == Vote::none));
     return broken.node == tx.xid.coordinator || (branch && (branch->in_doubt() || vote_missing(tx, *branch)));
 }
 
@@ -44,6 +47,21 @@ std::optional<Reason> Diagnosis::repaired(const Transaction& tx, std::int64_t no
         const Outage& one = outages[i];
         if (one.lasts() || tx.begun_hlc > one.repaired_hlc || now_hlc - one.repaired_hlc > catch_up_ns) continue;
         if (concerns(one, tx, m_nodes.find(tx.xid.coordinator))) return Reason{one.kind, one.node, one.since_hlc, i};
+    }
+    return std::nullopt;
+}
+
+// Finds a running branch whose external accounts do not vote or book. A booking can also fail without an outage.
+std::optional<Reason> Diagnosis::broken_accounts(const Transaction& tx, std::int64_t now_hlc) const {
+    constexpr auto kind = Cause::Kind::external_accounts;
+    const auto& outages = m_causes.outages();
+    for (std::size_t i = 0; i < outages.size(); ++i)
+        if (outages[i].lasts() && outages[i].kind == kind && !broken_node(outages[i].node) && concerns(outages[i], tx, nullptr))
+            return Reason{kind, outages[i].node, outages[i].since_hlc, i};
+    for (const Branch& branch : tx.branches) {
+        if (awaited_booking(m_nodes.find(branch.node), tx, branch) == Outcome::none) continue;
+        if (const auto ended = repaired(tx, now_hlc); ended && ended->kind == kind && ended->node == branch.node) return ended;
+        return Reason{kind, branch.node, std::max(tx.decided_hlc, branch.prepared_hlc)};
     }
     return std::nullopt;
 }
@@ -70,6 +88,9 @@ static bool heard_nobody(const Transaction& tx) {
 }
 
 std::optional<Reason> Diagnosis::why_in_doubt(Slot slot, const Transaction& tx, std::int64_t now_hlc) const {
+    const auto accounts = broken_accounts(tx, now_hlc);
+    const auto needs_decision = [](const Branch& branch) { return branch.in_doubt() && branch.booking == Outcome::none; };
+    if (accounts && std::ranges::none_of(tx.branches, needs_decision)) return accounts;
     if (const auto broken = broken_node(answer_at(tx))) return broken;
     for (const Branch& branch : tx.branches)
         if (branch.in_doubt())
@@ -81,6 +102,7 @@ std::optional<Reason> Diagnosis::why_in_doubt(Slot slot, const Transaction& tx, 
         if (vote_missing(tx, branch))
             if (const auto broken = broken_node(branch.node)) return broken;
     if (!tx.stuck(now_hlc)) return std::nullopt;  // One unanswered inquiry is not a cause yet.
+    if (accounts) return accounts;
     if (const NodeRow* row = m_nodes.find(tx.xid.coordinator); row && !row->store_problem.empty() && tx.decision == Outcome::none)
         return Reason{Cause::Kind::no_answer, row->node, tx.in_doubt_hlc};
     for (const Branch& branch : tx.branches)

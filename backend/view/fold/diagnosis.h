@@ -23,6 +23,7 @@ class Diagnosis {
   private:
     std::optional<Reason> broken_node(NodeId id) const;
     std::optional<Reason> broken_link(const Transaction& tx) const;
+    std::optional<Reason> broken_accounts(const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> repaired(const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_in_doubt(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_unsettled(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;

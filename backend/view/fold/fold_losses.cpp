@@ -13,7 +13,7 @@ namespace {
 
 void forget_decision(Branch& branch) {
     branch.heuristic = Heuristic::none;
-    branch.damage = branch.heard = branch.decided_on_disk = false;
+    branch.damage = branch.heard = branch.decided_on_disk = branch.ended_externally = false;
     branch.damage_minor = 0;
     branch.closed_by.reset();
     branch.decided_lsn = 0;

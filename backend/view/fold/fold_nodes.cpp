@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "view/fold/causes.h"
+#include "view/fold/external.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/folds.h"
 #include "view/fold/reachability.h"
@@ -93,6 +94,8 @@ void NodeFold::fold_node(const Event& event) {
                 row.store_problem = fails && note ? note->text : Text();
                 m_lifecycle.node_changed(event.node, event.hlc);
             }
+            if (changes_accounts_state(event))
+                set_accounts_problem(event.node, note->topic == events::NoteTopic::accounts_available ? Text() : reason_or(note->text, Refusal::accounts_error), event.hlc);
             if (!begins_gap(event)) break;
             m_nodes.observe(event.node).unreported = true;
             turn(event.node, NodeState::unknown, event.hlc);
@@ -178,6 +181,7 @@ void NodeFold::fold_crash(const Event& event, std::int64_t heard_hlc) {
             if (!own_branch.vote_received) own_branch.vote = Vote::none;
         }
     }
+    reset_accounts(event.node, event.hlc);
     m_faults.drop_held(event.node);
     m_lifecycle.node_changed(event.node, event.hlc);
 }
@@ -198,6 +202,7 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
     m_nodes.observe(event.node).unreported = false;
     m_nodes.observe(event.node).started_hlc = event.hlc;
     m_nodes.edit(event.node).store_problem.clear();
+    reset_accounts(event.node, event.hlc);
     synced(event.node, event.lsn, event.hlc);
     auto lost = m_logs.take_unsynced(event.node, UINT64_MAX);
     while (!lost.empty()) {  // newest first, so that a branch steps back through what it had done
@@ -220,6 +225,19 @@ void NodeFold::fold_restart(const Event& event, std::int64_t heard_hlc) {
         m_lifecycle.derive(tx, slot, event.hlc);
     }
     m_lifecycle.node_changed(event.node, event.hlc);
+}
+
+void NodeFold::set_accounts_problem(NodeId id, Text problem, std::int64_t hlc) {
+    m_causes.accounts_changed(m_diagnosis, id, problem.empty(), hlc);
+    m_nodes.edit(id).accounts_problem = std::move(problem);
+}
+
+// Outages and bookings are not logged. The next incarnation reports them again if they last.
+void NodeFold::reset_accounts(NodeId id, std::int64_t hlc) {
+    set_accounts_problem(id, {}, hlc);
+    for (const Slot slot : m_payments.open_slots())
+        if (const Branch* branch = m_payments.get(slot)->branch(id); branch && branch->booking != Outcome::none)
+            end_booking(branch_of(m_payments.edit(slot), id));
 }
 
 void NodeFold::fold_fault(const events::Note& note, std::int64_t hlc) {

@@ -7,6 +7,7 @@
 #include "events/notes.h"
 #include "view/fold/blocking_facts.h"
 #include "view/fold/causes.h"
+#include "view/fold/external.h"
 #include "view/fold/folds.h"
 #include "view/fold/retries.h"
 
@@ -201,6 +202,10 @@ void TraceFold::fold_note(const Event& event, Transaction& tx, Slot slot) {
     switch (event.kind) {
         case EventKind::submit: counts = note && fold_submit(*note, tx); break;
         case EventKind::wait: counts = note && fold_wait(event, *note, tx, slot); break;
+        case EventKind::note:
+            if (event.topic() != events::NoteTopic::accounts_waiting) return;
+            counts = note->outcome == Outcome::none ? fold_wait(event, *note, tx, slot) : fold_booking(event, *note, tx, slot);
+            break;
         case EventKind::vote: counts = note && fold_vote(event, *note, tx, slot); break;
         case EventKind::decide: counts = note && fold_abort(event, *note, tx); break;
         case EventKind::refuse: counts = note && fold_refuse(event, *note, tx); break;
@@ -247,8 +252,26 @@ bool TraceFold::fold_wait(const Event& event, const events::Note& note, Transact
     if (tx.decision == Outcome::abort && tx.decision_durable) return false;
     branch.phase = BranchPhase::active;
     m_locks.start_waiting(slot, branch, note, event.hlc);
-    tx.last_event = msg("%1 waits for %2", event.node.name(), events::text(branch.waits_for));
+    tx.last_event = branch.accounts_wait.empty() ? msg("%1 waits for %2", event.node.name(), events::text(branch.waits_for)) : accounts_wait_text(branch);
     return true;
+}
+
+// A late subscriber can get this note after the crash that ended the booking, or before the sync of the PREPARED record.
+bool TraceFold::fold_booking(const Event& event, const events::Note& note, Transaction& tx, Slot slot) {
+    Branch& branch = branch_of(tx, event.node);
+    const NodeRow& node = *m_nodes.find(event.node);
+    if (branch.decided_hlc != 0 || event.incarnation < node.incarnation || node.state == NodeState::down) return false;
+    m_locks.stop_waiting(slot, branch);
+    branch.booking = note.outcome;
+    branch.accounts_wait = note.text;
+    tx.last_event = accounts_wait_text(branch);
+    return true;
+}
+
+void end_booking(Branch& branch) {
+    if (branch.booking == Outcome::none) return;
+    branch.booking = Outcome::none;
+    branch.accounts_wait.clear();
 }
 
 bool TraceFold::fold_vote(const Event& event, const events::Note& note, Transaction& tx, Slot slot) {

@@ -6,6 +6,7 @@
 #include "engine/commit/declared.h"
 #include "events/compensation.h"
 #include "events/notes.h"
+#include "view/fold/external.h"
 #include "view/fold/folds.h"
 #include "view/fold/xa.h"
 
@@ -257,7 +258,9 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
             decided_here();
             branch.asked_hlc = 0;
             if (record.order) order_given(tx, record.order, hlc);
-            tx.last_event = msg("%1 forced %2", node.name(), commit ? "COMMIT" : "ROLLBACK");
+            branch.ended_externally = events::ended_externally(record) && !is_xa(tx.xid);
+            tx.last_event = branch.ended_externally ? msg("%1 %2", node.name(), ended_externally_text(branch.heuristic))
+                                                    : msg("%1 forced %2", node.name(), commit ? "COMMIT" : "ROLLBACK");
             return;
         }
         case RecordKind::damage:
@@ -337,6 +340,7 @@ void RecordFold::take_back(NodeId node, const events::Record& record, std::int64
 void RecordFold::set_phase(Transaction& tx, Branch& branch, BranchPhase phase, std::int64_t hlc) {
     const bool was = branch.in_doubt();
     branch.phase = phase;
+    if (!branch.in_doubt()) end_booking(branch);
     if (was != branch.in_doubt()) {
         NodeRow& row = m_nodes.edit(branch.node);
         row.in_doubt += branch.in_doubt() ? 1u : ~0u;

@@ -119,6 +119,7 @@ class TraceFold {
     // These return false if they changed nothing from which the payment's state is derived.
     bool fold_submit(const events::Note& note, Transaction& tx);
     bool fold_wait(const events::Event& event, const events::Note& note, Transaction& tx, Slot slot);
+    bool fold_booking(const events::Event& event, const events::Note& note, Transaction& tx, Slot slot);
     bool fold_vote(const events::Event& event, const events::Note& note, Transaction& tx, Slot slot);
     bool fold_abort(const events::Event& event, const events::Note& note, Transaction& tx);
     bool fold_refuse(const events::Event& event, const events::Note& note, Transaction& tx);
@@ -152,6 +153,8 @@ class NodeFold {
     void fold_node(const events::Event& event);
 
   private:
+    void set_accounts_problem(NodeId id, Text problem, std::int64_t hlc);
+    void reset_accounts(NodeId id, std::int64_t hlc);
     void fold_fault(const events::Note& note, std::int64_t hlc);
     void fold_unreachable(const events::Event& event);
     void fold_reachable(const events::Event& event);
@@ -192,6 +195,7 @@ Branch& branch_of(Transaction& tx, NodeId node);
 void enrol(Transaction& tx, const std::vector<events::Enrolled>& enrolled);
 // Adds the legs that are not known yet. A whole payment replaces parts.
 void learn_payment(Transaction& tx, const PaymentPtr& payment, bool whole);
+void end_booking(Branch& branch);
 void say_no(Transaction& tx, const Branch& branch);  // Sets the refusal of the branch as the last event.
 void say_abort(Transaction& tx);                     // Sets the reason for the abort as the last event.
 

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/forced_outcomes.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/node_names.h"
 
 namespace indoubt::view {
@@ -41,11 +44,23 @@ static Text outcomes_text(const std::vector<ForcedOutcome>& outcomes) {
     return outcomes.front().outcome == Outcome::commit ? msg("COMMIT was forced at %1", first) : msg("ROLLBACK was forced at %1", first);
 }
 
+// Lists each branch, because some may have been forced and others ended outside Indoubt.
+static Text endings_text(const Transaction& tx) {
+    std::vector<Text> endings;
+    for (const Branch& branch : tx.branches) {
+        if (branch.ended_externally)
+            endings.push_back(msg("%1 %2", branch.node.name(), ended_externally_text(branch.heuristic)));
+        else if (branch.heuristic != Heuristic::none)
+            endings.push_back(outcomes_text({{branch.heuristic == Heuristic::commit ? Outcome::commit : Outcome::abort, {branch.node}}}));
+    }
+    return base::join(endings);
+}
+
 Text forced_text(const Transaction& tx) {
     const std::vector<ForcedOutcome> outcomes = forced_outcomes(tx);
     if (outcomes.empty()) return {};
-    const Text forced = outcomes_text(outcomes), committed = unforced(tx, BranchPhase::committed),
-               undone = unforced(tx, BranchPhase::aborted);
+    const Text forced = std::ranges::any_of(tx.branches, &Branch::ended_externally) ? endings_text(tx) : outcomes_text(outcomes);
+    const Text committed = unforced(tx, BranchPhase::committed), undone = unforced(tx, BranchPhase::aborted);
     if (!committed.empty() && !undone.empty()) return msg("%1; %2 committed, and %3 rolled back", forced, committed, undone);
     if (!committed.empty()) return msg("%1; %2 committed", forced, committed);
     return undone.empty() ? forced : msg("%1; %2 rolled back", forced, undone);

@@ -24,6 +24,7 @@ class LockWaiters {
         branch.waiting_hlc = hlc;
         branch.waits_for = events::lock_blockers(wait);
         branch.waits_at = wait.account;
+        if (wait.topic == events::NoteTopic::accounts_waiting) branch.accounts_wait = wait.text;
         m_entries.push_back({slot, branch.node, wait.account});
     }
     void stop_waiting(Slot slot, Branch& branch) {
@@ -33,6 +34,7 @@ class LockWaiters {
         branch.waiting_hlc = 0;
         branch.waits_for = {};
         branch.waits_at.clear();
+        branch.accounts_wait.clear();
         std::erase_if(m_entries, [&](const Entry& entry) { return entry.slot == slot && entry.node == branch.node; });
     }
     // Forgets a payment that has finished. Returns whether it ever waited.

@@ -8,6 +8,7 @@
 #include "events/legacy_notes.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/forced_outcomes.h"
 #include "view/fold/node_names.h"
 #include "view/fold/xa.h"
@@ -41,6 +42,12 @@ Text lock_blockers(const Transaction& tx, const Broken& broken) {
         if (Text so = away(broken, branch.node); !so.empty() && (to_commit || vote_missing(tx, branch))) return so;
     }
     return {};
+}
+
+// Every branch in doubt has its outcome, and waits only for its external accounts.
+bool all_booking(const Transaction& tx) {
+    const auto booking = std::ranges::count_if(tx.branches, [](const Branch& branch) { return branch.booking != Outcome::none; });
+    return booking > 0 && booking == std::ranges::count_if(tx.branches, &Branch::in_doubt);
 }
 
 bool owes_an_ack(const Branch& branch) { return branch.updater && !branch.acked && branch.phase != BranchPhase::read_only; }
@@ -84,7 +91,7 @@ Incarnation Broken::life_of(NodeId node) const {
 }
 
 bool undelivered(const Transaction& tx, std::int64_t now_hlc) {
-    return tx.decision != Outcome::none && tx.decision_durable && tx.in_doubt_hlc != 0 && now_hlc - tx.decided_hlc > base::limits::stuck_after_ms * 1'000'000;
+    return !all_booking(tx) && tx.decision != Outcome::none && tx.decision_durable && tx.in_doubt_hlc != 0 && now_hlc - tx.decided_hlc > base::limits::stuck_after_ms * 1'000'000;
 }
 
 bool past_due(const Transaction& tx, std::int64_t now_hlc) {
@@ -92,7 +99,7 @@ bool past_due(const Transaction& tx, std::int64_t now_hlc) {
 }
 
 bool blocked(const Transaction& tx, const Branch& branch) {
-    return branch.blocked || (tx.state == PaymentState::blocked && branch.in_doubt() && branch.asked_hlc != 0);
+    return branch.blocked || (tx.state == PaymentState::blocked && branch.in_doubt() && branch.asked_hlc != 0 && branch.booking == Outcome::none);
 }
 
 Text refusal_text(events::Refusal refusal) {
@@ -110,6 +117,7 @@ Text why_aborted(const Transaction& tx) {
 Text why(const Transaction& tx, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
     if (compensated(tx)) return msg("a forced outcome contradicted the decision and was compensated");
+    if (tx.damage && ended_externally(tx)) return msg("a branch was ended outside Indoubt, against the decision");
     if (tx.damage) return msg("a forced outcome contradicts the decision");
     if (tx.contradictory()) {
         const auto in = [&](BranchPhase phase) { return names_of(branches_where(tx, [&](const Branch& branch) { return branch.enrolled && branch.phase == phase; })); };
@@ -117,11 +125,12 @@ Text why(const Transaction& tx, const Broken& broken) {
             return msg("mixed outcome: %1 committed, but %2 aborted", base::join(in(BranchPhase::committed)), base::join(aborted));
     }
     if (!tx.open()) return forced_text(tx);
-    if (Text so = lock_blockers(tx, broken); !so.empty()) return so;
+    if (Text so = lock_blockers(tx, broken); !so.empty() && !all_booking(tx)) return so;
     if (tx.orphaned) return msg("%1 has lost its records, and no reachable branch knows the outcome", coordinator);
     for (const Branch& branch : tx.branches)
         if (blocked(tx, branch)) return msg("blocked at %1: no response from %2", branch.node.name(), coordinator);
     for (const Branch& branch : tx.branches) {
+        if (Text external = accounts_wait_text(branch); !external.empty()) return external;
         if (!branch.waiting) continue;
         const Text waits = msg("waiting at %1 for the lock on %2", branch.node.name(), events::mask_account(branch.waits_at));
         return branch.waits_for.empty() ? waits : msg("%1 held by %2", waits, events::text(branch.waits_for));
@@ -143,15 +152,17 @@ Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
     if (compensated(tx, branch)) return msg("the forced outcome contradicted the decision and was compensated");
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};
-        return stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at risk", term(meaning::contradicts), amounts(stake));
+        const Text harm = stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at risk", term(meaning::contradicts), amounts(stake));
+        return branch.ended_externally ? msg("%1; %2", ended_externally_text(branch.heuristic), harm) : harm;
     }
     if (branch.heuristic != Heuristic::none) {
-        const Text forced = msg("an operator forced %1", term(events::word(branch.heuristic)));
+        const Text forced = branch.ended_externally ? ended_externally_text(branch.heuristic) : msg("an operator forced %1", term(events::word(branch.heuristic)));
         if (branch.phase == BranchPhase::forgotten) return msg("%1; %2", forced, term(meaning::forgotten));
         if (tx.decision == Outcome::none || !tx.decision_durable) return tx.open() ? msg("%1; %2", forced, term(meaning::no_evidence)) : forced;
         const bool agrees = (tx.decision == Outcome::commit) == (branch.heuristic == Heuristic::commit);
         return agrees ? msg("%1, which matches the decision", forced) : msg("%1: %2", forced, term(meaning::contradicts));
     }
+    if (Text external = accounts_wait_text(branch); !external.empty()) return external;
     if (branch.waiting) return branch.waits_for.empty() ? msg("waiting for %1", branch.waits_at) : msg("waiting for %1, held by %2", branch.waits_at, events::text(branch.waits_for));
     if (branch.in_doubt()) return msg("%1: %2", kept_from(tx, branch, broken), term(meaning::prepared));
     if (!branch.reason.empty()) return branch.reason;

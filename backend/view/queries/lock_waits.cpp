@@ -31,6 +31,7 @@ class Queues {
             LockQueue& queue = m_queues[{branch.node, branch.waits_at}];
             queue.node = branch.node;
             queue.account = branch.waits_at;
+            if (queue.external.empty()) queue.external = branch.accounts_wait;
             queue.waiters.push_back({payment.xid, branch.waiting_hlc});
             for (const Xid& xid : branch.waits_for.xids) {
                 auto& named = m_named[xid];

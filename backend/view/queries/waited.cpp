@@ -27,7 +27,7 @@ bool reported_afterwards(Cause::Kind kind) {
     using Kind = Cause::Kind;
     // Who waits behind a lock, or was forced, is known from the view alone.
     return kind == Kind::node_down || kind == Kind::node_suspended || kind == Kind::node_unreachable || kind == Kind::cut_link ||
-           root(kind) == Kind::no_answer;
+           kind == Kind::external_accounts || root(kind) == Kind::no_answer;
 }
 
 bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t until_hlc, std::int64_t now_hlc, bool listed) {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "events/fields.h"
 #include "events/replication.h"
+#include "view/fold/external.h"
 #include "view/fold/reachability.h"
 #include "view/store/payload_codec.h"
 
@@ -157,7 +158,7 @@ bool is_node_life(const Event& event) {
     using events::EventKind;
     const EventKind kind = event.kind;
     return kind == EventKind::crash || kind == EventKind::restart || kind == EventKind::suspend || kind == EventKind::resume || kind == EventKind::fault_on ||
-           kind == EventKind::fault_off || (kind == EventKind::gap && event.xid.empty()) || changes_reachability(event);
+           kind == EventKind::fault_off || (kind == EventKind::gap && event.xid.empty()) || changes_reachability(event) || changes_accounts_state(event);
 }
 
 // What lists and filters ask of a payload, without decoding it.

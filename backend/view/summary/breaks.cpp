@@ -8,6 +8,7 @@
 
 #include "engine/commit/declared.h"
 #include "view/fold/cause_text.h"
+#include "view/fold/external.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/reachability.h"
 #include "view/fold/rejections.h"
@@ -67,7 +68,7 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
     std::vector<std::size_t> lasting;  // in `all`
     for (const events::Event& mark : marks) {
         if (const auto outage = view::daemon_outage(mark)) all.push_back(cause_of_outage(*outage));
-        if (!breaks_or_repairs(mark.kind) && !view::changes_reachability(mark)) continue;
+        if (!breaks_or_repairs(mark.kind) && !view::changes_reachability(mark) && !view::changes_accounts_state(mark)) continue;
         view.fold(mark);
         std::vector<std::size_t> still;
         for (view::Cause& cause : broken_now(view, mark.hlc)) {
@@ -102,8 +103,8 @@ std::vector<events::Event> marks_in(std::vector<events::Event> node_events) {
     for (const events::Event& event : node_events)
         if (event.kind == EventKind::restart) restarts.emplace(event.node, event.incarnation);
     for (events::Event& event : node_events) {
-        if (event.kind == EventKind::elect ||
-            (event.kind == EventKind::note && !view::daemon_outage(event) && !view::changes_reachability(event)))
+        if (event.kind == EventKind::elect || (event.kind == EventKind::note && !view::daemon_outage(event) &&
+                                               !view::changes_reachability(event) && !view::changes_accounts_state(event)))
             continue;
         if (event.topic() == events::NoteTopic::shutdown) continue;  // the outage of the daemon replaces these crashes
         if (event.kind == EventKind::append) {                       // an INCARNATION record stands in for a missing restart event

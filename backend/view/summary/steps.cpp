@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "view/fold/external.h"
 #include "view/fold/rejections.h"
 #include "view/summary/breaks.h"
 
@@ -39,6 +40,9 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
                 break;
             case events::EventKind::resume:
                 text = msg("was resumed");
+                break;
+            case events::EventKind::note:
+                if (view::changes_accounts_state(mark)) text = events::title(mark);
                 break;
             case events::EventKind::fault_on:
                 if (note) faults[note->count] = mark.node;

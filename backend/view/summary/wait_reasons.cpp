@@ -56,6 +56,9 @@ Kept kept_waiting(const view::Transaction& t, std::int64_t now_hlc) {
         kept.reason = view::why_aborted(t);
         return kept;
     }
+    for (const auto& branch : t.branches)
+        if (branch.booking != events::Outcome::none)
+            return {Kind::external_accounts, branch.node, {}, std::max(t.decided_hlc, branch.prepared_hlc), 0};
     if (t.open() && t.orphaned) {
         kept.kind = Kind::lost_records;
         kept.node = t.xid.coordinator;

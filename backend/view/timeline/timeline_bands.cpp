@@ -5,6 +5,8 @@
 #include "base/duration_text.h"
 #include "base/text.h"
 #include "events/compensation.h"
+#include "view/fold/external.h"
+#include "view/fold/xa.h"
 #include "view/timeline/timeline_parts.h"
 
 namespace indoubt::view {
@@ -149,6 +151,8 @@ class LaneBands {
                 close(at);
                 m_forced_begin = at;
                 m_forced_label = record.outcome == Outcome::commit ? msg("forced COMMIT") : msg("forced ROLLBACK");
+                if (events::ended_externally(record) && !is_xa(record.xid))
+                    m_forced_label = ended_externally_text(record.outcome == Outcome::commit ? Heuristic::commit : Heuristic::rollback);
                 break;
             case RecordKind::damage: {
                 if (m_forced_begin >= 0) push(BandKind::heuristic, m_forced_begin, at, m_forced_label);
@@ -179,6 +183,9 @@ class LaneBands {
                 break;
             case EventKind::wait:
                 open(BandKind::waiting, at);
+                break;
+            case EventKind::note:
+                if (now.topic() == events::NoteTopic::accounts_waiting) open(BandKind::waiting, at);
                 break;
             case EventKind::lock:
             case EventKind::vote:
