@@ -39,6 +39,7 @@ indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
 indoubt_library(accounts/adapter COMPILE_SOON ARROWS ports events base)
 indoubt_library(accounts/remote  COMPILE_SOON ARROWS adapter security PRIVATE_LIBRARIES transport accounts_messages)
 indoubt_library(accounts/sql     ARROWS adapter databases LIBRARIES Threads::Threads)
+indoubt_library(accounts/factory COMPILE_SOON ARROWS remote sql adapter runtime)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
@@ -52,7 +53,7 @@ indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
                 ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
-indoubt_library(cluster LAYERS config node repair history control xa ARROWS recovery databases service transport storage runtime)
+indoubt_library(cluster LAYERS config node repair history control xa ARROWS factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.

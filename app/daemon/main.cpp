@@ -12,6 +12,7 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include "accounts/factory/factory.h"
 #include "base/shown_text.h"
 #include "base/text.h"
 #include "cluster/cluster.h"
@@ -55,7 +56,7 @@ int main(int argc, char** argv) {
     cluster::ClusterOptions options;
     std::string data = default_directory(), protocol, trace = "sampled", log_level = "info";
     int participants = 0, faults = 0;
-    std::vector<std::string> accept_loss;
+    std::vector<std::string> accept_loss, accounts;
     bool cooperative = false, json = false, no_story = false, hidden = false;
     CLI::App app{"Run an Indoubt cluster as a daemon: a coordinator and its participants, operated through indoubtctl or the console.", "indoubtd"};
     app.set_version_flag("--version", INDOUBT_VERSION);
@@ -78,6 +79,12 @@ int main(int argc, char** argv) {
     bool databases = false;
     app.add_flag("--databases", databases, "Monitor the PostgreSQL, MySQL and MariaDB servers in `indoubtctl database list` that belong to "
                                            "--environment, instead of running participants");
+    app.add_option("--accounts", accounts, "Keep a participant's accounts in your own service or database: grpc://, postgresql://, mariadb:// "
+                                           "or mysql://; repeat it for each participant (default: as stored in the data directory)")
+        ->type_name("NODE=URI")
+        ->excludes("--databases");
+    app.add_flag("--attach-accounts", options.attach_accounts, "Let a restored or copied data directory use the external accounts, because "
+                                                               "it replaces the original");
     auto* called = app.add_option("--name", options.name, "The cluster name, shown in the console's title")->capture_default_str();
     app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator waits for votes")->capture_default_str();
     app.add_option("--memory", options.memory_mb, "The approximate memory limit; older payments and events are read from disk")
@@ -100,7 +107,7 @@ int main(int argc, char** argv) {
     auto* several = app.add_option("--cluster", host.cluster_file, "Run one host of a cluster made by `indoubtctl cluster init`; the default "
                                                                    "data directory is then `data` beside the file")->type_name("FILE");
     app.add_flag("--take-over", host.take_over, "Make this host's gateway the primary, when etcd cannot elect one")->needs(several);
-    app.failure_message([](const CLI::App*, const CLI::Error& error) { return std::string("indoubtd: ") + error.what() + "\nRun `indoubtd --help` for usage.\n"; });
+    app.failure_message([&](const CLI::App*, const CLI::Error& error) { return "indoubtd: " + factory::hide_addresses(error.what(), {argv + 1, argv + argc}) + "\nRun `indoubtd --help` for usage.\n"; });
     try {
         app.parse(argc, argv);
     } catch (const CLI::Success& success) {
@@ -124,9 +131,12 @@ int main(int argc, char** argv) {
     options.accept_note.facts.kind = events::NoteKind::action;  // so that the reason is never parsed
     for (const std::string& name : accept_loss) {
         auto node = base::NodeId::parse(name);
-        if (!node) return refuse("accept-loss: " + node.error().message);
+        if (!node) return refuse(base::verbatim("accept-loss: " + factory::hide_addresses(node.error().message.english(), {name})));
         options.accept_loss.push_back(*node);
     }
+    const auto addresses = factory::parse_options(accounts);
+    if (!addresses) return refuse(addresses.error().message);
+    options.accounts = *addresses;
     if (databases) {
         if (environment->count() == 0) options.environment = "production";
         if (called->count() == 0) options.name = "Databases";
@@ -141,7 +151,7 @@ int main(int argc, char** argv) {
     if (spare->count() > 0) options.faults = faults;
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
     if (several->count() > 0) {
-        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--environment", "--databases", "--name", "--prepare-timeout-ms"})
+        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms"})
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
         if (place->count() == 0) options.data_directory.clear();
         const auto ran = run_host(host, std::move(options), json, signals);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "accounts/factory/factory.h"
 #include "base/text.h"
 
 namespace indoubt::cluster {
@@ -40,6 +41,8 @@ base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& d
     if (wanted.colocated && participants < 2 * faults)
         return base::invalid_argument(
             msg("colocated: each of the %1 additional acceptors or replicas needs a participant node", 2 * faults));
+    if (made) wanted.accounts.insert(made->accounts.begin(), made->accounts.end());  // Opening replaces these with the latest addresses.
+    if (const auto usable = factory::check_cluster(wanted.accounts, participants, wanted.protocol->name); !usable) return usable.error();
     Plan plan;
     plan.shape = make_shape(wanted, participants, faults);
     plan.started = {plan.shape.protocol, wanted.colocated ? faults : 0};

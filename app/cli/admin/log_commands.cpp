@@ -65,6 +65,7 @@ Json verdict_json(const backup::Verdict& verdict) {
                         {"on_its_way_minor", wide_sum_json(sum.money.on_its_way)},
                         {"forced_minor", wide_sum_json(sum.money.forced)},
                         {"unbooked_minor", wide_sum_json(sum.money.unbooked)},
+                        {"external_minor", wide_sum_json(sum.money.external)},
                         {"accounts_without_opening", sum.unopened},
                         {"known", sum.known()},
                         {"agrees", sum.agrees()}});
@@ -73,7 +74,9 @@ Json verdict_json(const backup::Verdict& verdict) {
 
 std::string sum_line(const backup::SumVerdict& sum) {
     const auto text = [&sum](base::WideSum minor) { return base::wide_sum_text(minor, sum.currency); };
-    std::string line = text(sum.posted) + " in all accounts";
+    std::string line = text(sum.posted) + (sum.money.external == 0 ? " in all accounts" : " in the built-in ledger");
+    if (sum.money.external > 0) line += ", " + text(sum.money.external) + " paid to external accounts";
+    if (sum.money.external < 0) line += ", " + text(-sum.money.external) + " received from external accounts";
     if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " in transit";
     if (sum.money.forced != 0) line += ", " + text(sum.money.forced) + " of it from heuristic damage";
     if (!sum.known()) {
@@ -81,7 +84,7 @@ std::string sum_line(const backup::SumVerdict& sum) {
         if (sum.unopened > 0) line += ", " + counted(sum.unopened, "opening balance") + " lost";
         return line + ": the total cannot be checked";
     }
-    const base::WideSum more = sum.posted + sum.money.on_its_way - sum.money.opened - sum.money.forced;
+    const base::WideSum more = sum.posted + sum.money.external + sum.money.on_its_way - sum.money.opened - sum.money.forced;
     return line + (more == 0 ? ": balanced" : ": NOT BALANCED, expected " + text(sum.posted - more));
 }
 

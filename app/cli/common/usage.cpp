@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "accounts/factory/factory.h"
 #include "base/nearest.h"
 #include "cli/common/render.h"
 
@@ -58,7 +59,7 @@ std::string explain(const CLI::App& program, const CLI::Error& error) {
                                     : path + ": unexpected argument \"" + (word != left.end() ? *word : "") + "\"";
     }
     if (const std::string cannot = "Could not convert: "; what.starts_with(cannot)) what = "invalid value: " + what.substr(cannot.size());
-    return what + "\nRun `" + path + " --help` for usage.";
+    return factory::hide_addresses(what, left) + "\nRun `" + path + " --help` for usage.";
 }
 
 }  // namespace indoubt::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/hosts/cluster_commands.h"
 
+#include "accounts/factory/factory.h"
 #include "cli/common/render.h"
 #include "net/hosts/etcd_config.h"
 #include "net/hosts/file_names.h"
@@ -14,7 +15,7 @@ namespace {
 struct ClusterInitOptions {
     hosts::Setup setup;
     std::string directory;
-    std::vector<std::string> hosts;
+    std::vector<std::string> hosts, accounts;
 };
 
 Json host_folders_json(const hosts::ClusterFile& cluster) {
@@ -53,6 +54,12 @@ void init_cluster(Context& context, const ClusterInitOptions& options) {
         if (!context.take(host)) return;
         setup.hosts.push_back(*host);
     }
+    const auto accounts = factory::parse_options(options.accounts);
+    if (!context.take(accounts)) return;
+    // Both default protocols work with external accounts.
+    const auto usable = factory::check_cluster(*accounts, setup.participants, setup.protocol.value_or("2pc-pa"));
+    if (!context.take(usable)) return;
+    setup.accounts = *accounts;
     const auto cluster = hosts::create_cluster(setup, now_ns());
     if (!context.take(cluster)) return;
     if (!context.json) return print_new_cluster(*cluster, setup.directory);
@@ -105,6 +112,10 @@ void add_cluster_init(CLI::App& group, Context& context) {
     add_etcd_options(*command, setup);
     command->add_option("--gateways", setup.gateways, "how many of the first hosts serve clients (default: 2 with etcd, otherwise 1)");
     command->add_option("--participants", setup.participants, "the number of participants, 1 to 16")->capture_default_str();
+    command
+        ->add_option("--accounts", options->accounts, "keep a participant's accounts in your own service or database; repeat it for each")
+        ->type_name("NODE=URI")
+        ->allow_extra_args(false);
     command->add_option("--protocol", setup.protocol, "the default commit protocol (default: etcd-2pc with etcd, otherwise 2pc-pa)");
     command->add_option("--environment", setup.environment, "sandbox, drill, test or production")->capture_default_str();
     command->add_option("--name", setup.name, "the cluster name (default: the name of the directory)");

@@ -9,6 +9,7 @@
 #include <limits>
 #include <thread>
 
+#include "accounts/factory/factory.h"
 #include "cli/lab/bench.h"
 #include "cli/lab/closed_loop.h"
 #include "engine/commit/cost.h"
@@ -25,6 +26,7 @@ struct BenchOptions {
     std::uint32_t accounts = 100'000, payers = 0;
     std::string protocol = "2pc-pa", trace = "sampled", directory;
     std::uint64_t seed = 1;
+    std::vector<std::string> external;  // NODE=URI
 };
 
 // The one subscriber that a console would be.
@@ -158,7 +160,7 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
               {{"forced_writes", expected ? Json(expected->forced_writes) : Json()},
                {"messages", expected ? Json(expected->messages) : Json()},
                {"equal", fault_free && expected ? Json(equal) : Json()}}},
-             {"sums_agree", sums.empty()},
+             {"sums_agree", options.external.empty() ? Json(sums.empty()) : Json()},
              {"problem", sums.empty() ? load.problem : sums},
              {"events_seen", heard.events},
              {"gaps_seen", heard.gaps},
@@ -186,7 +188,7 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
                : !expected ? "no expected counts: this protocol batches the decisions of many payments"
                : equal     ? "counts as expected"
                            : "COUNTS DIFFER FROM THE EXPECTED VALUES",
-               sums.empty() ? "balanced" : "NOT BALANCED: " + sums, count_text(heard.events),
+               !options.external.empty() ? "external balances not checked" : sums.empty() ? "balanced" : "NOT BALANCED: " + sums, count_text(heard.events),
                heard.gaps == 0 ? "" : ", which FELL BEHIND and missed events");
     if (!load.problem.empty()) context.message(load.problem);
 }
@@ -201,7 +203,9 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
         if (info->shape.participates(member.node)) participants.push_back(member.node);
     workload::BenchTransfers accounts(participants, options.accounts, options.seed, "accounts");
     context.message(fmt::format("opening {} accounts per participant ...", count_text(options.accounts)));
-    auto opened = open_accounts(client, accounts, participants);
+    std::vector<base::NodeId> ledgers = participants;
+    std::erase_if(ledgers, [&](base::NodeId node) { return info->shape.has_external_accounts(node); });
+    auto opened = open_accounts(client, accounts, ledgers);
     if (!context.take(opened)) return;
     const std::uint64_t count = std::uint64_t{options.accounts} * participants.size();
     base::Result<AccountTotals> expected = AccountTotals{count, static_cast<std::int64_t>(count) * accounts.opening_minor()};
@@ -222,19 +226,24 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     LoadResult load = loop.run(options.seconds);
     const auto after = settled_counts(client);
     if (!after) return context.fail(after.error());
-    const std::string sums = check_sums(*expected, account_totals(client, participants));
+    const std::string sums = options.external.empty() ? check_sums(*expected, account_totals(client, participants)) : "";
+    if (load.committed == 0 && load.problem.empty() && !options.external.empty())
+        load.problem = "no payment committed; check that the external accounts are reachable, and contain the accounts that --help describes";
     report(context, options, load, *after - *before, counter.since(heard_before), sums, here);
 }
 
 void bench_own_cluster(Context& context, const BenchOptions& options) {
     context.message(fmt::format("starting a cluster of {} participants ...", options.participants));
-    auto own = OwnCluster::start(options.directory, {"--participants", std::to_string(options.participants), "--protocol", options.protocol,
-                                                     "--faults", std::to_string(options.faults), "--trace", options.trace});
+    if (const auto addresses = factory::parse_options(options.external); !context.take(addresses)) return;
+    std::vector<std::string> arguments{"--participants", std::to_string(options.participants), "--protocol", options.protocol,
+                                       "--faults", std::to_string(options.faults), "--trace", options.trace};
+    for (const std::string& accounts : options.external) arguments.push_back("--accounts=" + accounts);
+    auto own = OwnCluster::start(options.directory, arguments);
     if (context.take(own)) measure_commits(context, (*own)->client(), options, std::to_string(getpid()));
 }
 
 void bench_running_cluster(Context& context, client::OperatorClient& client, const CLI::App& command, BenchOptions options) {
-    for (const std::string name : {"--participants", "--protocol", "--faults", "--trace", "--dir"})
+    for (const std::string name : {"--participants", "--protocol", "--faults", "--trace", "--dir", "--external"})
         if (command.count(name) > 0)
             return context.fail(base::invalid_argument(name + " cannot be used with --cluster: a running cluster has its own settings"));
     const auto info = client.info();
@@ -246,6 +255,8 @@ void bench_running_cluster(Context& context, client::OperatorClient& client, con
     options.faults = static_cast<int>(std::ranges::count(info->nodes, true, &client::NodeStatus::coordinator)) / 2;
     options.protocol = info->shape.protocol.name;
     options.trace = info->trace;
+    for (const auto& member : info->shape.members)
+        if (!member.accounts.empty()) options.external.push_back(member.node.name() + "=" + member.accounts);
     measure_commits(context, client, options, std::to_string(now_ns() / 1000));
 }
 
@@ -268,6 +279,9 @@ void add_bench_commit(CLI::App& bench, Context& context) {
     command->add_option("--accounts", options->accounts, "the number of accounts per participant")
         ->capture_default_str()
         ->check(CLI::Range(2, 999'999));
+    command->add_option("--external", options->external, "give a participant external accounts, which must already contain funded EUR "
+                                                         "accounts named NODE-000001 and so on; repeat it for each participant")
+        ->type_name("NODE=URI");
     command->add_option("--payers", options->payers, "debit only this many accounts; 1 models a payroll (default: all accounts)")
         ->type_name("N")
         ->check(CLI::Range(1, 999'999));

@@ -12,6 +12,7 @@
 #include "base/written_amount.h"
 #include "cli/common/render.h"
 #include "cli/payments/typed_payment.h"
+#include "payments/types/external_accounts.h"
 #include "view/filter/written_due.h"
 #include "payments/files/csv_dates.h"
 #include "payments/files/text.h"
@@ -57,11 +58,14 @@ base::Result<base::NodeId> owner_of(client::OperatorClient& client, const std::s
     }
     if (found && holder && holder->empty()) *holder = found->account.holder;
     if (found) return found->account.node;
+    const auto info = client.info();
+    const events::ClusterShape shape = info ? info->shape : events::ClusterShape{};
+    if (const auto* external = types::external_bank(shape, base::parts_of(account).bank)) return external->node;
     if (found.error().code != base::ErrorCode::not_found) return found.error();
     if (auto up = all_are_up(client, account); !up) return up.error();
     if (const std::string fault = base::number_fault(account); !fault.empty()) return base::not_found("no participant has the account " + account + ": " + fault);
-    return base::not_found("no participant has the account " + account +
-                           "; see `indoubtctl account list`, or name the participant with --from-node, --to-node or --fee-node");
+    return base::not_found(types::with_external_hint(shape, account, "no participant has the account " + account +
+                           "; see `indoubtctl account list`, or name the participant with --from-node, --to-node or --fee-node"));
 }
 
 // `account`: its number, or as NUMBER@BANK.

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "base/account_number.h"
+#include "payments/types/external_accounts.h"
 #include "view/fold/account_choice.h"
 
 namespace indoubt::client {
@@ -62,6 +63,9 @@ events::Payment rest_of(const view::AccountRow& row, const view::AccountRow& to,
 
 Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
     const auto [number, bank] = base::parts_of(base::account_number(text));
+    if (const auto info = client.info();
+        info && (node ? info->shape.has_external_accounts(*node) : types::external_bank(info->shape, bank) != nullptr))
+        return base::failed_precondition(msg("this needs the built-in ledger, but %1 is an external account", text));
     auto found = client.accounts_of({number});
     if (!found) return found.error();
     std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });

@@ -132,6 +132,7 @@ class Places {
     }
 
     void settle(const Named& written) {
+        if (auto place = of_external(written)) return m_mapping.place(*written.party, std::move(*place));
         events::Party party = *written.party;
         party.account = number_in_books(party.account);
         if (auto place = of_other_name(party, written.kind)) return m_mapping.place(*written.party, std::move(*place));
@@ -151,6 +152,16 @@ class Places {
     }
 
   private:
+    // The BIC decides, even if a built-in ledger has an account with the same number.
+    std::optional<Mapping::Place> of_external(const Named& written) {
+        const auto [number, bank] = base::parts_of(written.party->account);
+        const events::Party party{{}, number, bank.empty() ? written.party->bic : bank};
+        if (!m_mapping.has_external_bank(party)) return std::nullopt;
+        Text refusal = fault_of(party, written.kind);
+        if (refusal.empty()) refusal = why_never_opened(number, written.kind);
+        return Mapping::Place{*m_mapping.node_of(party), bank_of(party, written.kind), std::move(refusal), nullptr, number, !bank.empty()};
+    }
+
     // Blanks between digits mean nothing. Hyphens may: they go only if somebody has the number without them.
     std::string number_in_books(const std::string& account) const {
         const std::string digits = digits_of_groups(account);

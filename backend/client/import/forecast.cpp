@@ -220,6 +220,7 @@ class Forecaster {
     // ---- the rows ----
 
     ledger::Verdict vote_of(base::NodeId node, const Legs& legs, bool worst_case) const {
+        if (m_plan.mapping.is_external(node)) return {};
         auto branch = std::make_shared<events::Payment>();
         std::vector<events::AccountLine> lines;
         for (const auto& [leg, account] : legs) {
@@ -259,6 +260,10 @@ class Forecaster {
             const ledger::Verdict& no = best_fails ? best : worst;
             return {Forecast::Result::unknown, no.refusal, msg("it depends on other payments, and may be rejected: %1", no.text)};
         }
+        for (const events::Leg& leg : payment.legs)
+            if (m_plan.mapping.is_external(leg.node))
+                return {Forecast::Result::unknown, events::Refusal::none,
+                        msg("the accounts of %1 are external, so the result cannot be predicted", leg.node.name())};
         if (!m_clearing_known)
             return {Forecast::Result::unknown, events::Refusal::none, msg("the banks' clearing accounts could not be read")};
         return {};

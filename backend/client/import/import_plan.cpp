@@ -50,7 +50,7 @@ class AccountCurrencies {
 // One whose opening is lost is opened again: its participant adds the amount.
 bool is_there(const Plan& plan, const events::Leg& leg) {
     const view::AccountRow* known = plan.account_of(leg);
-    return known && !known->unopened;
+    return (known && !known->unopened) || plan.mapping.is_external(leg.node);
 }
 
 bool payer_is_there(const Plan& plan, const Payment& payment) {
@@ -104,6 +104,7 @@ std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& o
 
 ledger::Verdict verdict_on(const Plan& plan, const events::Leg& leg) {
     namespace wording = ledger::wording;
+    if (plan.mapping.is_external(leg.node)) return {};
     const view::AccountRow* account = plan.account_of(leg);
     if (!account) {
         const AccountLine* opening = plan.opening_of(leg);

@@ -13,6 +13,8 @@ Mapping::Mapping(const events::ClusterShape& shape) {
     for (const auto& member : shape.members) {
         if (!shape.participates(member.node)) continue;  // managers keep no accounts
         m_participants.push_back(member.node);
+        if (member.accounts.empty()) m_ledgers.push_back(member.node);
+        else m_external.insert(member.node);
         if (!member.bic.empty()) m_banks.emplace(bank_code(member.bic), member.node);
     }
 }
@@ -69,6 +71,11 @@ const Mapping::Place* Mapping::placed(const events::Party& party) const {
     return found == m_placed.end() ? nullptr : &found->second;
 }
 
+bool Mapping::has_external_bank(const events::Party& party) const {
+    const auto found = m_banks.find(bank_code(party.bic));
+    return found != m_banks.end() && is_external(found->second);
+}
+
 std::optional<base::NodeId> Mapping::node_of(const events::Party& party) const {
     const std::string bank = bank_code(party.bic);
     const auto found = bank.empty() ? m_banks.end() : m_banks.find(bank);
@@ -76,8 +83,9 @@ std::optional<base::NodeId> Mapping::node_of(const events::Party& party) const {
     if (const Place* known = placed(party); known && !known->node.empty()) return known->node;
     if (found != m_banks.end()) return found->second;
     if (m_default == Default::node) return m_default_node;
+    if (m_ledgers.empty()) return std::nullopt;
     const std::uint64_t hash = base::Hasher().add(bank.empty() ? std::string_view(party.account) : std::string_view(bank)).value();
-    return m_participants[hash % m_participants.size()];
+    return m_ledgers[hash % m_ledgers.size()];
 }
 
 }  // namespace indoubt::workload

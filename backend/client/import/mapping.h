@@ -9,11 +9,13 @@
 //   default=refuse         payments of any other bank are rejected
 // Only what nobody has yet goes by these rules: an account that exists is where it is (`place`, client/import/account_places.h), unless its
 // bank is refused. Without a BIC the account's own hash stands in place of the bank's.
+// The hash never chooses a participant with external accounts.
 // Rules of the cluster itself (the BIC of each member) hold where the file says nothing. A value; any thread.
 #pragma once
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -53,13 +55,16 @@ class Mapping {
     // The participant of a party, or nothing: no rule fits and the default is `refuse`.
     std::optional<base::NodeId> node_of(const events::Party& party) const;
     const std::vector<base::NodeId>& participants() const { return m_participants; }
+    bool is_external(base::NodeId node) const { return m_external.contains(node); }
+    bool has_external_bank(const events::Party& party) const;  // a rule maps its BIC to a participant with external accounts
 
   private:
     using Key = std::pair<std::string, std::string>;  // account, bank_code
     static Key key_of(const events::Party& party);
     base::Result<base::NodeId> participant(std::string_view name) const;
 
-    std::vector<base::NodeId> m_participants;
+    std::vector<base::NodeId> m_participants, m_ledgers;
+    std::set<base::NodeId> m_external;
     std::map<std::string, base::NodeId, std::less<>> m_banks;  // by bank_code
     std::map<Key, Place> m_placed;
     Default m_default = Default::hash;

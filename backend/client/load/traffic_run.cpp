@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/load/traffic_run.h"
 
+#include <algorithm>
 #include <pthread.h>
 
 #include <chrono>
@@ -76,6 +77,9 @@ struct TrafficRun::Shared {
         if (!info) return info.error();
         const std::string run =
             options.run.empty() ? std::to_string(std::chrono::system_clock::now().time_since_epoch().count() / 1'000'000'000) : options.run;
+        std::erase_if(info->shape.members, [](const auto& member) { return !member.accounts.empty(); });
+        if (std::ranges::none_of(info->shape.members, [&](const auto& member) { return info->shape.participates(member.node); }))
+            return base::failed_precondition(msg("generated traffic needs the built-in ledger, but every participant has external accounts"));
         MorningTraffic traffic(info->shape, options.seed, run);
         for (const auto& [node, lines] : traffic.accounts())
             if (auto opened = client->open_accounts(node, lines, "morning traffic"); !opened) return opened.error();

@@ -106,6 +106,7 @@ std::optional<Made> DataDirectory::made_as() const {
         Made made{0, static_cast<int>(shape.managers().size() / 2), false};
         for (const auto& member : shape.members) {
             made.participants += shape.participates(member.node) ? 1 : 0;
+            if (!member.accounts.empty()) made.accounts[member.node] = member.accounts;
             made.colocated = made.colocated || member.role == events::ClusterShape::both;
         }
         ++reported[made];

@@ -2,6 +2,7 @@
 // The cluster's directory: locked while a cluster runs on it, so that no second one opens the same databases.
 #pragma once
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -22,6 +23,7 @@ struct Started {
 struct Made {
     int participants = 0, faults = 0;
     bool colocated = false;
+    std::map<base::NodeId, std::string> accounts = {};  // the first addresses of external accounts
     friend auto operator<=>(const Made&, const Made&) = default;
 };
 

@@ -16,6 +16,7 @@ LogShape LogShape::of(const events::Event* first, const ports::Recovered& recove
     const auto look = [&](const events::Record* record) {
         if (!record) return;
         if (!shape.cluster && record->kind == RecordKind::shape) shape.cluster = record->shape;
+        if (record->kind == RecordKind::shape) shape.latest = record->shape;
         shape.of_a_group = shape.of_a_group || record->kind == RecordKind::raft_term || record->kind == RecordKind::raft_entries ||
                            record->kind == RecordKind::raft_snapshot;
         shape.has_lived = shape.has_lived || (record->kind != RecordKind::shape && record->kind != RecordKind::incarnation);
@@ -57,6 +58,17 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
                 member.node.name(), database, std::count_if(cluster->members.begin(), cluster->members.end(), [&](const auto& one) {
                     return cluster->participates(one.node);
                 })));
+    }
+    for (const auto& member : cluster->members) {
+        if (member.accounts.empty() != wanted.has_external_accounts(member.node)) continue;
+        return base::failed_precondition(
+            member.accounts.empty()
+                ? msg("the database %1 was created with the built-in ledger at %2, whose balances and open payments cannot move to "
+                      "external accounts; choose a new directory with --data",
+                      database, member.node.name())
+                : msg("the database %1 was created with external accounts at %2, whose balances and open payments cannot move to the "
+                      "built-in ledger; specify their address again",
+                      database, member.node.name()));
     }
     // What a majority of the managers has accepted stands only while they are the same.
     if (cluster->managers() != wanted.managers()) {

@@ -10,10 +10,11 @@
 namespace indoubt::cluster {
 
 struct LogShape {
-    base::NodeId writer;                                  // empty: nobody has written anything yet
-    std::shared_ptr<const events::ClusterShape> cluster;  // as the log tells it; null: it is new
-    bool of_a_group = false;                              // it holds decisions of a replicated coordinator
-    bool has_lived = false;                               // it tells of more than starts: accounts, payments, orders
+    base::NodeId writer;                                           // empty: nobody has written anything yet
+    std::shared_ptr<const events::ClusterShape> cluster;           // as the log tells it; null: it is new
+    bool of_a_group = false;                                       // it holds decisions of a replicated coordinator
+    bool has_lived = false;                                        // it tells of more than starts: accounts, payments, orders
+    std::shared_ptr<const events::ClusterShape> latest = nullptr;  // of its last start
 
     // `first`: the first record of the whole log, which a snapshot may have replaced in `recovered`.
     static LogShape of(const events::Event* first, const ports::Recovered& recovered);

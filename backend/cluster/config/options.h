@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -55,6 +56,8 @@ struct ClusterOptions {
     bool announce = true;                       // enter the registry, so that indoubtctl finds it
     std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...
     events::OperatorNote accept_note;           // ...and who says so, and why
+    std::map<base::NodeId, std::string> accounts;  // the addresses of external accounts; other participants keep what their logs say
+    bool attach_accounts = false;               // this copy of a data directory replaces the original (cluster/config/attachment.h)
     std::shared_ptr<recovery::Recovery> xa;     // not null: the cluster presents its XA transactions, and has no participants
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own

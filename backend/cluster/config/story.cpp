@@ -83,6 +83,8 @@ events::ClusterShape make_shape(const ClusterOptions& options, int participants,
     }
     for (int i = 2; i <= 2 * faults + 1 && !options.colocated; ++i)
         shape.members.push_back({manager_id(i), "Manager " + std::to_string(i), "", events::ClusterShape::manager});
+    for (auto& member : shape.members)
+        if (const auto address = options.accounts.find(member.node); address != options.accounts.end()) member.accounts = address->second;
     return shape;
 }
 

@@ -29,6 +29,7 @@ LifeSettings NodeControl::settings_for(base::NodeId id, const ClusterOptions& op
     settings.core.lock_timeout_ms = options.lock_timeout_ms;
     settings.core.inquiry_first_ms = options.inquiry_first_ms;
     settings.core.retry_first_ms = options.retry_first_ms;
+    settings.attach_accounts = options.attach_accounts;
     settings.snapshot_records = share_out(options.memory_mb, m_members.shape().members.size()).snapshot_records;
     settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { ended(id, incarnation, why, broken); };
     settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };

@@ -31,6 +31,17 @@ const base::Result<>* first_failure(const std::vector<base::Result<>>& results) 
     return failed == results.end() ? nullptr : &*failed;
 }
 
+// Participants for which no address is given keep the one of the most recent start.
+void keep_addresses(events::ClusterShape& shape, const std::vector<Node*>& opened, const ClusterOptions& options) {
+    const auto newest = std::ranges::max_element(opened, {}, [](Node* node) { return node->opening().recovered().last_hlc; });
+    const auto last = newest == opened.end() ? nullptr : (*newest)->opening().log_shape().latest;
+    if (!last) return;
+    for (auto& member : shape.members) {
+        const auto stored = std::ranges::find(last->members, member.node, &events::ClusterShape::Member::node);
+        if (stored != last->members.end() && !options.accounts.contains(member.node)) member.accounts = stored->accounts;
+    }
+}
+
 }  // namespace
 
 std::vector<Node*> Opening::opened() const {
@@ -116,6 +127,7 @@ base::Result<> Opening::identify() {
     const auto identity = reported.empty() ? security::make_identity() : most->first;
     if (!identity) return identity.error();
     shape.identity = *identity;
+    keep_addresses(shape, opened(), m_options);
     m_members.take_shape(std::make_shared<const events::ClusterShape>(std::move(shape)));
     return base::Ok{};
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/distributed/host_process.h"
 
+#include "accounts/factory/factory.h"
 #include "cluster/config/copies.h"
 #include "cluster/distributed/gateway/gateway.h"
 #include "cluster/distributed/host/clock_guard.h"
@@ -274,7 +275,9 @@ base::Result<std::unique_ptr<HostProcess>> HostProcess::start(HostOptions option
     local.environment = file.environment;
     local.protocol = {file.protocol, false};
     local.prepare_timeout_ms = file.prepare_timeout_ms;
+    local.accounts = file.accounts;
     if (auto valid = validate(local); !valid) return valid.error();
+    if (auto usable = factory::check_cluster(file.accounts, file.participants, file.protocol); !usable) return usable.error();
     if (!entry.gateway && (options.take_over || !local.metrics.empty()))
         return base::invalid_argument(msg("--take-over and --metrics need a gateway, and host %1 has none", entry.name));
     for (const base::NodeId node : local.accept_loss)

@@ -9,11 +9,14 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "base/turn.h"
+#include "cluster/node/guarded_accounts.h"
 #include "engine/commit/etcd/store.h"
 #include "engine/commit/machine.h"
 #include "events/fetch_ahead.h"
 #include "engine/runtime/repair_records.h"
 #include "engine/runtime/paid_reader.h"
+#include "net/security/token.h"
+#include "storage/log/log_copy.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -67,6 +70,8 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return of_another_cluster(m_settings.database);
     if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
     m_settings.core.shape = std::move(shape);
+    if (auto distinct = avoid_xids_of_original(); !distinct) return distinct;
+    if (auto connected = connect_accounts(); !connected) return connected;
     // A short XID does not show its coordinator. Active coordinators therefore take turns with incarnation numbers, or their payments
     // with equal counters would look alike.
     if (m_settings.remote && m_settings.remote->open_store && m_settings.core.manages()) {
@@ -82,6 +87,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
                              std::lock_guard lock(m_state_mutex);
                              m_why = why;
                          }};
+    ports.accounts = m_accounts.get();
     auto driver = runtime::Driver::start(m_settings.core, m_opened.recovered, std::move(ports));
     if (!driver) {
         m_sampler.hub().idle();
@@ -117,6 +123,41 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return network.error();
     }
     m_network = std::move(network).value();
+    return base::Ok{};
+}
+
+// External accounts remember the XIDs that the original of a copied coordinator has used, and would take a new payment for a repeated one.
+base::Result<> Life::avoid_xids_of_original() {
+    const runtime::CoreConfig& core = m_settings.core;
+    if (!core.manages() || std::ranges::all_of(core.shape->members, [](const auto& member) { return member.accounts.empty(); })) return base::Ok{};
+    const Attachment attachment(m_settings.database);
+    const auto original = attachment.check(!identity());
+    if (!original) return original.error();
+    if (*original) return base::Ok{};
+    const auto random = security::make_identity();
+    if (!random) return random.error();
+    const base::Incarnation skipped = storage::copied_life(std::max(core.least_incarnation, runtime::last_life_in(m_opened.recovered)), *random);
+    begin_after(skipped);
+    if (auto stored = m_log->begin_incarnation(skipped); !stored) return stored;
+    return core.shape->has_external_accounts(core.self) ? base::Ok{} : attachment.attach();
+}
+
+base::Result<> Life::connect_accounts() {
+    const runtime::CoreConfig& core = m_settings.core;
+    if (!core.shape->has_external_accounts(core.self)) return base::Ok{};
+    const auto original = Attachment(m_settings.database).check(!identity());
+    if (!original) return original.error();
+    adapter::Settings settings;
+    settings.address = std::ranges::find(core.shape->members, core.self, &events::ClusterShape::Member::node)->accounts;
+    settings.ids = {core.shape->tag(), core.self};
+    settings.lock_timeout_ms = core.lock_timeout_ms;
+    settings.answered = [this](ports::AccountsAnswer answer) { post(std::move(answer)); };  // post() ignores the mailbox's bound
+    settings.waiting = [this](ports::AccountsWait wait) { post(std::move(wait)); };
+    using Access = GuardedAccounts::Access;
+    const Access access = *original ? Access::full : m_settings.attach_accounts ? Access::attaching : Access::none;
+    auto accounts = GuardedAccounts::open(std::move(settings), access, *m_log, m_settings.log_line);
+    if (!accounts) return accounts.error();
+    m_accounts = std::move(accounts).value();
     return base::Ok{};
 }
 
@@ -383,6 +424,7 @@ void Life::finish(const Text& why, bool gently, events::NoteTopic topic) {
     if (m_thread.joinable()) m_thread.join();
     else if (m_driver) tell_crash(why, topic);  // it started and never ran: its restart must not stand alone
     m_store.reset();
+    m_accounts.reset();
     if (m_network && !m_network->stop(stop_streams_ms)) {  // under load
         m_settings.log_line("node " + m_name + ": its connections are slow to close");
         m_network->stop(stop_streams_most_ms);

@@ -54,6 +54,7 @@ struct LifeSettings {
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
     std::uint64_t snapshot_records = base::limits::snapshot_records;  // between two snapshots; a smaller value saves memory at a start
     const RemotePeers* remote = nullptr;                    // null: all nodes run in this process
+    bool attach_accounts = false;                           // if its files are a copy, they replace the original
 };
 
 struct LifeFigures {
@@ -124,6 +125,8 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     void rejected(const std::string& why) override;
     void send(const events::Envelope& envelope) override;
 
+    base::Result<> avoid_xids_of_original();
+    base::Result<> connect_accounts();
     void run();
     static void fetch_messages_ahead(std::span<const Input> rest);
     void snapshot_if_due();
@@ -145,6 +148,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     std::unique_ptr<storage::SqliteLog> m_log;
     std::unique_ptr<transport::PeerNetwork> m_network;
     std::unique_ptr<ports::Network> m_store;
+    std::unique_ptr<ports::Accounts> m_accounts;
     std::unique_ptr<runtime::Driver> m_driver;
 
     std::atomic<bool> m_ending{false};

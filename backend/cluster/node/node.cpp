@@ -42,7 +42,7 @@ base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
     m_address = m_life->network().address();
     m_problem.clear();
     m_broken.reset();
-    m_new = m_life->core().books().accounts() == 0 && !m_life->core().losses().any() && m_settings.core.participates();
+    m_new = !m_life->core().books().external() && m_life->core().books().accounts() == 0 && !m_life->core().losses().any() && m_settings.core.participates();
     return base::Ok{};
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -52,7 +53,8 @@ struct ClusterFile {
     std::vector<std::string> etcd_endpoints = {};  // HOST:PORT; empty without etcd
     EtcdSecurity etcd_security = EtcdSecurity::cluster;
     std::vector<HostEntry> hosts = {};
-    std::filesystem::path directory = {};  // the absolute path of the folder with the file and the certificates
+    std::map<base::NodeId, std::string> accounts = {};  // the addresses of external accounts, which accounts/factory checks
+    std::filesystem::path directory = {};               // the absolute path of the folder with the file and the certificates
 
     // Reads and validates the file. `path` may also name its folder.
     static base::Result<ClusterFile> read(const std::filesystem::path& path);

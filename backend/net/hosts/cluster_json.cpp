@@ -117,12 +117,21 @@ void decode_etcd(const Field& field, ClusterFile& cluster) {
     cluster.etcd_security = static_cast<EtcdSecurity>(found - etcd_security_names.begin());
 }
 
+void decode_accounts(const Field& field, ClusterFile& cluster) {
+    field.require(field.value.is_object(), msg("expected an object in braces"));
+    for (const auto& item : field.value.items()) {
+        const auto node = base::NodeId::parse(item.key());
+        field.require(node.ok(), msg("each key must be the name of a participant"));
+        cluster.accounts[*node] = field[item.key().c_str()].text();
+    }
+}
+
 ClusterFile decode_cluster(const Field& root) {
     if (root.has("version"))
         root["version"].require(root["version"].number() == format_version,
                                 msg("this release of Indoubt reads only version %1", format_version));
     root.allow_keys({"version", "identity", "name", "environment", "protocol", "participants", "faults", "prepare_timeout_ms",
-                     "owner_token_hash", "etcd", "hosts"});
+                     "owner_token_hash", "etcd", "accounts", "hosts"});
     const auto identity = parse_identity(root["identity"].text());
     if (!identity) throw Malformed{identity.error().message};
     ClusterFile cluster;
@@ -135,6 +144,7 @@ ClusterFile decode_cluster(const Field& root) {
     if (root.has("prepare_timeout_ms")) cluster.prepare_timeout_ms = root["prepare_timeout_ms"].number();
     cluster.owner_token_hash = root["owner_token_hash"].text();
     if (root.has("etcd")) decode_etcd(root["etcd"], cluster);
+    if (root.has("accounts")) decode_accounts(root["accounts"], cluster);
     for (const Field& item : root["hosts"].items()) cluster.hosts.push_back(decode_host(item));
     if (const auto valid = cluster.validate(); !valid) throw Malformed{valid.error().message};
     return cluster;
@@ -169,6 +179,7 @@ std::string ClusterFile::json() const {
                   {"owner_token_hash", owner_token_hash}};
     if (!etcd_endpoints.empty())
         document["etcd"] = {{"endpoints", etcd_endpoints}, {"tls", etcd_security_names.at(static_cast<std::size_t>(etcd_security))}};
+    for (const auto& [node, address] : accounts) document["accounts"][node.name()] = address;
     for (const HostEntry& host : hosts) {
         std::vector<std::string> nodes;
         for (const base::NodeId node : host.nodes) nodes.push_back(node.name());

@@ -80,6 +80,7 @@ base::Result<ClusterFile> plan_cluster(const Setup& setup, const std::string& ow
     cluster.faults = count >= 3 ? 1 : 0;
     cluster.prepare_timeout_ms = setup.prepare_timeout_ms;
     cluster.owner_token_hash = security::hash_of_token(owner_token);
+    cluster.accounts = setup.accounts;
     cluster.hosts = setup.hosts;
     std::for_each_n(cluster.hosts.begin(), gateways, [](HostEntry& host) { host.gateway = true; });
     place_nodes(cluster);

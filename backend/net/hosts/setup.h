@@ -25,6 +25,7 @@ struct Setup {
     std::optional<std::string> identity = {};  // random by default
     int prepare_timeout_ms = 10000;
     int certificate_days = default_certificate_days;
+    std::map<base::NodeId, std::string> accounts = {};
 };
 
 // Parses NAME=ADDRESS[:PORT].

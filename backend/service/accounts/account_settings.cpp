@@ -9,7 +9,9 @@
 #include "base/card_number.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "engine/runtime/external_accounts.h"
 #include "payments/types/bank_books.h"
+#include "payments/types/external_accounts.h"
 #include "service/accounts/chain.h"
 #include "service/accounts/client_legs.h"
 #include "view/fold/account_choice.h"
@@ -53,6 +55,10 @@ Result<> names_no_card(const std::string& aliases) {
 }  // namespace
 
 Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node) {
+    const events::ClusterShape* shape = view.shape();
+    if (const auto at = NodeId::parse(node); at && shape && shape->has_external_accounts(*at)) return runtime::needs_ledger(*at);
+    if (const auto* bank = shape && node.empty() ? types::external_bank(*shape, base::parts_of(account).bank) : nullptr)
+        return runtime::needs_ledger(bank->node);
     std::vector<view::AccountRow> found;
     for (const auto& known : view.nodes())
         if (node.empty() || known.node.name() == node)
@@ -66,6 +72,9 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
             return base::invalid_argument(msg("account: %1, as in %2", chosen.unclear, view::full_name(rows.front())));
         if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
     }
+    if (found.empty() && shape && std::ranges::any_of(shape->members, [](const auto& member) { return !member.accounts.empty(); }))
+        return base::not_found(
+            msg("account '%1' not found in the built-in ledger; Indoubt cannot show or change external accounts", account));
     if (found.empty()) return base::not_found(msg("account '%1' not found", account));
     if (found.size() > 1)
         return base::invalid_argument(

@@ -14,7 +14,9 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
         return named ? named : view.account(leg.node, leg.account);
     });
     // What the view does not know may have been opened this very moment.
-    if (row ? !is_of_bank(row->kind) : !types::is_usual_purpose(purpose)) return base::Ok{};
+    const bool internal =
+        row ? is_of_bank(row->kind) : types::is_usual_purpose(purpose) || host.facts().shape.has_external_accounts(leg.node);
+    if (!internal) return base::Ok{};
     if (types::is_for_settlement(purpose))
         return base::invalid_argument(
             msg("%1 is an internal account and is reserved for settlement; specify a customer account", leg.account));

@@ -2,12 +2,20 @@
 #include "service/accounts/own_accounts.h"
 
 #include "base/text.h"
+#include "engine/runtime/external_accounts.h"
+#include "payments/types/bank_books.h"
+#include "payments/types/fill.h"
 #include "service/accounts/client_legs.h"
 #include "service/host/act_parts.h"
 
 namespace indoubt::operators {
 
 Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency) {
+    if (host.facts().shape.has_external_accounts(node)) {
+        // Open authorisations are found by the balance of their account. The other accounts are ordinary ones, which the user creates.
+        if (types::is_for_authorisations(purpose)) return runtime::needs_ledger(node);
+        return types::own_account(node, purpose);
+    }
     const auto known = [&] {
         return host.hub().with_view([&](const view::View& view) { return view::own_account(view, node, purpose, currency); });
     };

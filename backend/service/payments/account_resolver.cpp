@@ -5,6 +5,7 @@
 
 #include "base/account_number.h"
 #include "base/text.h"
+#include "payments/types/external_accounts.h"
 #include "service/accounts/aliases.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
@@ -91,6 +92,10 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
         if (is_settled(leg, *changed)) continue;
         if (base::is_iban(leg.account)) {
             leg.bank.clear();
+            continue;
+        }
+        if (shape.has_external_accounts(leg.node)) {  // The bank is passed on only if it is not the participant's own.
+            if (const auto* own = types::external_bank(shape, leg.bank); own && own->node == leg.node) leg.bank.clear();
             continue;
         }
         const auto node = node_of_name(view, *changed, leg);

@@ -65,9 +65,10 @@ Result<> check_previewed(Host& host, const view::View& view, const events::Payme
 
 // Predicts the participants' vote on a scheduled payment, so that the client learns of a wrong account now and not on the execution date.
 // Funds are not checked, because they may still arrive. Fails if a participant is down and its accounts are unknown.
-Result<ledger::Verdict> predict_vote(const view::View& view, const events::Payment& payment) {
+Result<ledger::Verdict> predict_vote(const view::View& view, const events::ClusterShape& shape, const events::Payment& payment) {
     namespace wording = ledger::wording;
     for (const events::Leg& leg : payment.legs) {
+        if (shape.has_external_accounts(leg.node)) continue;
         const auto account = view.account(leg.node, leg.name());
         if (!account) {
             const view::NodeRow* node = view.node(leg.node);
@@ -173,7 +174,8 @@ Result<> PaymentAdmission::submit(events::PaymentPtr payment, std::optional<even
         return base::invalid_argument(msg("payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2",
                                           payment->legs.size(), base::limits::legs_max));
     if (const auto day = events::day_of(payment->execution_date); day && *day > m_host.today()) {
-        const auto verdict = m_host.hub().with_view([&](const view::View& view) { return predict_vote(view, *payment); });
+        const auto verdict =
+            m_host.hub().with_view([&](const view::View& view) { return predict_vote(view, m_host.facts().shape, *payment); });
         if (!verdict) return verdict.error();
         if (verdict->vote == events::Vote::no) {
             progress(aborted_with(verdict->refusal, verdict->text));

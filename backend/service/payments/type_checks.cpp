@@ -51,9 +51,11 @@ base::Result<> check_type_accounts(const types::Book& book, const events::Cluste
     for (const auto& member : shape.members)
         if (shape.participates(member.node)) banks.push_back(member.node);
     for (const types::Type& type : book.types)
-        for (const types::LegRule& leg : type.legs)
+        for (const types::LegRule& leg : type.legs) {
+            if (leg.place.of == types::Place::Of::named && shape.has_external_accounts(leg.place.node)) continue;
             if (auto checked = check_place(leg.place, banks, view); !checked)
                 return base::invalid_argument(msg("type %1: %2", type.name, checked.error().message));
+        }
     return base::Ok{};
 }
 

@@ -13,6 +13,7 @@
 #include "events/references.h"
 #include "net/security/files.h"
 #include "payments/types/bank_books.h"
+#include "payments/types/external_accounts.h"
 #include "payments/types/request_limits.h"
 #include "service/accounts/client_legs.h"
 #include "service/accounts/own_accounts.h"
@@ -31,11 +32,16 @@ constexpr auto taken_most = std::chrono::seconds(5);
 Result<types::Account> account_at(const view::View& view, base::NodeId node, const events::Party& party, const char* field) {
     const auto [number, in_name] = base::parts_of(base::account_number(party.account));
     const std::string bank = in_name.empty() ? base::bank_code(party.bic) : in_name;
+    if (const auto* external = view.shape() ? types::external_bank(*view.shape(), bank) : nullptr)
+        return types::Account{external->node, {party.name, number, external->bic}, {}};
     const auto rows = view::accounts_of(view, node, number);
     auto chosen = view::choose_account(rows, bank);
     if (!chosen.row && in_name.empty()) chosen = view::choose_account(rows, "");
     if (!chosen.unclear.empty()) return base::invalid_argument(std::string(field) + ": " + chosen.unclear);
-    if (!chosen.row) return base::not_found(msg("no participant has the account %1", party.account));
+    if (!chosen.row) {
+        const Text unknown = msg("no participant has the account %1", party.account);
+        return base::not_found(view.shape() ? types::with_external_hint(*view.shape(), number, unknown) : unknown);
+    }
     const auto name = base::parts_of(chosen.row->account);
     const view::NodeRow* keeper = view.node(chosen.row->node);
     events::Party whole{party.name.empty() ? chosen.row->holder : party.name, name.number, party.bic};

@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "engine/runtime/external_accounts.h"
 #include "events/likeness.h"
 #include "payments/clearing/accounts.h"
 #include "payments/clearing/payments.h"
@@ -114,6 +115,8 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
 }
 
 Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
+    for (const auto& member : m_host.facts().shape.members)  // Every bank's position is a balance in its ledger.
+        if (!member.accounts.empty()) return runtime::needs_ledger(member.node);
     if (auto heard = require_all_banks(m_host); !heard) return heard;
     const NodeId now = m_host.hub().with_view(clearing::agent_of);
     if (!now.empty() && now != agent)

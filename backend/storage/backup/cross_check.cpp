@@ -56,10 +56,22 @@ void CrossCheck::enrol(Open& open, const events::Record& record) const {
     }
 }
 
+// The first outcome of a branch is the one that its accounts have booked.
+void CrossCheck::count_external(NodeId node, const events::Record& record) {
+    if (record.shape && record.shape->has_external_accounts(node)) m_external.try_emplace(node);
+    const auto prepared = m_external.find(node);
+    if (prepared == m_external.end() || record.coordinator) return;
+    if (record.kind == RecordKind::prepared && record.payment) prepared->second[record.xid] = sums_of(*record.payment);
+    if (record.kind != RecordKind::decision && record.kind != RecordKind::heuristic) return;
+    if (const auto ended = prepared->second.extract(record.xid); ended && record.outcome == Outcome::commit)
+        for (const auto& [currency, minor] : ended.mapped()) m_money[currency].external += minor;
+}
+
 void CrossCheck::hear(const events::Event& event) {
     const events::Record& record = *event.record();
     const Xid& xid = record.xid;
     m_expected.hear(event.node, record);
+    count_external(event.node, record);
     switch (record.kind) {
         case RecordKind::account:
             for (const auto& line : record.accounts) m_money[line.currency].opened += line.posted_minor;

@@ -33,6 +33,7 @@ class CrossCheck {
         base::WideSum on_its_way = 0;  // booked at one node and not yet at another
         base::WideSum forced = 0;      // the difference caused by heuristic damage
         base::WideSum unbooked = 0;    // of payments that a node has lost and not recovered
+        base::WideSum external = 0;    // the net amount booked to external accounts, whose balances are unknown
     };
     const std::map<events::Currency, Money>& money() const { return m_money; }
     // Describes the records that a node's log lacks and another log proves. If the node has recorded a loss, the amounts are included.
@@ -63,6 +64,7 @@ class CrossCheck {
     };
     Branch* branch(const Xid& xid, NodeId node);
     void enrol(Open& open, const events::Record& record) const;
+    void count_external(NodeId node, const events::Record& record);
     void settle(const Xid& xid);
     bool judge(const Xid& xid, const Open& open);
     void miss(const Xid& xid, const Branch& branch, bool ended);
@@ -73,7 +75,8 @@ class CrossCheck {
     std::map<NodeId, Ended> m_ended;
     std::map<NodeId, Lack> m_lacks, m_unbooked;
     runtime::Expected m_expected;
-    std::set<NodeId> m_lossy;  // nodes with a LOST record
+    std::set<NodeId> m_lossy;                                  // nodes with a LOST record
+    std::map<NodeId, std::map<Xid, events::Sums>> m_external;  // the prepared branches of each node with external accounts
     std::map<events::Currency, Money> m_money;
     std::vector<std::string> m_contradictions;
     std::uint64_t m_omitted = 0;  // contradictions beyond the reported ones

@@ -38,7 +38,7 @@ struct SumVerdict {
     std::uint64_t unopened = 0;  // accounts whose opening balance is unknown
     // If false, the sums cannot be checked.
     bool known() const { return unopened == 0 && money.unbooked == 0; }
-    bool agrees() const { return known() && posted + money.on_its_way == money.opened + money.forced; }
+    bool agrees() const { return known() && posted + money.external + money.on_its_way == money.opened + money.forced; }
 };
 
 struct Verdict {
