@@ -13,19 +13,31 @@ namespace {
 
 constexpr std::int64_t resend_ms = 500, cleanup_ms = 500;
 constexpr int timeouts_until_unavailable = 6;
+// An append costs etcd far more than the decisions in it. While many payments are open, a batch waits briefly for those that still vote.
+constexpr std::int64_t linger_ms = 8;
+constexpr std::size_t linger_payments_min = 4;
 
 }  // namespace
 
 void DecisionLog::step(const Input& input, Effects& effects) {
-    const bool was_ready = ready(), was_outstanding = outstanding();
+    const auto lingering = [this] { return m_stage == Stage::open && !m_append && !m_proposed.empty(); };
+    const bool was_ready = ready(), was_outstanding = outstanding(), was_lingering = lingering();
     if (const auto* notice = std::get_if<commit::Told>(&input)) on_notice(*notice, effects);
     if (const auto* message = std::get_if<Message>(&input)) on_message(*message, effects);
     if (const auto* restart = std::get_if<Restart>(&input)) on_restart(*restart, effects);
-    if (const auto* timeout = std::get_if<Timeout>(&input)) timeout->kind == TimerKind::retry ? on_retry(effects) : on_cleanup(effects);
+    if (const auto* timeout = std::get_if<Timeout>(&input)) {
+        if (timeout->kind == TimerKind::retry) on_retry(effects);
+        if (timeout->kind == TimerKind::collect) on_cleanup(effects);
+        if (timeout->kind == TimerKind::prepare && was_lingering) append(effects);
+    }
     if (m_stage == Stage::fenced)
         for (const LogEntry& entry : std::exchange(m_proposed, {})) effects.emplace_back(Tell{entry.xid, {commit::ToldKind::fenced, {}}});
+    const bool expects_more =
+        m_undecided.size() >= linger_payments_min && m_proposed.size() < std::min(m_undecided.size(), batch_commits_max);
     // After a failure, an empty append finds out when etcd accepts writes again.
-    if (!m_proposed.empty() || !m_problem.empty()) append(effects);
+    if ((!m_proposed.empty() && !expects_more) || !m_problem.empty()) append(effects);
+    if (!was_lingering && lingering()) effects.emplace_back(SetTimer{TimerKind::prepare, linger_ms});
+    if (was_lingering && !lingering()) effects.emplace_back(CancelTimer{TimerKind::prepare});
     if (was_outstanding && !outstanding()) effects.emplace_back(CancelTimer{TimerKind::retry});
     if (!was_ready && ready()) effects.emplace_back(Tell{Xid{}, {commit::ToldKind::leads, {}}});
 }
