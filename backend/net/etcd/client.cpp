@@ -10,7 +10,7 @@
 
 #include "etcd/etcd.pb.h"
 #include "net/security/tls_probe.h"
-#include "net/transport/channel.h"
+#include "net/transport/channel_options.h"
 
 namespace indoubt::etcd {
 namespace {
@@ -65,17 +65,20 @@ class Client::Endpoints {
   public:
     Endpoints(const Settings& settings, std::chrono::milliseconds deadline)
         : m_addresses(settings.endpoints), m_tls(settings.tls), m_deadline(deadline) {
+        grpc::ChannelArguments arguments = transport::channel_arguments(transport::Use::calls);
+        arguments.SetMaxReceiveMessageSize(-1);  // All unacknowledged decisions of an incarnation arrive in one reply.
         for (const std::string& address : m_addresses)
-            m_channels.push_back(m_tls ? transport::open_channel(address, transport::Use::calls, *m_tls)
-                                       : transport::open_channel(address, transport::Use::calls));
+            m_channels.push_back(m_tls ? transport::open_channel(address, transport::Use::calls, *m_tls, arguments)
+                                       : transport::open_channel(address, transport::Use::calls, arguments));
     }
 
-    base::Result<> call(const std::string& method, const MessageLite& request, MessageLite& response, const std::stop_token& stop = {}) {
+    base::Result<> call(const std::string& method, const MessageLite& request, MessageLite& response, const std::stop_token& stop = {},
+                        bool patient = false) {
         bool connected = false;
         const std::size_t first = m_preferred;
         for (std::size_t i = 0; i < m_channels.size() && !stop.stop_requested(); ++i) {
             const std::size_t index = (first + i) % m_channels.size();
-            const grpc::Status status = attempt(m_channels[index], method, request, response, stop);
+            const grpc::Status status = attempt(m_channels[index], method, request, response, stop, patient);
             switch (status.error_code()) {
                 case grpc::OK:
                     if (index != first) m_preferred = index;
@@ -99,14 +102,14 @@ class Client::Endpoints {
 
   private:
     grpc::Status attempt(const std::shared_ptr<grpc::Channel>& channel, const std::string& method, const MessageLite& request,
-                         MessageLite& response, const std::stop_token& stop) const {
+                         MessageLite& response, const std::stop_token& stop, bool patient) const {
         // A channel reconnects only while a thread polls it, which a call that fails at once does not do.
         if (channel->GetState(false) == GRPC_CHANNEL_TRANSIENT_FAILURE)
             channel->WaitForConnected(std::chrono::system_clock::now() + reconnect_wait);
         grpc::CompletionQueue queue;
         grpc::ClientContext context;
         const std::chrono::milliseconds transfer(request.ByteSizeLong() / slowest_bytes_per_ms);
-        context.set_deadline(std::chrono::system_clock::now() + m_deadline + transfer);
+        context.set_deadline(std::chrono::system_clock::now() + (patient ? long_deadline : m_deadline) + transfer);
         context.AddMetadata("hasleader", "true");  // A member without a leader then fails the call at once.
         const std::stop_callback cancel(stop, [&context] { context.TryCancel(); });
 
@@ -163,7 +166,8 @@ base::Result<Reply> Client::run(const Transaction& transaction, const std::stop_
     for (const Operation& operation : transaction.then) encode(m_prefix, operation, *request.add_success());
     for (const Operation& operation : transaction.otherwise) encode(m_prefix, operation, *request.add_failure());
     pb::TxnResponse response;
-    if (auto called = m_endpoints->call("/etcdserverpb.KV/Txn", request, response, stop); !called) return called.error();
+    if (auto called = m_endpoints->call("/etcdserverpb.KV/Txn", request, response, stop, transaction.patient); !called)
+        return called.error();
 
     Reply reply{response.succeeded(), response.header().revision()};
     for (const auto& result : response.results())

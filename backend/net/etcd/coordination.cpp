@@ -115,6 +115,8 @@ Coordination::~Coordination() { m_impl->stop(); }
 
 State Coordination::state() const { return m_impl->state(); }
 
+Position Coordination::last_write() const { return m_impl->keyspace.position(); }
+
 void Coordination::observe_term(std::uint64_t term) { m_impl->observe_term(term); }
 
 base::Result<> Coordination::put_setting(const std::string& name, const std::string& bytes) {

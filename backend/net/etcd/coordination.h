@@ -34,6 +34,7 @@ class Coordination {
     ~Coordination();
 
     State state() const;
+    Position last_write() const;
     // Reports a term that was heard of elsewhere. It deposes the primary of a lower term, and later terms exceed it.
     void observe_term(std::uint64_t term);
 

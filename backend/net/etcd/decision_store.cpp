@@ -41,7 +41,7 @@ class DecisionStore final : public ports::Network {
     }
 
   private:
-    static constexpr std::size_t waiting_max = 1024;
+    static constexpr std::size_t waiting_max = 1024, checks_per_report = 20;
     struct Waiting {
         store::Request request;
         base::Incarnation sender = 0;
@@ -66,6 +66,7 @@ class DecisionStore final : public ports::Network {
         // that has forgotten its decisions and its fence.
         if (opens && request.id == m_opened) transaction.conditions = {absent(epoch_key)};
         auto result = m_coordination.keyspace().run(transaction, m_stop.get_token());
+        transaction.patient = request.operation == store::Operation::read || request.operation == store::Operation::close;
         // A failure makes the coordinator reject payments, which one slow call does not justify.
         if (!result && m_coordination.state().available) result = m_coordination.keyspace().run(transaction, m_stop.get_token());
         if (!result) {
@@ -81,7 +82,11 @@ class DecisionStore final : public ports::Network {
     // An idle coordinator learns of an outage here, so that it rejects new payments instead of leaving them in doubt.
     void report_outage() {
         store::Reply reply;
+        // A restore is reported without delay, because a payment that is accepted after it stays in doubt until an operator resolves it.
+        const bool restored = m_coordination.keyspace().is_restored();
+        if (std::exchange(m_was_restored, restored) == restored && ++m_checks % checks_per_report != 0) return;
         if (!m_wrote_recently.exchange(false)) reply.failure = m_coordination.state().problem;
+        if (restored) reply.failure = m_coordination.keyspace().restored_error().message;
         // After a failure the coordinator probes its head, and so finds out that it needs a new incarnation.
         if (const std::uint64_t opened = m_opened_epoch; opened != 0 && opened != m_coordination.keyspace().epoch())
             reply.failure = msg("etcd has lost the data of its incarnation");
@@ -103,10 +108,12 @@ class DecisionStore final : public ports::Network {
     store::HeadId m_opened;                   // Only the appender uses it.
     std::atomic<std::uint64_t> m_opened_epoch = 0;
     std::atomic<bool> m_wrote_recently = false;
+    std::size_t m_checks = 0;  // Only the monitor uses these two.
+    bool m_was_restored = false;
     std::stop_source m_stop;
     base::PeriodicTask m_appender{base::real_clock(), "etcd-append", base::PeriodicTask::on_request, [this] { drain(m_appends); }};
     base::PeriodicTask m_reader{base::real_clock(), "etcd-read", base::PeriodicTask::on_request, [this] { drain(m_others); }};
-    base::PeriodicTask m_monitor{base::real_clock(), "etcd-monitor", std::chrono::seconds(1), [this] { report_outage(); }};
+    base::PeriodicTask m_monitor{base::real_clock(), "etcd-monitor", std::chrono::milliseconds(50), [this] { report_outage(); }};
 };
 
 }  // namespace

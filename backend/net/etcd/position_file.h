@@ -2,20 +2,13 @@
 // The last write that etcd has confirmed to this host. The file is smaller than a disk sector and is overwritten in place, which is
 // cheap enough to do before each answer is used. Thread-safe.
 #pragma once
-#include <compare>
 #include <filesystem>
 #include <mutex>
 
 #include "base/result.h"
-#include "net/etcd/transaction.h"
+#include "net/etcd/settings.h"
 
 namespace indoubt::etcd {
-
-struct Position {
-    std::uint64_t epoch = 0;  // 0 before the first contact
-    Revision revision = 0;
-    friend auto operator<=>(const Position&, const Position&) = default;
-};
 
 class PositionFile {
   public:

@@ -42,6 +42,7 @@ inline Operation erase(std::string key) { return {Operation::Kind::erase, std::m
 struct Transaction {
     std::vector<Condition> conditions = {};
     std::vector<Operation> then = {}, otherwise = {};
+    bool patient = false;  // The reply may be so large that it needs a long deadline.
 };
 
 struct Entry {

@@ -70,7 +70,10 @@ grpc::ChannelArguments channel_arguments(Use use) {
 }
 
 std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use) {
-    grpc::ChannelArguments arguments = channel_arguments(use);
+    return open_channel(address, use, channel_arguments(use));
+}
+
+std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, grpc::ChannelArguments arguments) {
     arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, (use == Use::link ? link_reconnect : calls_reconnect).most_ms);
     if (security::socket_of(address)) arguments.SetString(GRPC_ARG_DEFAULT_AUTHORITY, "localhost");
     return grpc::CreateCustomChannel(security::uri_of(address), grpc::InsecureChannelCredentials(), arguments);

@@ -48,9 +48,8 @@ auto watch_files(const ServiceTls& files) {
 
 ServiceTls separate_files(const security::TlsFiles& files) { return {files.ca_file, files.identity_file, files.identity_file}; }
 
-grpc::ChannelArguments network_arguments(Use use) {
+grpc::ChannelArguments network_arguments(Use use, grpc::ChannelArguments arguments) {
     const Keepalive keepalive = use == Use::link ? link_keepalive : calls_keepalive;
-    grpc::ChannelArguments arguments = channel_arguments(use);
     arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_timeout_ms);  // despite its name, this limits a connection attempt
     arguments.SetInt(GRPC_ARG_DNS_MIN_TIME_BETWEEN_RESOLUTIONS_MS, 1000);
     arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, keepalive.interval_ms);
@@ -72,13 +71,18 @@ std::shared_ptr<grpc::ChannelCredentials> tls_credentials(const ServiceTls& file
 }  // namespace
 
 std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, const security::TlsTarget& tls) {
-    grpc::ChannelArguments arguments = network_arguments(use);
+    return open_channel(address, use, tls, channel_arguments(use));
+}
+
+std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, const security::TlsTarget& tls,
+                                            grpc::ChannelArguments arguments) {
+    arguments = network_arguments(use, arguments);
     if (!tls.server_name.empty()) arguments.SetString(GRPC_ARG_DEFAULT_AUTHORITY, tls.server_name);
     return grpc::CreateCustomChannel(address, tls_credentials(separate_files(tls.files)), arguments);
 }
 
 std::shared_ptr<grpc::Channel> open_service_channel(const security::HostPort& server, const std::optional<ServiceTls>& tls) {
-    grpc::ChannelArguments arguments = network_arguments(Use::calls);
+    grpc::ChannelArguments arguments = network_arguments(Use::calls, channel_arguments(Use::calls));
     arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
     // Without the scheme, gRPC would take a host named "unix" for one.
     return grpc::CreateCustomChannel("dns:///" + server.text(), tls ? tls_credentials(*tls) : grpc::InsecureChannelCredentials(),

@@ -37,6 +37,12 @@ store::Request append_of(store::HeadId id, std::uint64_t batch, std::uint64_t co
 class StoreHost {
   public:
     StoreHost(const EtcdServer& server, const std::string& name) : coordination(server.join(name)) {}
+    StoreHost(const EtcdServer& server, const std::string& name, const etcd::Positions& heard)
+        : coordination([&] {
+              etcd::Settings settings = server.settings(name);
+              settings.known_writes = [heard] { return heard; };
+              return std::make_unique<etcd::Coordination>(settings, etcd::Member{name, "address"}, nullptr);
+          }()) {}
 
     void send(const store::Request& request) {
         events::Envelope envelope;
@@ -166,6 +172,45 @@ class DecisionStoreTest : public QObject {
         server.restart_empty();
         QVERIFY(!h1->ask({Operation::open, second_head}).head);
         QVERIFY(!h1->ask(append_of(second_head, 1)).head);
+    }
+
+    void the_writes_of_other_hosts_reveal_a_snapshot() {
+        EtcdServer server;
+        StoreHost(server, "h1").ask({Operation::open, first_head});
+        QVERIFY(server.save_snapshot());
+        etcd::Positions heard;
+        {
+            StoreHost h1(server, "h1");
+            h1.ask(append_of(first_head, 1));
+            heard["h1"] = h1.coordination->last_write();
+        }
+        const store::Request takeover{Operation::close, first_head};
+        QCOMPARE(StoreHost(server, "h2", heard).ask(takeover).commits.size(), 1);
+        QVERIFY(server.restart_from_snapshot());
+        const auto content = [&] { return server.dump("incarnations/") + server.dump("marks/") + server.value("epoch"); };
+        const QByteArray in_snapshot = content();
+        QVERIFY(StoreHost(server, "h3", heard).rejects(takeover, "restored"));
+        QCOMPARE(content(), in_snapshot);
+
+        // A host that has heard nothing would abort the committed payment.
+        const store::Reply misled = StoreHost(server, "h4").ask(takeover);
+        QVERIFY(misled.head.value().closed && misled.commits.empty());
+
+        ++heard["h1"].epoch;
+        heard["h1"].revision = 0;
+        QVERIFY(StoreHost(server, "h4", heard).rejects(takeover, "restored"));
+        server.restart_empty();
+        QVERIFY(!StoreHost(server, "h3", heard).ask(takeover).head);
+    }
+
+    void an_incarnation_may_exceed_the_default_size_of_a_grpc_message() {
+        const EtcdServer server;
+        StoreHost h1(server, "h1");
+        h1.ask({Operation::open, first_head});
+        constexpr std::uint64_t batches = 40;
+        for (std::uint64_t batch = 1; batch <= batches; ++batch) h1.ask(append_of(first_head, batch, store::batch_commits_max, 50));
+        QVERIFY(server.dump("incarnations/").size() > 4 << 20);
+        QCOMPARE(h1.ask({Operation::close, first_head}, "larger than max").commits.size(), batches * store::batch_commits_max);
     }
 
     void an_outage_is_reported_and_a_restart_loses_nothing() {
