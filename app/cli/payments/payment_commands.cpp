@@ -13,6 +13,7 @@
 #include "cli/common/render.h"
 #include "cli/payments/typed_payment.h"
 #include "payments/types/external_accounts.h"
+#include "events/clearing_leg.h"
 #include "view/filter/written_due.h"
 #include "payments/files/csv_dates.h"
 #include "payments/files/text.h"
@@ -103,7 +104,7 @@ base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions&
     if (!fees) return fees.error();
     for (const auto& row : fees->accounts)
         if (row.node != mara->node && row.node != shop->node && row.holder.find("fees") != row.holder.npos &&
-            row.currency == base::Currency::of("EUR")) {
+            row.currency == base::Currency::of("EUR") && !events::is_own_name(row.account)) {
             options.fee = "0.60";
             options.fee_account = row.account;
             break;
