@@ -51,6 +51,17 @@ bool settled(const storage::SqliteLog& log) {
     return true;
 }
 
+// One witness may lack the legs of a payment that another has proved, or that the node had never lost.
+void drop_booked(const storage::SqliteLog& log, std::set<base::Xid>& unproved) {
+    if (unproved.empty()) return;
+    settled(log);
+    log.catch_up(index_most_ms);
+    std::erase_if(unproved, [&](const base::Xid& xid) {
+        const auto found = log.payment(xid);
+        return found && std::ranges::any_of(found->events, [](const events::Event& event) { return event.record()->payment != nullptr; });
+    });
+}
+
 }  // namespace
 
 LogRepairer::LogRepairer(const Roster& members, ProgramLog log)
@@ -86,6 +97,7 @@ void LogRepairer::repair(Member& node, Endpoint& life, RepairState& state) {
     if (const std::uint64_t supposed = suppose(node, life, state); supposed > 0)
         what += "; " + std::to_string(supposed) + (supposed == 1 ? " payment is" : " payments are") +
                 " marked as damaged, because no record shows which account was booked: indoubtctl tx list --filter is:damaged";
+    drop_booked(life.log(), state.unproved);
     if (!state.unproved.empty())
         what += "; " + std::to_string(state.unproved.size()) +
                 " committed with its vote, but their legs at this node are unknown; the first is " + state.unproved.begin()->short_text();

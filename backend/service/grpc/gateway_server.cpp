@@ -72,6 +72,8 @@ void GatewayServer::follow_settings() {
 }
 
 void GatewayServer::report(const Result<>& followed) {
+    m_quiet_failures = followed || m_quiet_failures == 0 ? 0 : m_quiet_failures - 1;
+    if (m_quiet_failures > 0) return;
     if (!std::exchange(m_settings_failing, !followed) && !followed)
         m_options.warn(msg("this gateway cannot update its users and other settings: %1", followed.error().message));
 }

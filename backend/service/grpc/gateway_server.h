@@ -46,6 +46,7 @@ class GatewayServer {
     Options m_options;
     GatewayRole m_role;
     bool m_settings_failing = false;
+    int m_quiet_failures = 20;                 // A host that has just started needs a moment to reach the store.
     std::unique_ptr<OperatorServer> m_server;  // null after a failed start
     base::PeriodicTask m_task;
 };
