@@ -2,11 +2,12 @@
 """Outages and configuration mistakes in a cluster without etcd. Each must get a clear message and leave the logs intact."""
 import itertools
 import shutil
+import sqlite3
 import time
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 
-from checker import read_logs, verify
+from checker import Books, read_logs, verify
 from harness import Cluster, edited_json, require, run_cases
 from node_log import read_log
 from process import equal, eventually, matches
@@ -151,10 +152,70 @@ def an_accepted_loss_is_repaired_from_the_other_logs(cluster):
     host.stop()
     shutil.rmtree(host.data)
     old.rename(host.data)
-    host.start(*(f"--accept-loss={node}" for node in host.nodes), "--reason", "the disk has failed")
+    host.start_accepting_loss()
+    eventually(lambda: matches("loss was not accepted", node_status(cluster, "C")))
+    host.stop()
+    cluster.discard_mirrors(host.nodes)
+    host.start_accepting_loss()
     cluster.wait_until_healthy()
     eventually(lambda: all(equal(gateway.client.balances(), expected) for gateway in cluster.gateways))
     verify(cluster, [*history, pay(cluster.primary().client, "after-loss")])
+
+
+def a_loss_is_accepted_only_with_the_longest_mirror(cluster):
+    behind, ahead, host = (cluster.hosts[name] for name in ("h2", "h1", "h3"))
+    history = [pay(ahead.client, "in-both-mirrors", "CC")]
+    verify(cluster, history)
+    behind.stop()
+    history.append(pay(ahead.client, "in-one-mirror", "CC"))
+    eventually(lambda: Books({"C": read_log(ahead.data / "gateway" / "C.db")}).posted.get("in-one-mirror"))
+    opening = Books(read_logs(cluster)).opening
+    for source in behind, None, ahead:
+        host.kill()
+        eventually(lambda: not ahead.client.hosts()["h3"].reachable)
+        shutil.rmtree(host.data)
+        host.data.mkdir(0o700)
+        if source:
+            source.stop()
+            for path in source.mirror_files(host.nodes):
+                shutil.copy(path, host.data)
+            source.start()
+        host.start_accepting_loss()
+        if source is not ahead:
+            eventually(lambda: matches("node C stays down: the loss was not accepted.* gateway h1 ", host.daemon.output()))
+    logs, _ = verify(cluster, [*history, pay(ahead.client, "after-longest-mirror")])
+    equal(Books(logs).opening, opening)
+
+
+def an_unreadable_log_affects_only_its_node(cluster):
+    """An old record is damaged. The node keeps running, but a new mirror cannot be filled."""
+    host, gateway = cluster.hosts["h1"], cluster.hosts["h2"]
+
+    def flip_checksum():
+        with closing(sqlite3.connect(host.data / "A.db")) as database, database:
+            equal(database.execute("UPDATE records SET checksum = checksum + 1 - 2 * (checksum & 1) WHERE lsn = 3").rowcount, 1)
+
+    gateway.stop()
+    for path in gateway.mirror_files("A"):
+        path.unlink()
+    flip_checksum()
+    gateway.start()
+    eventually(lambda: equal({name: gateway.client.nodes()[name].state for name in "TA"}, {"T": "up", "A": "unreachable"}))
+    eventually(lambda: matches("exit_code=1.*A is unreachable: its log cannot be copied", cluster.ctl("cluster", "check", via="h2")))
+    transfer = pay(gateway.client, "beside-unreadable", "BC")
+    eventually(lambda: equal(cluster.retry("tx", "show", transfer.key, via="h2").json["state"], "committed"))
+    gateway.stop()
+    flip_checksum()
+    gateway.start()
+    verify(cluster, [transfer])
+
+
+def the_demo_payment_stays_the_same_when_a_bank_opens_its_fee_account(cluster):
+    first = cluster.retry("submit", "--demo", "--key", "demo").json["xid"]
+    hold = cluster.retry("submit", "--type", "card-authorise", "--from", "A-000001", "--to", "B-000001", "--amount", "100.00", "--key", "card")
+    cluster.retry("submit", "--type", "card-capture", "--of", hold.json["xid"], "--key", "capture")
+    eventually(lambda: ("C", "C/fees") in cluster.primary().client.balances())
+    equal(cluster.retry("submit", "--demo", "--key", "demo").json["xid"], first)
 
 
 def an_unreachable_host_is_not_taken_for_down(cluster):
@@ -239,7 +300,8 @@ if __name__ == "__main__":
     require("faketime")
     run_cases(__doc__,
               [an_unreachable_host_is_not_taken_for_down, bad_certificates_are_rejected, a_host_cannot_run_the_node_of_another,
-               a_host_with_a_wrong_clock_starts_no_node, an_empty_or_outdated_data_directory_keeps_the_node_down],
-              [a_clock_that_jumps_pauses_the_nodes, a_certificate_expires_while_its_host_runs, a_standby_takes_over_on_request,
-               an_accepted_loss_is_repaired_from_the_other_logs, a_node_moves_to_another_host],
+               a_host_with_a_wrong_clock_starts_no_node, an_empty_or_outdated_data_directory_keeps_the_node_down,
+               a_loss_is_accepted_only_with_the_longest_mirror, the_demo_payment_stays_the_same_when_a_bank_opens_its_fee_account],
+              [an_unreadable_log_affects_only_its_node, a_clock_that_jumps_pauses_the_nodes, a_certificate_expires_while_its_host_runs,
+               a_standby_takes_over_on_request, an_accepted_loss_is_repaired_from_the_other_logs, a_node_moves_to_another_host],
               etcd=False, init_options=("--gateways", 2), daemon_options=DAEMON_OPTIONS)

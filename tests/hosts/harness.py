@@ -37,6 +37,10 @@ def report(text):
     print(time.strftime("%H:%M:%S", time.gmtime()), text, flush=True)
 
 
+def joined(address, port):
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
+
+
 def argument_parser(description):
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("--bin", type=lambda path: Path(path).resolve(), required=True, help="the directory of indoubtd and indoubtctl")
@@ -69,7 +73,7 @@ class Host:
     def __init__(self, cluster, index, entry):
         self.cluster, self.index = cluster, index
         self.name, self.address, self.port, self.gateway, self.nodes = (entry[key] for key in ("name", "address", "port", "gateway", "nodes"))
-        self.gateway_address, self.etcd_address = f"{self.address}:{self.port}", f"{self.address}:{self.port + 2}"
+        self.gateway_address, self.etcd_address = joined(self.address, self.port), joined(self.address, self.port + 2)
         self.folder = cluster.folder / self.name
         self.file, self.certificate, self.data = self.folder / "cluster.json", self.folder / "host.pem", self.folder / "data"
         self.launcher = cluster.network.launcher(index)
@@ -94,6 +98,12 @@ class Host:
     def kill(self):
         self.daemon.kill()
 
+    def start_accepting_loss(self):
+        self.start(*(f"--accept-loss={node}" for node in self.nodes), "--reason", "the disk has failed")
+
+    def mirror_files(self, nodes):
+        return [path for node in nodes for path in (self.data / "gateway").glob(f"{node}.db*")]
+
     def start_etcd(self):
         self.etcd = self.cluster.spawn(f"etcd-{self.name}", [*self.launcher, "etcd", "--config-file", f"{self.name}/etcd.yaml"])
 
@@ -114,7 +124,7 @@ class Cluster:
         self.environment = {"PATH": PATH, "HOME": str(self.directory), "XDG_RUNTIME_DIR": str(self.directory), "LC_ALL": "C.UTF-8",
                             "TZ": "UTC", "INDOUBT_ACTOR": "owner"}
         self.processes, self.clients = [], []
-        hosts = ["--host=h{}={}:{}".format(index + 1, *self.network.endpoint(index)) for index in range(3)]
+        hosts = [f"--host=h{index + 1}={joined(*self.network.endpoint(index))}" for index in range(3)]
         made = self.run([self.programs / "indoubtctl", "cluster", "init", self.folder, *hosts, "--environment", "sandbox",
                          *(["--etcd"] if etcd else []), *init_options])
         if made.exit_code != 0:
@@ -171,6 +181,13 @@ class Cluster:
         for daemon in [host.launch() for host in self.hosts.values()]:
             daemon.wait_for_line("{")
         self.wait_until_healthy()
+
+    def discard_mirrors(self, nodes):
+        for gateway in self.gateways:
+            gateway.stop()
+            for path in gateway.mirror_files(nodes):
+                path.unlink()
+            gateway.start()
 
     def wait_until_healthy(self):
         def healthy():

@@ -15,7 +15,8 @@ SKIPPED = 77
 class Loopback:
     """Reserves 100 ports below the ephemeral range. The lock is an abstract socket, which disappears with the process."""
 
-    def __init__(self):
+    def __init__(self, address="127.0.0.1"):
+        self.address = address
         blocks = range(20000, 32000, 100)
         for self.first_port in random.SystemRandom().sample(blocks, len(blocks)):
             self.lock = socket.socket(socket.AF_UNIX)
@@ -31,7 +32,7 @@ class Loopback:
         self.spare_ports = iter(range(self.first_port + 60, self.first_port + 100))
 
     def endpoint(self, index):
-        return "127.0.0.1", self.first_port + 20 * index
+        return self.address, self.first_port + 20 * index
 
     def launcher(self, index):
         return []

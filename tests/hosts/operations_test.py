@@ -184,7 +184,8 @@ def a_host_continues_with_an_empty_disk(cluster):
     before = Books(verify(cluster, history)[0])
     host.kill()
     shutil.rmtree(host.data)
-    host.start("--accept-loss=C", "--accept-loss=T3", "--reason", "the disk has failed")
+    cluster.discard_mirrors(host.nodes)
+    host.start_accepting_loss()
     cluster.wait_until_healthy()
 
     # The other logs hold C's payments, but not its opening balances.
@@ -199,20 +200,44 @@ def a_host_continues_with_an_empty_disk(cluster):
 
 
 def a_lost_disk_is_replaced_from_the_mirrors(cluster):
-    host, gateway = cluster.hosts["h3"], cluster.standby()
-    history = [pay(gateway.client, f"within-C-{number}", "CC") for number in range(9)]
-    verify(cluster, history)
+    host, client = cluster.hosts["h3"], cluster.standby().client
+    # The other coordinators then adopt T's decisions, and log them without the legs.
+    cluster.retry("fault", "add", "drop COMMIT from T to C always")
+    history = [pay(client, f"within-C-{number}", "CC") for number in range(9)]
+    eventually(lambda: not Books(read_logs(cluster)).in_doubt)
+    cluster.retry("fault", "clear")
+    opening = Books(verify(cluster, history)[0]).opening
     host.kill()
     shutil.rmtree(host.data)
-    host.data.mkdir(0o700)
-    gateway.stop()
-    for node in host.nodes:
-        for path in (gateway.data / "gateway").glob(f"{node}.db*"):
+    host.start_accepting_loss()
+    named = {node: eventually(lambda: re.search(rf"node {node} stays down: .*mirror on gateway (\w+)", host.daemon.output()))[1] for node in host.nodes}
+    host.stop()
+    for node, name in named.items():
+        gateway = cluster.hosts[name]
+        gateway.stop()
+        for path in host.data.glob(f"{node}.db*"):
+            path.unlink()
+        for path in gateway.mirror_files([node]):
             shutil.copy(path, host.data)
-    gateway.start()
-    host.start("--accept-loss=C", "--accept-loss=T3", "--reason", "restored from the mirrors")
+        gateway.start()
+    earlier = {gateway: len(gateway.daemon.output()) for gateway in cluster.gateways}
+    host.start_accepting_loss()
     cluster.wait_until_healthy()
-    verify(cluster, [*history, pay(gateway.client, "after-mirrors")])
+    logs, _ = verify(cluster, [*history, pay(client, "after-mirrors")])
+    equal(Books(logs).opening, opening)
+    summaries = eventually(lambda: re.findall("node C has read .*", "".join(one.daemon.output()[start:] for one, start in earlier.items())))
+    assert "unknown" not in str(summaries), summaries
+
+
+def a_gateway_warns_of_its_settings_only_if_they_stay_unavailable(cluster):
+    first, *others = cluster.hosts.values()
+    for host in first, *others:
+        host.stop()
+    first.start()
+    eventually(lambda: matches("cannot update its users", first.daemon.output()))
+    assert "cannot update" not in first.daemon.output().partition("{")[0], "it warned before it was ready"
+    for host in others:
+        host.start()
 
 
 def replace_etcd(cluster, snapshot=None):
@@ -233,7 +258,7 @@ def a_restored_etcd_snapshot_is_rejected(cluster):
     def stored(prefix):
         reply = member.etcdctl("get", "--prefix", f"/indoubt/{cluster.identity}/{prefix}")
         matches("exit_code=0", reply)
-        return [entry["mod_revision"] for entry in reply.json["kvs"]]
+        return [entry["mod_revision"] for entry in reply.json.get("kvs", [])]
 
     eventually(lambda: member.etcdctl("snapshot", "save", snapshot).exit_code == 0)
     revision = member.etcdctl("snapshot", "status", snapshot).json["revision"]
@@ -246,6 +271,16 @@ def a_restored_etcd_snapshot_is_rejected(cluster):
     eventually(lambda: matches("exit_code=1.*restored", cluster.ctl("cluster", "check")))
     eventually(lambda: matches("exit_code=[12].*restored", cluster.ctl("submit", "--demo", "--key", "on-restored-etcd")))
     assert max(eventually(lambda: stored("incarnations/"))) <= revision, "a host has written to the restored etcd"
+    assert eventually(lambda: stored("epoch")), "a host has changed the restored etcd"
+
+    # A host that has no record of its own writes learns of the restore from the others.
+    host = cluster.hosts["h3"]
+    host.stop()
+    for name in "etcd.position", "known-writes":
+        (host.data / name).unlink()
+    host.start()
+    eventually(lambda: matches("etcd was restored", host.daemon.output()))
+    assert max(eventually(lambda: stored(""))) <= revision and eventually(lambda: stored("epoch"))
     equal(Books(read_logs(cluster)).balances, before.balances)
 
     replace_etcd(cluster)
@@ -257,5 +292,6 @@ if __name__ == "__main__":
     require("nginx")
     run_cases(__doc__, [a_user_works_from_another_machine, certificates_are_renewed_under_load, nginx_balances_and_fails_over],
               [a_host_continues_with_an_empty_disk, a_lost_disk_is_replaced_from_the_mirrors, the_primary_is_killed_during_an_import,
-               a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream, a_gateway_restarts_on_long_logs],
+               a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream, a_gateway_restarts_on_long_logs,
+               a_gateway_warns_of_its_settings_only_if_they_stay_unavailable],
               daemon_options=(*DAEMON_OPTIONS, "--trace", "all"))

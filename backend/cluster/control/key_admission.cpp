@@ -31,26 +31,31 @@ class NodeQuestion {
   public:
     template <class Input>
     NodeQuestion(const Member& node, Input input) : m_node(&node) {
-        input.answer = [promise = m_promise](Answer answer) { promise->set_value(std::move(answer)); };
+        auto owner = std::make_shared<std::promise<Answer>>();
+        m_future = owner->get_future();
+        input.answer = [promise = std::move(owner)](Answer answer) { promise->set_value(std::move(answer)); };
         if (const auto life = node.reach(); life && (*life)->post(std::move(input))) m_incarnation = (*life)->incarnation();
     }
     base::NodeId node() const { return m_node->id(); }
 
-    // Returns nothing if the node is down or suspended, or if `give_up` returns true first.
+    // Returns nothing if the node is down or suspended, if the question was rejected, or if `give_up` returns true first.
     std::optional<Answer> wait(const std::function<bool()>& give_up) {
-        auto future = m_promise->get_future();
-        for (std::chrono::milliseconds pause{0}; future.wait_for(pause) != std::future_status::ready; pause = poll_every) {
+        for (std::chrono::milliseconds pause{0}; m_future.wait_for(pause) != std::future_status::ready; pause = poll_every) {
             const auto life = m_node->reach();
             if (!life || (*life)->incarnation() != m_incarnation || give_up()) return std::nullopt;
         }
-        return future.get();
+        try {
+            return m_future.get();
+        } catch (const std::future_error&) {  // The callback was destroyed without a call.
+            return std::nullopt;
+        }
     }
 
   private:
     static constexpr std::chrono::milliseconds poll_every{20};
     const Member* m_node;
     base::Incarnation m_incarnation = 0;
-    std::shared_ptr<std::promise<Answer>> m_promise = std::make_shared<std::promise<Answer>>();
+    std::future<Answer> m_future;
 };
 
 // Whether `bank` votes on this payment now. If so, it rejects a key that it knows for another transaction by itself.
@@ -83,10 +88,7 @@ bool key_is_unused_at(const Member& coordinator, const std::string& key) {
 KeyAdmission::KeyAdmission(const Roster& members, const HostClock& clock, Begin begin)
     : m_members(members), m_clock(clock), m_begin(std::move(begin)) {
     const std::lock_guard lock(m_mutex);
-    for (const auto& node : m_members) {
-        m_unloaded.insert(node->id());
-        m_reloads[node->id()] = 0;
-    }
+    for (const auto& node : m_members) m_unloaded.insert(node->id());
     plan_loading();
 }
 
@@ -98,11 +100,15 @@ void KeyAdmission::stop() {
     m_loader.stop();
 }
 
-void KeyAdmission::reload(base::NodeId node) {
+void KeyAdmission::add_keys(base::NodeId node, const std::vector<base::Digest128>& keys) {
+    const bool is_bank = m_members.shape().participates(node);
     const std::lock_guard lock(m_mutex);
-    ++m_reloads[node];
-    m_unloaded.insert(node);
-    plan_loading();
+    for (const base::Digest128& key : keys) {
+        if (!is_bank) m_coordinated.add(key);
+        if (m_coordinated.may_hold(key)) continue;
+        m_unconfirmed.add(key);
+        m_unconfirmed.add(key_at_bank(key, node));
+    }
 }
 
 bool KeyAdmission::filters_exclude(const base::Digest128& key) const {
@@ -336,21 +342,19 @@ void KeyAdmission::plan_loading() {
     if (nodes.empty()) return;
     // Managers come first: a key of a bank is unconfirmed if none of them has it.
     std::stable_partition(nodes.begin(), nodes.end(), [this](const Member* node) { return !m_members.shape().participates(node->id()); });
-    m_loading = m_loader.run([this, nodes, reloads = m_reloads] {
+    m_loading = m_loader.run([this, nodes] {
         for (const Member* node : nodes) {
             if (!load(*node)) continue;
             const std::lock_guard lock(m_mutex);
-            if (reloads.at(node->id()) == m_reloads.at(node->id())) m_unloaded.erase(node->id());
+            m_unloaded.erase(node->id());
         }
         const std::lock_guard lock(m_mutex);
         m_loading = false;
-        if (reloads != m_reloads) plan_loading();
     });
 }
 
 // False: the node went down before it had listed all its keys.
 bool KeyAdmission::load(const Member& node) {
-    const bool is_bank = m_members.shape().participates(node.id());
     for (std::optional<base::Digest128> after; !m_stopping;) {
         const auto keys =
             node.mirror()
@@ -359,13 +363,7 @@ bool KeyAdmission::load(const Member& node) {
         if (!keys) return false;
         if (after && keys->empty()) return true;
         after = after ? keys->back() : base::Digest128{};
-        const std::lock_guard lock(m_mutex);
-        for (const base::Digest128& key : *keys) {
-            if (!is_bank && !m_coordinated.may_hold(key)) m_coordinated.add(key);
-            if (m_coordinated.may_hold(key)) continue;
-            m_unconfirmed.add(key);
-            m_unconfirmed.add(key_at_bank(key, node.id()));
-        }
+        add_keys(node.id(), *keys);
     }
     return false;
 }

@@ -58,7 +58,8 @@ class KeyAdmission {
     // Does not block. After an error no progress is reported.
     base::Result<> submit(Submission submission);
     bool is_unused(const std::string& key) const;  // false: it may have been used
-    void reload(base::NodeId node);                // another gateway may have submitted payments to it
+    // Reports keys that `node` has received through another gateway. Report those of the managers first.
+    void add_keys(base::NodeId node, const std::vector<base::Digest128>& keys);
     void stop();
 
   private:
@@ -102,7 +103,6 @@ class KeyAdmission {
     storage::KeyFilter m_coordinated;   // keys of payments that a coordinator knows
     storage::KeyFilter m_unconfirmed;   // keys that perhaps only branches know, alone and combined with each of those banks
     std::set<base::NodeId> m_unloaded;  // nodes whose keys are not in the filters yet
-    std::map<base::NodeId, std::uint64_t> m_reloads;
     std::map<base::Digest128, Claim> m_claims;
     std::deque<Request> m_queue;
     bool m_checking = false, m_loading = false;

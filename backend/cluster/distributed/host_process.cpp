@@ -33,6 +33,7 @@ class RunningHost final : public HostProcess {
   private:
     base::Result<> listen();
     HostStatus status() const;
+    KnownWrites update_writes();
     void check_clock();
     void supervise_nodes();
     void watch_cluster();
@@ -48,6 +49,7 @@ class RunningHost final : public HostProcess {
     DataDirectory m_directory;
     ClockGuard m_clock;
     Terms m_terms{m_directory.path(), first_primacy(m_file), m_log};
+    WriteHistory m_writes{m_directory.path(), m_file.identity};
     std::vector<std::unique_ptr<PeerProbe>> m_peers;
     std::unique_ptr<etcd::Coordination> m_coordination;
     std::atomic<etcd::Coordination*> m_etcd = nullptr;  // the same, for the other threads
@@ -64,6 +66,7 @@ class RunningHost final : public HostProcess {
     base::PeriodicTask m_watch_task{base::real_clock(), "host-watch", 1s, [this] {
                                         watch_cluster();
                                         check_certificate();
+                                        m_writes.save();
                                     }};
     // A host whose gateway has failed stops altogether. Otherwise its lease would keep another gateway from becoming the primary.
     base::PeriodicTask m_gateway_task{base::real_clock(), "host-gateway", 200ms, [this] {
@@ -96,7 +99,7 @@ base::Result<> RunningHost::open() {
         for (const auto& host : m_file.hosts)
             if (&host != &m_entry)
                 first_probes.emplace_back(&PeerProbe::start,
-                                          m_peers.emplace_back(std::make_unique<PeerProbe>(m_file, host, m_terms)).get());
+                                          m_peers.emplace_back(std::make_unique<PeerProbe>(m_file, host, m_terms, m_writes)).get());
     }
     check_clock();
     if (m_options.take_over) {
@@ -117,6 +120,7 @@ RunningHost::~RunningHost() {
     m_watch_task.stop();
     m_node_task.stop();
     if (m_nodes) m_nodes->stop();
+    if (m_server) m_writes.save();
     if (m_server) std::this_thread::sleep_for(100ms);  // lets the gateways see the nodes stop
 }
 
@@ -132,7 +136,7 @@ base::Result<> RunningHost::listen() {
         return serve_gateway({caller->name, *m_nodes, m_terms, [this] { return status(); }}, stream);
     };
     handlers.probe = [this] {
-        ProbeReply reply{system_time_ns(), m_terms.current()};
+        ProbeReply reply{system_time_ns(), m_terms.current(), {}, update_writes()};
         for (const auto& node : m_nodes->members()) reply.nodes.push_back(node->facts());
         return encode_message(reply);
     };
@@ -152,6 +156,18 @@ HostStatus RunningHost::status() const {
     return status;
 }
 
+KnownWrites RunningHost::update_writes() {
+    KnownWrites own;
+    for (const auto& node : m_nodes->members())
+        if (const auto life = node->life()) own.logs.push_back({node->id().name(), life->incarnation(), life->log().stats().synced_lsn});
+    if (m_etcd) {
+        const etcd::Position last = m_etcd.load()->last_write();
+        own.etcd.push_back({m_entry.name, last.epoch, static_cast<std::uint64_t>(last.revision)});
+    }
+    m_writes.merge(own);
+    return m_writes.latest();
+}
+
 void RunningHost::check_clock() {
     std::vector<std::int64_t> others;
     for (const auto& peer : m_peers)
@@ -162,9 +178,15 @@ void RunningHost::check_clock() {
         m_log(Remark::trouble, clock.off ? clock.problem.english() : "the host's clock was corrected");
     // Only a host that can work takes a lease.
     if (!clock.trusted || m_coordination || m_file.etcd_endpoints.empty()) return;
+    const auto known_writes = [this] {
+        etcd::Positions known;
+        for (const KnownWrite& write : m_writes.latest().etcd)
+            known[write.writer] = {write.generation, static_cast<etcd::Revision>(write.position)};
+        return known;
+    };
     m_coordination = std::make_unique<etcd::Coordination>(
         etcd::Settings{m_file.etcd_endpoints, m_file.etcd_tls(), m_file.identity, m_directory.path(),
-                       [this](const std::string& line) { m_log(Remark::trouble, line); }},
+                       [this](const std::string& line) { m_log(Remark::trouble, line); }, known_writes},
         etcd::Member{m_entry.name, m_entry.service_address(), m_entry.gateway}, [this](const etcd::State& state) {
             m_terms.observe({state.term, state.primary});
         });
@@ -183,7 +205,7 @@ void RunningHost::supervise_nodes() {
         ++answering.count;
         if (peer->host().gateway) answering.gateways.insert(peer->host().name);
     }
-    m_nodes->start_due(answering);
+    m_nodes->start_due(answering, update_writes().logs);
 }
 
 // Reports the coordinators that seem to be dead. A wrong report can abort payments, but no protocol's safety depends on it.
@@ -234,14 +256,7 @@ base::Result<> RunningHost::supervise_gateway() {
         m_gateway.reset();
     if (!m_gateway) return start_gateway();
     if (auto failure = m_gateway->mirror_failure()) return *failure;
-    for (const std::string& path : m_gateway->superseded_mirrors()) {
-        m_gateway.reset();
-        const auto folder = Mirror::set_aside(path, m_clock.now_ns());
-        if (!folder) return folder.error();
-        m_log(Remark::trouble,
-              "a node continues without some of its records, so the gateway restarts; the previous mirror is kept in " + *folder);
-    }
-    return m_gateway ? m_gateway->update_role(clock.trusted ? etcd_state().problem : clock.problem) : start_gateway();
+    return m_gateway->update_role(clock.trusted ? etcd_state().problem : clock.problem);
 }
 
 base::Result<> RunningHost::start_gateway() {

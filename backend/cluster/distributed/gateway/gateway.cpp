@@ -43,8 +43,7 @@ base::Result<std::int64_t> Gateway::sync_mirrors() {
 base::Result<std::int64_t> Gateway::cut_logs() {
     const auto check = [this]() -> base::Result<> {
         for (const auto& node : m_nodes) {
-            if (!node->host().reachable()) return node->host().unreachable_error(node->id());
-            if (node->host().log_of(node->id()).diverged) return not_running(node->facts());
+            if (!node->host().reaches(node->id()) || node->host().log_of(node->id()).diverged) return node->absence();
         }
         return base::Ok{};
     };
@@ -132,14 +131,18 @@ std::optional<base::Error> Gateway::mirror_failure() const {
     return std::nullopt;
 }
 
-std::vector<std::string> Gateway::superseded_mirrors() const {
-    std::vector<std::string> paths;
-    for (const auto& node : m_nodes) {
-        const base::Incarnation lost = node->status()->lost_incarnation;
-        if (lost != 0 && lost >= node->mirror()->incarnation() && node->host().log_of(node->id()).diverged)
-            paths.push_back(node->log().path());
-    }
-    return paths;
+void Gateway::learn_keys(const RemoteHost* host, bool all) {
+    // A bank's keys wait until their coordinators have reported them too, because the others take more room in the filters.
+    constexpr std::size_t delayed_bank_lists = 32;
+    if (!m_admission) return;
+    const std::lock_guard lock(m_keys_mutex);
+    for (const bool banks : {false, true})
+        for (const auto& node : m_nodes) {
+            if (m_roster.shape().participates(node->id()) != banks || (host && host != &node->host())) continue;
+            Mirror& mirror = *node->mirror();
+            if (all) m_admission->add_keys(node->id(), *mirror.keys({}));  // first, because keys move from memory to the index
+            m_admission->add_keys(node->id(), mirror.take_indexed_keys(banks && !all ? delayed_bank_lists : 0));
+        }
 }
 
 }  // namespace indoubt::cluster

@@ -29,10 +29,7 @@ class Gateway final : public RoutingHost {
     void stop() override;
     base::Result<> update_role(const Text& no_primary_cause);  // call it regularly
 
-    // If one of these has a result, the gateway must be replaced. A mirror is superseded once its node continues without some of its
-    // records.
-    std::optional<base::Error> mirror_failure() const;
-    std::vector<std::string> superseded_mirrors() const;
+    std::optional<base::Error> mirror_failure() const;  // The gateway cannot continue after one.
 
     std::vector<view::HostFacts> hosts() const override;
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
@@ -63,6 +60,9 @@ class Gateway final : public RoutingHost {
     // Waits until the mirrors of the reachable nodes hold all that was written before the call, and returns that time.
     base::Result<std::int64_t> sync_mirrors();
     void send_verdicts();
+    // Gives admission the idempotency keys that another gateway may have submitted to `host`, or to any host if it is null. Regular calls
+    // without `all` keep a call with `all` short.
+    void learn_keys(const RemoteHost* host, bool all);
     void save_contacts();
 
     const Setup m_setup;
@@ -75,10 +75,12 @@ class Gateway final : public RoutingHost {
     RemoteFaults m_faults{m_roster, m_hosts, m_audit, m_hub, m_clock};
     std::atomic<std::uint64_t> m_primary_term = 0;  // 0 as a standby
     std::unique_ptr<LogRepairer> m_repairer;        // as the primary
+    std::mutex m_keys_mutex;
     bool m_stopped = false;
     base::PeriodicTask m_contact_task{base::real_clock(), "contacts", std::chrono::seconds(1), [this] { save_contacts(); }};
     base::PeriodicTask m_task{base::real_clock(), "gateway", std::chrono::milliseconds(100), [this] {
                                   send_verdicts();
+                                  learn_keys(nullptr, false);
                                   m_faults.refresh();
                               }};
 };

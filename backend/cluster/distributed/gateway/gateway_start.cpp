@@ -38,6 +38,8 @@ base::Result<> Gateway::start() {
     m_journal.open(journal);
     m_journal.start();
     start_routing();
+    for (const auto& [node, mirror] : m_mirrors)
+        if (m_admission) mirror->collect_indexed_keys();
     connect_and_wait(m_hosts, m_setup.cancelled);
     m_task.start();
     m_contact_task.start();
@@ -96,10 +98,7 @@ void Gateway::connect(const std::map<std::string, std::int64_t>& watermarks) {
             for (const auto& other : m_hosts)
                 if (m_primary_term != 0 && &other->entry() != &entry) other->link().call({}, runtime::KeepTrace{xid});
         };
-        observers.returned = [this, &entry] {
-            for (const base::NodeId node : entry.nodes)
-                if (m_admission) m_admission->reload(node);
-        };
+        observers.returned = [this, index = m_hosts.size()] { learn_keys(m_hosts[index].get(), true); };
         m_hosts.push_back(std::make_unique<RemoteHost>(m_context, entry, m_mirrors, std::move(observers), watermarks.at(entry.name),
                                                        contacts[entry.name]));
     }
@@ -148,8 +147,7 @@ base::Result<> Gateway::update_role(const Text& no_primary_cause) {
     }
     // The barrier carries the new term to the hosts, so the mirrors then hold every key that the previous primary has sent to them.
     if (elected && m_primary_term == 0 && sync_mirrors()) {
-        for (const auto& node : m_nodes)
-            if (m_admission) m_admission->reload(node->id());
+        learn_keys(nullptr, true);
         m_repairer = std::make_unique<LogRepairer>(m_roster, m_log);
         m_primary_term = primacy.term;
     }

@@ -35,9 +35,8 @@ LogVerdict LogComparison::judge(const RemoteNode& node, std::int64_t now_ns) con
     const auto last_incarnation = [this](const Member& member) {
         return std::max(m_witnesses.last_life(member.id()), member.facts().incarnation);
     };
-    LogVerdict verdict{
-        .diverged = log.diverged, .last_incarnation = last_incarnation(node), .mirror_incarnation = node.mirror()->incarnation()};
-    if (const std::uint64_t mirrored = node.log().stats().appended_lsn; log.diverged)
+    LogVerdict verdict{.diverged = log.diverged, .last_incarnation = last_incarnation(node), .mirror_lsn = node.log().stats().appended_lsn};
+    if (const std::uint64_t mirrored = verdict.mirror_lsn; log.diverged)
         verdict.missing = log.summary && log.summary->last_lsn < mirrored
                               ? msg("records are missing: its log ends at record %1, but a gateway has mirrored record %2",
                                     log.summary->last_lsn, mirrored)

@@ -73,7 +73,7 @@ bool LogFollower::stored(events::Event&& record, Output& out) {
 }
 
 bool LogFollower::resume(NodePosition&& position, Output& out) {
-    m_diverged = position.diverged;
+    m_diverged = position.diverged || !position.unreadable.empty();
     if (!m_diverged && position.synced_lsn != m_last->lsn) return false;
     if (!position.started) {
         m_unsynced.clear();

@@ -78,8 +78,11 @@ base::Result<> Mirror::append(const std::vector<ports::AppendPtr>& records) {
     }
     const std::uint64_t lsn = records.back()->lsn;
     const bool snapshot_due = lsn - m_snapshot_lsn >= std::max<std::uint64_t>(m_snapshot_records, m_core->snapshot_entries());
-    while (m_core->keys().to_hand_over() >= (snapshot_due ? 1 : ports::paid_list_keys))
-        m_log->keep(std::make_shared<const std::vector<ports::Paid>>(m_core->keys().hand_over(ports::paid_list_keys)));
+    while (m_core->keys().to_hand_over() >= (snapshot_due ? 1 : ports::paid_list_keys)) {
+        auto list = std::make_shared<const std::vector<ports::Paid>>(m_core->keys().hand_over(ports::paid_list_keys));
+        if (m_collects) m_indexed.push_back(list);
+        m_log->keep(std::move(list));
+    }
     if (snapshot_due) m_log->snapshot(m_snapshot_lsn = lsn, m_core->snapshot());
     return base::Ok{};
 }
@@ -105,6 +108,14 @@ std::optional<std::vector<base::Digest128>> Mirror::keys(std::optional<base::Dig
     if (!m_changed.wait_for(lock, std::chrono::seconds(10), [&] { return m_answer.number == number; })) return std::nullopt;
     std::vector<base::Digest128> keys;
     for (const ports::Paid& paid : std::exchange(m_answer.found, {})) keys.push_back(paid.key);
+    return keys;
+}
+
+std::vector<base::Digest128> Mirror::take_indexed_keys(std::size_t delayed_lists) {
+    const std::lock_guard lock(m_mutex);
+    std::vector<base::Digest128> keys;
+    for (; m_indexed.size() > delayed_lists; m_indexed.pop_front())
+        for (const ports::Paid& paid : *m_indexed.front()) keys.push_back(paid.key);
     return keys;
 }
 

@@ -3,6 +3,7 @@
 // idempotency keys. One thread appends, and any thread may read.
 #pragma once
 #include <condition_variable>
+#include <deque>
 #include <mutex>
 
 #include "cluster/node/member.h"
@@ -28,6 +29,9 @@ class Mirror final : public MirroredLog {
     std::optional<base::Error> failure() const;
 
     std::optional<std::vector<base::Digest128>> keys(std::optional<base::Digest128> after) override;
+    // Returns the keys that have entered the index since collect_indexed_keys(), each once, except for the newest `delayed_lists`.
+    std::vector<base::Digest128> take_indexed_keys(std::size_t delayed_lists);
+    void collect_indexed_keys() { m_collects = true; }
     bool is_scheduled(const base::Digest128& key) const override;
     events::Losses losses() const;
     base::Incarnation incarnation() const { return m_incarnation; }  // the last one whose start is mirrored completely
@@ -40,10 +44,12 @@ class Mirror final : public MirroredLog {
     events::Event m_last_recovered;
     std::uint64_t m_snapshot_records = 0, m_snapshot_lsn = 0;
     std::atomic<base::Incarnation> m_incarnation = 0;
+    std::atomic<bool> m_collects = false;
     mutable std::mutex m_mutex;
     mutable std::condition_variable m_changed;
     std::optional<runtime::Core> m_core;
     std::uint64_t m_synced_lsn = 0, m_questions = 0;
+    std::deque<ports::PaidList> m_indexed;
     ports::PaidAnswer m_answer;
     std::optional<base::Error> m_failure;
     std::unique_ptr<storage::SqliteLog> m_log;

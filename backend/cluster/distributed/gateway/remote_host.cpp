@@ -35,6 +35,8 @@ RemoteHost::RemoteHost(LinkContext& context, const hosts::HostEntry& entry, cons
 FollowRequest RemoteHost::request() {
     FollowRequest request{.epoch = m_epoch, .cursor = m_cursor};
     for (const auto& [node, follower] : m_followers) request.mirrors.push_back(follower.end());
+    if (std::ranges::any_of(m_entry.nodes, [this](base::NodeId node) { return !log_of(node).unreadable.empty(); }))
+        request.epoch = 0;  // The host tries to read that log again.
     return request;
 }
 
@@ -72,6 +74,7 @@ base::Result<> RemoteHost::follow(HostMessage& message) {
     for (const NodePosition& position : message.positions) {
         const std::lock_guard lock(m_mutex);
         m_logs[position.node].diverged = position.diverged;
+        m_logs[position.node].unreadable = position.unreadable;
         m_logs[position.node].summary = position.summary ? std::make_shared<const LogSummary>(*position.summary) : nullptr;
     }
     pass(message.positions, &LogFollower::resume);
@@ -109,7 +112,16 @@ void RemoteHost::advance(std::int64_t watermark) {
         if (m_marked) m_source->busy();
         const std::int64_t now = m_context.clock.host_ns();
         if (m_marked) watermark = now;
-        for (const base::NodeId node : m_entry.nodes) m_source->push({view::reachable_event(node, m_entry.name, now)});
+        for (const base::NodeId node : m_entry.nodes) {
+            if (const Text unreadable = log_of(node).unreadable; !unreadable.empty()) {
+                const std::int64_t last_hlc = m_mirrors.at(node)->last_recovered().hlc;
+                mark_node(node, last_hlc != 0 ? last_hlc : now, now);
+                m_observers.log(Remark::trouble, "node " + node.name() + " is unreachable: " + unreadable.english());
+                continue;
+            }
+            m_marked_nodes.erase(node);
+            m_source->push({view::reachable_event(node, m_entry.name, now)});
+        }
         if (std::exchange(m_marked, false)) m_observers.log(Remark::progress, "host " + m_entry.name + " is reachable");
         m_returned_hlc = now;
     }
@@ -125,9 +137,16 @@ void RemoteHost::mark_unreachable() {
     const std::int64_t hlc = std::max<std::int64_t>(m_watermark, m_returned_hlc.exchange(0) + 1);
     m_tried = true;
     if (!m_source || std::exchange(m_marked, true)) return;
-    for (const base::NodeId node : m_entry.nodes) m_source->push({view::unreachable_event(node, m_entry.name, m_heard_ns, hlc)});
+    for (const base::NodeId node : m_entry.nodes) mark_node(node, m_heard_ns, hlc);
     m_source->idle();
     for (auto& [node, follower] : m_followers) follower.contact_ended(hlc);
+}
+
+void RemoteHost::mark_node(base::NodeId node, std::int64_t since_ns, std::int64_t hlc) {
+    if (!m_marked_nodes.insert(node).second) return;
+    m_source->push({view::unreachable_event(node, m_entry.name, since_ns, hlc)});
+    const std::lock_guard lock(m_mutex);
+    m_logs[node].unreachable_since_ns = since_ns;
 }
 
 void RemoteHost::lost(const Text& why) {

@@ -3,6 +3,7 @@
 // Any thread.
 #pragma once
 #include <map>
+#include <set>
 
 #include "cluster/distributed/gateway/host_link.h"
 #include "cluster/distributed/gateway/log_follower.h"
@@ -31,6 +32,7 @@ class RemoteHost final : private HostLink::Listener {
     bool was_tried() const { return m_tried; }  // it has caught up or failed at least once
     std::int64_t watermark() const { return m_watermark; }
     bool reachable() const;  // true only once the view has folded its return
+    bool reaches(base::NodeId node) const { return reachable() && log_of(node).unreadable.empty(); }
     base::Error unreachable_error(base::NodeId node) const;
     // Sends a call and waits for its answer.
     base::Result<> ask(base::NodeId node, HostCall::Body body, std::chrono::milliseconds most);
@@ -39,6 +41,8 @@ class RemoteHost final : private HostLink::Listener {
         std::uint64_t appended_lsn = 0;
         bool diverged = false;
         std::shared_ptr<const LogSummary> summary = nullptr;
+        Text unreadable = {};  // Its mirror is then stale, so this node alone is unreachable.
+        std::int64_t unreachable_since_ns = 0;
     };
     NodeLog log_of(base::NodeId node) const;
     std::shared_ptr<const HostStatus> status() const;  // the last one received; it lists no nodes before the first
@@ -52,15 +56,17 @@ class RemoteHost final : private HostLink::Listener {
     void wait_for_consumers() const;
     void advance(std::int64_t watermark);
     void mark_unreachable();
+    void mark_node(base::NodeId node, std::int64_t since_ns, std::int64_t hlc);
 
     LinkContext& m_context;
     const hosts::HostEntry& m_entry;
     const Mirrors& m_mirrors;
     const Observers m_observers;
     operators::HubSource* const m_source;
-    std::map<base::NodeId, LogFollower> m_followers;  // the link's thread, as are the next two lines
+    std::map<base::NodeId, LogFollower> m_followers;  // the link's thread, as are the next three lines
     std::uint64_t m_epoch = 0, m_cursor = 0;
     bool m_marked = false;  // as unreachable
+    std::set<base::NodeId> m_marked_nodes;
     std::atomic<bool> m_tried = false;
     std::atomic<std::int64_t> m_watermark, m_returned_hlc = 0;  // the latter is 0 while there is no contact
 

@@ -26,6 +26,10 @@ operators::NodeFacts RemoteNode::facts() const {
         facts.state = "unreachable";
         facts.unreachable_since_ns = host.unreachable_since_ns;
         facts.problem = host.problem;
+    } else if (!followed.unreadable.empty()) {
+        facts.state = "unreachable";
+        facts.unreachable_since_ns = followed.unreachable_since_ns;
+        facts.problem = followed.unreadable;
     } else if (facts.state != "down" && (followed.diverged || m_mirror->incarnation() < facts.incarnation)) {
         facts.state = "down";
         facts.problem = followed.diverged ? msg("its log differs from the gateway's mirror") : msg("it is starting");
@@ -38,7 +42,7 @@ operators::NodeFacts RemoteNode::facts() const {
 
 std::shared_ptr<Endpoint> RemoteNode::endpoint() const {
     const auto now = status();
-    if (!m_host.reachable() || now->facts.state == "down" || m_mirror->incarnation() < now->facts.incarnation ||
+    if (!m_host.reaches(id()) || now->facts.state == "down" || m_mirror->incarnation() < now->facts.incarnation ||
         m_host.log_of(id()).diverged)
         return nullptr;
     return std::const_pointer_cast<RemoteNode>(shared_from_this());
@@ -46,7 +50,13 @@ std::shared_ptr<Endpoint> RemoteNode::endpoint() const {
 
 base::Result<std::shared_ptr<Endpoint>> RemoteNode::reach() const {
     if (auto running = endpoint(); running && status()->facts.state == "up") return running;
-    return m_host.reachable() ? not_running(facts()) : m_host.unreachable_error(id());
+    return absence();
+}
+
+base::Error RemoteNode::absence() const {
+    if (!m_host.reachable()) return m_host.unreachable_error(id());
+    const Text unreadable = m_host.log_of(id()).unreadable;
+    return unreadable.empty() ? not_running(facts()) : base::unavailable(msg("node %1 is unreachable: %2", id().name(), unreadable));
 }
 
 base::Result<operators::Host::Records> RemoteNode::read_log(std::uint64_t from_lsn, std::size_t most) {

@@ -13,6 +13,7 @@ class RemoteNode final : public Member, public Endpoint, public std::enable_shar
 
     RemoteHost& host() const { return m_host; }
     std::shared_ptr<const NodeStatus> status() const;  // as last reported
+    base::Error absence() const;                       // why reach() fails
 
     base::NodeId id() const override { return m_member.node; }
     operators::NodeFacts facts() const override;

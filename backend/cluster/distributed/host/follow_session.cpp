@@ -25,6 +25,7 @@ struct SessionOutbox {
 // The records of one node that the gateway lacks.
 struct Backlog {
     Node* node;
+    NodePosition* position;
     std::uint64_t next, last;
     std::deque<events::Event> page = {};
 
@@ -38,6 +39,12 @@ struct Backlog {
         return base::Ok{};
     }
 };
+
+// An unreadable log affects only its own node. False: the error is temporary, so the gateway should try again.
+bool mark_unreadable(NodePosition& position, const base::Error& error) {
+    position.unreadable = msg("its log cannot be copied: %1", error.message);
+    return error.code != base::ErrorCode::unavailable;
+}
 
 // Sends the durable records that the mirrors lack, merged by time, and returns the cursor of the events that follow them.
 base::Result<std::uint64_t> send_records(const SessionContext& context, const FollowRequest& request, transport::HostStream& stream) {
@@ -53,14 +60,15 @@ base::Result<std::uint64_t> send_records(const SessionContext& context, const Fo
         position.diverged = mirror.lsn > position.synced_lsn;
         if (!position.diverged && mirror.lsn > 0) {
             const auto same = node->read_log(mirror.lsn, 1);
-            if (!same) return same.error();
+            if (!same && !mark_unreadable(position, same.error())) return same.error();
+            if (!same) continue;
             position.diverged = same->events.empty() || checksum_of(same->events.front()) != mirror.checksum;
         }
-        if (!position.diverged) logs.push_back({node, mirror.lsn + 1, position.synced_lsn});
+        if (!position.diverged) logs.push_back({node, &position, mirror.lsn + 1, position.synced_lsn});
     }
     for (std::size_t count = 1;; ++count) {
         for (Backlog& log : logs)
-            if (auto filled = log.fill(); !filled) return filled.error();
+            if (auto filled = log.fill(); !filled && !mark_unreadable(*log.position, filled.error())) return filled.error();
         std::erase_if(logs, [](const Backlog& log) { return log.page.empty(); });
         if (logs.empty()) break;
         auto& oldest = std::ranges::min_element(logs, {}, [](const Backlog& log) { return log.page.front().hlc; })->page;

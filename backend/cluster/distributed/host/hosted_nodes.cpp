@@ -21,10 +21,11 @@ Text with_remedy(base::NodeId node, const Text& missing) {
         missing, node.name());
 }
 
-base::Incarnation last_lost_incarnation(const events::Losses& losses) {
-    base::Incarnation last = 0;
-    for (const auto& lost : losses.records()) last = std::max(last, lost->incarnation);
-    return last;
+Text mirror_is_ahead(base::NodeId node, const std::string& gateway) {
+    return msg(
+        "the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's "
+        "files with gateway/%2.db* from the data directory of %1, and start with --accept-loss %2 again",
+        gateway, node.name());
 }
 
 std::uint64_t new_epoch() {
@@ -91,7 +92,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
     return base::Ok{};
 }
 
-void HostedNodes::start_due(const StartGate::Hosts& answering) {
+void HostedNodes::start_due(const StartGate::Hosts& answering, const std::vector<KnownWrite>& known) {
     for (const auto& [node, problem] : std::exchange(m_unopened, {})) refuse(*node, problem);
     if (m_waiting_since_ns == 0) m_waiting_since_ns = uptime_ns();
     StartGate::Hosts all{m_file.hosts.size()};
@@ -101,13 +102,17 @@ void HostedNodes::start_due(const StartGate::Hosts& answering) {
         std::unique_lock lock(m_mutex);
         const auto gate = m_gates.find(node->id());
         if (gate == m_gates.end()) continue;
+        if (const auto own = std::ranges::find(known, node->id().name(), &KnownWrite::writer); own != known.end()) gate->second.hear(*own);
         const auto decision = gate->second.decide(all, answering, uptime_ns() - m_waiting_since_ns > verdict_wait_ns);
         if (decision == StartGate::Decision::wait) continue;
         runtime::Loss loss = gate->second.loss();
+        const std::string ahead = gate->second.gateway_ahead();
         m_gates.erase(gate);
         lock.unlock();
         if (decision == StartGate::Decision::start)
             start(*node, std::move(loss));
+        else if (std::ranges::count(m_options.accept_loss, node->id()) > 0)
+            refuse(*node, mirror_is_ahead(node->id(), ahead));
         else
             refuse(*node, with_remedy(node->id(), loss.what));
     }
@@ -163,9 +168,7 @@ void HostedNodes::hear(const std::string& gateway, Node& node, LogVerdict verdic
     const std::lock_guard lock(m_mutex);
     if (const auto gate = m_gates.find(node.id()); gate != m_gates.end()) return gate->second.hear(gateway, std::move(verdict));
     // The node has started while this gateway was away.
-    const auto life = node.life();
-    if (!verdict.diverged || !life || m_held.contains(node.id()) || last_lost_incarnation(life->losses()) >= verdict.mirror_incarnation)
-        return;
+    if (!verdict.diverged || !node.life() || m_held.contains(node.id())) return;
     m_worker.run([this, &node, problem = m_held[node.id()] = with_remedy(node.id(), verdict.missing)] {
         m_control.replace(node, problem);
         publish_refusal(node);
@@ -205,7 +208,6 @@ void HostedNodes::describe(HostStatus& status) const {
             own.facts.state = "down";
             own.facts.problem = held->second;
         } else if (const auto life = node->life()) {
-            own.lost_incarnation = last_lost_incarnation(life->losses());
             own.whole_until = life->whole_until();
             own.unbooked = life->unbooked();
             for (const auto& link : life->network().broken_links())

@@ -19,8 +19,8 @@ class HostedNodes {
 
     // Opens the logs. A damaged log keeps only its node down, but a log of another cluster or version is an error.
     base::Result<> open(const hosts::HostEntry& host, const DataDirectory& directory);
-    void start_due(const StartGate::Hosts& answering);  // requires a trusted clock
-    void follow_clock(const Text& problem);             // suspends the nodes while there is a problem
+    void start_due(const StartGate::Hosts& answering, const std::vector<KnownWrite>& known);  // requires a trusted clock
+    void follow_clock(const Text& problem);                                                   // suspends the nodes while there is a problem
     void stop();
 
     using Reply = std::function<void(HostReply::Body)>;

@@ -5,8 +5,8 @@
 
 namespace indoubt::cluster {
 
-PeerProbe::PeerProbe(const hosts::ClusterFile& file, const hosts::HostEntry& host, Terms& terms)
-    : m_host(host), m_tls{file.host_tls(), file.host_name(host.name)}, m_terms(terms) {}
+PeerProbe::PeerProbe(const hosts::ClusterFile& file, const hosts::HostEntry& host, Terms& terms, WriteHistory& writes)
+    : m_host(host), m_tls{file.host_tls(), file.host_name(host.name)}, m_terms(terms), m_writes(writes) {}
 
 void PeerProbe::start() {
     ask();
@@ -22,6 +22,7 @@ void PeerProbe::ask() {
     auto reply = bytes ? decode_message<ProbeReply>(*bytes) : bytes.error();
     if (!reply) return m_client.reset();
     m_terms.observe(reply->primacy);
+    m_writes.merge(reply->writes);  // before the answer can let this host start a node or use etcd
     const std::lock_guard lock(m_mutex);
     if (received - sent <= round_trip_max_ns) m_answer = Answer{received, reply->wall_ns - (sent + received) / 2, std::move(reply->nodes)};
 }

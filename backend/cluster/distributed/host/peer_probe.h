@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks another host twice a second for its time and the state of its nodes. Any thread.
+// Asks another host twice a second for its time, the state of its nodes and the writes that it knows of. Any thread.
 #pragma once
 
 #include "base/periodic_task.h"
 #include "cluster/distributed/host/terms.h"
+#include "cluster/distributed/host/write_history.h"
 #include "net/hosts/cluster_file.h"
 #include "net/transport/host_stream.h"
 
@@ -11,7 +12,7 @@ namespace indoubt::cluster {
 
 class PeerProbe {
   public:
-    PeerProbe(const hosts::ClusterFile& file, const hosts::HostEntry& host, Terms& terms);
+    PeerProbe(const hosts::ClusterFile& file, const hosts::HostEntry& host, Terms& terms, WriteHistory& writes);
     void start();  // returns after the first attempt
 
     struct Answer {
@@ -28,6 +29,7 @@ class PeerProbe {
     const hosts::HostEntry& m_host;
     const security::TlsTarget m_tls;
     Terms& m_terms;
+    WriteHistory& m_writes;
     std::unique_ptr<transport::HostClient> m_client;
     mutable std::mutex m_mutex;
     std::optional<Answer> m_answer;

@@ -17,7 +17,9 @@ base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreCon
         if (!record->xid.empty() || record->kind == events::RecordKind::finished)
             wire::add_record_to_batch(gate.m_summary.records, *record);
     gate.m_missing = opened.missing();
-    gate.m_replaced = log.last_lsn == 0 || opened.copied() || !opened.remembered();
+    // A mirror has a lock file too, but that does not name the incarnations in the log.
+    gate.m_replaced =
+        log.last_lsn == 0 || opened.copied() || !opened.remembered() || (accepts_loss && opened.last_begun() < core->incarnation());
     gate.m_doubtful = gate.m_replaced || accepts_loss;
     gate.m_accepts_loss = accepts_loss;
     return gate;
@@ -30,7 +32,16 @@ StartGate::Decision StartGate::decide(const Hosts& all, const Hosts& answering, 
         const auto verdict = m_verdicts.find(gateway);
         return verdict != m_verdicts.end() && verdict->second.hosts_compared >= needed.count;
     });
+    // What a mirror still has is not lost, and the other logs could not replace all of it.
+    if (compared && !gateway_ahead().empty()) return Decision::refuse;
     return compared || (overdue && !m_doubtful) ? Decision::start : Decision::wait;
+}
+
+std::string StartGate::gateway_ahead() const {
+    std::string longest;
+    for (const auto& [gateway, verdict] : m_verdicts)
+        if (verdict.diverged && (longest.empty() || verdict.mirror_lsn > m_verdicts.at(longest).mirror_lsn)) longest = gateway;
+    return longest;
 }
 
 Text StartGate::waiting_text() const {
@@ -40,7 +51,7 @@ Text StartGate::waiting_text() const {
 
 runtime::Loss StartGate::loss() const {
     runtime::Loss loss;
-    loss.last_life = m_summary.incarnation;
+    loss.last_life = std::max(m_summary.incarnation, static_cast<base::Incarnation>(m_known.generation));
     if (m_missing) {
         loss.what = m_missing->what;
         loss.durable_lsn = m_missing->durable_lsn;
@@ -53,6 +64,10 @@ runtime::Loss StartGate::loss() const {
         for (const base::Xid& xid : verdict.newest) newest[xid.coordinator] = std::max(newest[xid.coordinator], xid);
     }
     for (const auto& [manager, xid] : newest) loss.newest.push_back(xid);
+    // A later incarnation may have a shorter log, if it has accepted a loss.
+    if (loss.what.empty() && m_summary.incarnation <= m_known.generation && m_summary.last_lsn < m_known.position)
+        loss.what = msg("records are missing: its log ends at record %1, but it had reported record %2 to the other hosts",
+                        m_summary.last_lsn, m_known.position);
     // A mirror that replaces a lost log can lack its last records, even if no other log shows that.
     if (loss.what.empty() && m_accepts_loss && m_replaced) loss.what = msg("its log was replaced and may lack its last records");
     return loss;

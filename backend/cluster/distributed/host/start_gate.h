@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Decides whether a node may start with the log that its host has found. A replaced or restored disk cannot reveal that itself, so the
-// gateways compare the log with their mirrors first. Not thread-safe.
+// gateways compare the log with their mirrors first, and the other hosts report how far it went. Not thread-safe.
 #pragma once
 #include <map>
 #include <set>
@@ -17,6 +17,7 @@ class StartGate {
 
     const LogSummary& summary() const { return m_summary; }
     void hear(const std::string& gateway, LogVerdict verdict) { m_verdicts[gateway] = std::move(verdict); }
+    void hear(const KnownWrite& latest) { m_known = latest; }
 
     struct Hosts {
         std::size_t count = 0;
@@ -26,10 +27,12 @@ class StartGate {
     // A new or copied log needs `all` hosts. Any other needs those that are `answering`, and none once the wait is `overdue`.
     Decision decide(const Hosts& all, const Hosts& answering, bool overdue) const;
     Text waiting_text() const;
-    runtime::Loss loss() const;  // `what` is empty if none was found
+    std::string gateway_ahead() const;  // the one with the longest mirror that has records which the log lacks, or empty
+    runtime::Loss loss() const;         // `what` is empty if none was found
 
   private:
     LogSummary m_summary;
+    KnownWrite m_known;
     std::optional<storage::MissingRecords> m_missing;
     bool m_replaced = false, m_doubtful = false, m_accepts_loss = false;
     std::map<std::string, LogVerdict> m_verdicts;

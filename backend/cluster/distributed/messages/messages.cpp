@@ -182,10 +182,24 @@ void visit_fields(V& v, In<V, cluster::Primacy>& x) {
 }
 
 template <class V>
+void visit_fields(V& v, In<V, cluster::KnownWrite>& x) {
+    v.text(1, "writer", x.writer);
+    v.number(2, "generation", x.generation);
+    v.number(3, "position", x.position);
+}
+
+template <class V>
+void visit_fields(V& v, In<V, cluster::KnownWrites>& x) {
+    v.list(1, "logs", x.logs, any_length);
+    v.list(2, "etcd", x.etcd, any_length);
+}
+
+template <class V>
 void visit_fields(V& v, In<V, cluster::ProbeReply>& x) {
     v.fixed(1, "wall_ns", x.wall_ns);
     v.part(2, "primacy", x.primacy);
     v.list(3, "nodes", x.nodes, any_length);
+    always(v, 4, "writes", x.writes);
 }
 
 template <class V>
@@ -231,7 +245,7 @@ void visit_fields(V& v, In<V, cluster::LogVerdict>& x) {
     v.number(5, "last_incarnation", x.last_incarnation);
     v.list(6, "newest", x.newest, any_length);
     v.number(7, "raft_term", x.raft_term);
-    v.number(8, "mirror_incarnation", x.mirror_incarnation);
+    v.number(8, "mirror_lsn", x.mirror_lsn);
 }
 
 template <class V>
@@ -272,13 +286,14 @@ void visit_fields(V& v, In<V, cluster::NodePosition>& x) {
     v.flag(4, "diverged", x.diverged);
     v.list(5, "events", x.events, any_length);
     maybe(v, 6, "summary", x.summary);
+    v.text(7, "unreadable", x.unreadable);
+    v.ids(8, "unreadable_ids", x.unreadable);
 }
 
 template <class V>
 void visit_fields(V& v, In<V, cluster::NodeStatus>& x) {
     always(v, 1, "facts", x.facts);
     v.flag(2, "awaits_verdict", x.awaits_verdict);
-    v.number(3, "lost_incarnation", x.lost_incarnation);
     v.fixed(4, "whole_until", x.whole_until);
     v.number(5, "unbooked", x.unbooked);
 }
@@ -329,6 +344,8 @@ base::Result<Message> decode_message(std::string_view bytes) {
     return base::invalid_argument(msg("a message between hosts cannot be read: %1 %2", failure.path, failure.what));
 }
 
+template std::string encode_message(const KnownWrites&);
+template base::Result<KnownWrites> decode_message(std::string_view);
 template std::string encode_message(const ProbeReply&);
 template base::Result<ProbeReply> decode_message(std::string_view);
 template std::string encode_message(const FollowRequest&);

@@ -7,7 +7,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 1;
+inline constexpr std::uint32_t host_protocol_version = 2;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {
@@ -16,10 +16,22 @@ struct Primacy {
     friend auto operator<=>(const Primacy&, const Primacy&) = default;
 };
 
+// A write that is known to have been durable.
+struct KnownWrite {
+    std::string writer = {};
+    std::uint64_t generation = 0, position = 0;
+};
+
+struct KnownWrites {
+    std::vector<KnownWrite> logs = {};  // node, incarnation and LSN
+    std::vector<KnownWrite> etcd = {};  // host, epoch and revision
+};
+
 struct ProbeReply {
     std::int64_t wall_ns = 0;
     Primacy primacy = {};
     std::vector<view::NodeFacts> nodes = {};
+    KnownWrites writes = {};
 };
 
 // ---- from a gateway ----
@@ -58,7 +70,7 @@ struct LogVerdict {
     base::Incarnation last_incarnation = 0;
     std::vector<base::Xid> newest = {};  // as in runtime::Loss
     std::uint64_t raft_term = 0;
-    base::Incarnation mirror_incarnation = 0;
+    std::uint64_t mirror_lsn = 0;
 };
 
 struct HostCall {
@@ -102,12 +114,12 @@ struct NodePosition {
     bool diverged = false;                   // the mirror is not a prefix of the log, and no records were sent
     std::vector<events::Event> events = {};  // the unsynced records and the latest changes of state, in order
     std::optional<LogSummary> summary = {};
+    Text unreadable = {};  // why the records that the mirror lacks could not all be sent
 };
 
 struct NodeStatus {
     view::NodeFacts facts = {};
     bool awaits_verdict = false;
-    base::Incarnation lost_incarnation = 0;  // the last one whose records are accepted as lost
     std::int64_t whole_until = 0;
     std::uint64_t unbooked = 0;
 };
@@ -134,7 +146,7 @@ struct HostMessage {
     std::vector<base::Xid> traced = {};  // the other hosts should keep the trace of these payments too
 };
 
-// Defined for ProbeReply, FollowRequest, GatewayMessage and HostMessage.
+// Defined for KnownWrites, ProbeReply, FollowRequest, GatewayMessage and HostMessage.
 template <class Message>
 std::string encode_message(const Message& message);
 template <class Message>
