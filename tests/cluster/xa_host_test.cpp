@@ -133,7 +133,7 @@ class XaHostTest : public QObject {
     }
 
     void the_kind_follows_from_the_xid() {
-        for (int number = 0; number <= static_cast<int>(databases::Manager::seatunnel); ++number) {
+        for (int number = 0; number <= static_cast<int>(databases::Manager::indoubt); ++number) {
             const auto manager = base::NodeId::of(databases::node_name(static_cast<databases::Manager>(number)));
             QVERIFY2(view::is_xa({manager, 1, 1, 7}), manager.name().c_str());
         }

@@ -33,6 +33,7 @@ constexpr std::array xa_managers{
     XaManager{NodeId::of("pgdog"), "PgDog"},
     XaManager{NodeId::of("flink"), "Apache Flink"},
     XaManager{NodeId::of("seatunl"), "Apache SeaTunnel"},
+    XaManager{NodeId::of("idt-node"), "Indoubt"},
 };
 
 const XaManager* find_xa_manager(NodeId node) {

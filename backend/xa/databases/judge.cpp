@@ -93,6 +93,11 @@ Keeping keeping(const Maker& maker) {
             return {msg("in PgDog's write-ahead log if two_phase_commit_wal_dir is set, and otherwise only in its memory"),
                     msg("a missing record proves nothing, because other shards may have committed; check their data"),
                     msg("PgDog retries while it runs; after a crash, it can resolve the transaction only from its write-ahead log")};
+        case Manager::indoubt:
+            return {msg("in the log of the payment's coordinator; run indoubtctl tx show %1", maker.global),
+                    msg("a missing record proves nothing"),
+                    msg("the participant resolves it as soon as it learns the decision, and records a manual resolution as a heuristic "
+                        "outcome")};
         case Manager::flink:
         case Manager::seatunnel:
             return {msg("in the latest completed checkpoint or savepoint of job %1", maker.instance),

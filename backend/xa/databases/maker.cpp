@@ -34,6 +34,7 @@ constexpr std::array managers{
     ManagerRow{Manager::pgdog, "pgdog", "PgDog"},
     ManagerRow{Manager::flink, "flink", "Apache Flink"},
     ManagerRow{Manager::seatunnel, "seatunnel", "Apache SeaTunnel", "seatunl"},
+    ManagerRow{Manager::indoubt, "indoubt", "Indoubt", "idt-node"},  // A cluster may well have a coordinator named "indoubt".
 };
 
 const ManagerRow& row(Manager manager) { return managers.at(static_cast<std::size_t>(manager)); }
@@ -197,6 +198,8 @@ const std::vector<Pattern>& patterns() {
         {Manager::postgres_fdw_plus, std::regex("pgfdw_(\\d+)_\\d+_(\\d+)_(.+)")},
         // The deployment and the instance (both optional), a random number, and the shard that differs between the branches.
         {Manager::pgdog, std::regex("(__pgdog_2pc_(?:(.+)_)?\\d+)_\\d+")},
+        // The participant and the payment's XID (adapter::BranchIds).
+        {Manager::indoubt, std::regex("indoubt-[A-Za-z0-9-]{1,8}-((?:[0-9a-f]{8})?[0-9a-f]{32})")},
     };
     return all;
 }
@@ -268,6 +271,8 @@ Manager manager_of_node(std::string_view name) {
 }
 
 Maker maker_of(const XaId& id) {
+    if (id.format == 1 && id.branch.empty() && id.global.starts_with("indoubt-"))
+        if (Maker own = maker_of_gid(id.global); own.manager == Manager::indoubt) return own;
     Maker maker{.manager = by_format(id.format)};
     if (maker.manager == Manager::narayana)
         narayana(id, maker);
@@ -315,7 +320,7 @@ std::string_view plain_name(const Maker& maker) {
 
 bool has_unique_ids(Manager manager) {
     using enum Manager;
-    constexpr std::array unique{narayana, atomikos, bitronix, seata, sqlalchemy, websphere, msdtc, weblogic, pgdog, seatunnel};
+    constexpr std::array unique{narayana, atomikos, bitronix, seata, sqlalchemy, websphere, msdtc, weblogic, pgdog, seatunnel, indoubt};
     return std::find(unique.begin(), unique.end(), manager) != unique.end();
 }
 

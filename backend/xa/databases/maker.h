@@ -26,7 +26,8 @@ enum class Manager : std::uint8_t {
     weblogic,
     pgdog,
     flink,
-    seatunnel
+    seatunnel,
+    indoubt
 };
 std::string_view name(Manager manager);  // "Narayana (WildFly, Quarkus)"; unknown: empty
 std::string_view word(Manager manager);  // "narayana", for filters and JSON
