@@ -5,10 +5,12 @@
 // figures. It prints them, and fails only where money or counts are wrong, or the subscriber has missed events.
 #include <fmt/format.h>
 
+#include "accounts/sql/schema.h"
 #include "bench/postgres_servers.h"
 #include "bench/postgres_transfers.h"
 #include "cli/process.h"
 #include "support/test_main.h"
+#include "xa/databases/postgres_connection.h"
 
 using namespace indoubt::tests;
 
@@ -16,9 +18,9 @@ namespace {
 
 constexpr int accounts = 100'000;
 
-TransferLoad indoubt_transfers(const Daemon& user, int clients, double seconds, QByteArray& problem) {
-    const Answer answer = user.json({"bench", "commit", "--clients", QString::number(clients), "--seconds", QString::number(seconds), "--accounts",
-                                     QString::number(accounts), "--participants", "3", "--trace", "sampled"});
+TransferLoad indoubt_transfers(const Daemon& user, int clients, double seconds, QByteArray& problem, const QStringList& options = {}) {
+    const Answer answer = user.json(QStringList{"bench", "commit", "--clients", QString::number(clients), "--seconds", QString::number(seconds), "--accounts",
+                                     QString::number(accounts), "--participants", "3", "--trace", "sampled"} + options);
     const auto found = answer.json();
     // A figure counts only if nothing was given up for it.
     const bool whole = found.value("oracle").toObject().value("equal").toBool() && found.value("gaps_seen").toInteger(-1) == 0;
@@ -33,6 +35,15 @@ void print(const char* who, int clients, const TransferLoad& load) {
 }
 
 double ratio(std::int64_t ours, std::int64_t theirs) { return theirs == 0 ? 0 : static_cast<double>(ours) / static_cast<double>(theirs); }
+
+// Returns the first value of the result. An error fails the test.
+std::int64_t run_sql(const QString& uri, const std::string& statement) {
+    using namespace indoubt::databases;
+    std::string password;
+    const auto rows = PostgresConnection::open({uri.toStdString(), 120'000}, {}, password).value().pipeline({{statement}});
+    if (!rows) QTest::qFail(rows.error().message.c_str(), __FILE__, __LINE__);
+    return rows && !rows->empty() ? number<std::int64_t>(rows->front(), 0) : 0;
+}
 
 }  // namespace
 
@@ -66,6 +77,50 @@ class AgainstPostgresTest : public QObject {
                 std::fflush(stdout);
             }
         }
+    }
+
+    // Indoubt's participants keep their accounts in the servers that the plain client uses. The goal is 70 % of its rate.
+    void postgres_participants_by_turns() {
+        const QString programs = PostgresServers::programs();
+        if (programs.isEmpty()) QSKIP("PostgreSQL is not installed (Debian: apt-get install postgresql)");
+        const PostgresServers servers(programs, 3);
+        QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
+        constexpr std::int64_t opening = 100'000'000;
+        constexpr int clients = 32;
+        QStringList external;
+        for (const QString& uri : servers.uris()) {
+            const char node = static_cast<char>('A' + external.size());
+            external << QString("--external=%1=%2").arg(node).arg(uri);
+            for (const auto& object : indoubt::sql::missing_objects(indoubt::databases::Engine::postgresql, {})) run_sql(uri, object.definition);
+            run_sql(uri, fmt::format("INSERT INTO indoubt_accounts SELECT '{}-' || lpad(n::text, 6, '0'), 'EUR', {} FROM generate_series(1, {}) n",
+                                     node, opening, accounts));
+            run_sql(uri, "VACUUM ANALYZE indoubt_accounts");
+        }
+        const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
+        QVERIFY2(opened.empty(), opened.c_str());
+        const Daemon user(QStringList{"--version"});
+
+        std::vector<double> ratios;
+        for (int round = 1; round <= 5; ++round) {
+            QByteArray problem;
+            const TransferLoad ours = indoubt_transfers(user, clients, 5, problem, external);
+            QVERIFY2(problem.isEmpty(), problem);
+            std::int64_t sum = 0;
+            for (const QString& uri : servers.uris()) {
+                sum += run_sql(uri, "SELECT sum(balance_minor) FROM indoubt_accounts");
+                QCOMPARE(run_sql(uri, "SELECT count(*) FROM pg_prepared_xacts"), 0);
+                QVERIFY(static_cast<double>(run_sql(uri, "SELECT count(*) FROM indoubt_journal")) >= ours.per_second * 5);
+            }
+            QCOMPARE(sum, 3 * opening * accounts);
+            const TransferLoad theirs = run_postgres_transfers(servers.loopback(), user.file("decisions").toStdString(), accounts, clients, 1, 5);
+            QVERIFY2(theirs.problem.empty(), theirs.problem.c_str());
+            print("Indoubt on PostgreSQL", clients, ours);
+            print("PostgreSQL, TCP", clients, theirs);
+            std::fflush(stdout);
+            ratios.push_back(100 * ours.per_second / theirs.per_second);
+        }
+        std::ranges::sort(ratios);
+        fmt::print("Indoubt reaches {:.0f} % of the plain client's rate (median; {:.0f} to {:.0f} %)\n", ratios[2], ratios.front(), ratios.back());
     }
 };
 INDOUBT_TEST(AgainstPostgresTest);

@@ -79,6 +79,7 @@ bool PostgresServers::start(const QString& programs, int number) {
         return QString("host=%1 port=%2 user=bench dbname=postgres sslmode=disable gssencmode=disable").arg(host).arg(port).toStdString();
     };
     m_loopback.push_back(connection("127.0.0.1"));
+    m_uris << QString("postgresql://bench@127.0.0.1:%1/postgres?sslmode=disable&gssencmode=disable").arg(port);
     m_sockets.push_back(connection(data));
 
     // pg_isready waits for the answer that a client would get.

@@ -23,6 +23,7 @@ class PostgresServers {
     // One each, as libpq takes them: over TCP, and over unix sockets.
     const std::vector<std::string>& loopback() const { return m_loopback; }
     const std::vector<std::string>& sockets() const { return m_sockets; }
+    const QStringList& uris() const { return m_uris; }  // the same as loopback(), for indoubtd --accounts
 
   private:
     bool start(const QString& programs, int number);
@@ -30,6 +31,7 @@ class PostgresServers {
     QTemporaryDir m_directory;
     std::vector<std::unique_ptr<QProcess>> m_servers;
     std::vector<std::string> m_loopback, m_sockets;
+    QStringList m_uris;
     QString m_problem;
 };
 
