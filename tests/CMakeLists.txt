@@ -59,6 +59,8 @@ set_tests_properties(lessons.html_export_test PROPERTIES LABELS figure SKIP_RETU
 indoubt_tests(service LINK service client simulation)
 target_sources(test_service PRIVATE view/script.cpp view/script_outcomes.cpp)
 indoubt_tests(service/standby LINK service)
+indoubt_tests(service/gateway LINK service simulation)
+target_sources(test_gateway PRIVATE view/script.cpp view/script_outcomes.cpp)
 indoubt_tests(client/api LINK client cluster)
 indoubt_tests(client/gateways LINK batch hosts transport)
 indoubt_tests(client/batch LINK batch)

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 #include <limits>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -29,12 +30,14 @@ bool is_only_manager(const events::ClusterShape* shape, NodeId node) {
     return shape && shape->coordinator == node && shape->managers().size() == 1 && !commit::declared_of(shape->protocol.name).uses_store;
 }
 
-// The abort that the live view presumes when a coordinator restarts without the payment's BEGIN.
-events::Event presumed_abort(const Xid& xid, std::int64_t hlc) {
+bool is_logged_begin(const events::Event& event) { return event.lsn != 0 && has_kind(event, events::RecordKind::begin); }
+
+// An abort that no node has logged.
+events::Event presumed_abort(const Xid& xid, std::int64_t hlc, Text reason) {
     auto note = std::make_shared<events::Note>();
     note->outcome = events::Outcome::abort;
     note->refusal = events::Refusal::coordinator_restart;
-    note->text = msg("the coordinator crashed before it had anything of this payment on disk");
+    note->text = std::move(reason);
     events::Event event;
     event.node = xid.coordinator;
     event.hlc = event.at_ns = hlc;
@@ -125,7 +128,9 @@ bool RowContext::add(const events::Event& record) {
         m_shape = content.shape;
         std::erase_if(m_records, [](const events::Event& one) { return has_kind(one, events::RecordKind::shape); });
     } else if (content.kind == events::RecordKind::incarnation) {
-        if (m_shape && record.node != m_shape->coordinator) return false;
+        if (m_shape && record.node != m_shape->coordinator && !m_shape->manages(record.node)) return false;
+    } else if (content.kind == events::RecordKind::raft_term) {
+        std::erase_if(m_records, [&](const events::Event& one) { return one.node == record.node && has_kind(one, content.kind); });
     } else if (content.kind != events::RecordKind::lost || !content.accounts.empty()) {
         return false;
     }
@@ -133,8 +138,8 @@ bool RowContext::add(const events::Event& record) {
     return true;
 }
 
-RowFold::RowFold(const RowContext& context, std::span<const NodeId> nodes, bool begins_known)
-    : m_context(context), m_begins_known(begins_known) {
+RowFold::RowFold(const RowContext& context, std::span<const NodeId> nodes, bool begins_known, std::int64_t complete_hlc)
+    : m_context(context), m_begins_known(begins_known), m_complete_hlc(complete_hlc) {
     for (const NodeId node : nodes) {
         events::Event sync;  // every record is on disk
         sync.node = node;
@@ -150,8 +155,7 @@ RowFold::RowFold(const RowContext& context, std::span<const NodeId> nodes, bool 
 // The events of the context that concern this payment. Usually there are none.
 std::vector<events::Event> RowFold::inferred(const Xid& xid, const std::vector<events::Event>& records) const {
     std::vector<events::Event> found;
-    const bool begun =
-        std::ranges::any_of(records, [](const auto& one) { return one.lsn != 0 && has_kind(one, events::RecordKind::begin); });
+    const bool begun = std::ranges::any_of(records, is_logged_begin);
     if (begun && std::ranges::any_of(records, [](const auto& one) { return has_kind(one, events::RecordKind::decision); })) return found;
     events::Losses losses;
     const events::Event* restart = nullptr;
@@ -165,8 +169,34 @@ std::vector<events::Event> RowFold::inferred(const Xid& xid, const std::vector<e
             restart = &record;
     }
     if (!begun && restart && is_only_manager(m_context.shape(), xid.coordinator) && m_begins_known && !losses.cover(xid, xid.coordinator))
-        found.push_back(presumed_abort(xid, std::max(restart->hlc, records.front().hlc)));
+        found.push_back(presumed_abort(xid, std::max(restart->hlc, records.front().hlc),
+                                       msg("the coordinator crashed before it had anything of this payment on disk")));
     return found;
+}
+
+// The coordinator has forgotten the payment, and no branch had prepared by then, so it cannot have proposed COMMIT. Paxos acceptors can
+// still choose COMMIT after a delayed PREPARE, unless a branch has voted NO.
+bool RowFold::is_abandoned(const view::Transaction& payment, const std::vector<events::Event>& records) const {
+    using events::RecordKind;
+    const events::ClusterShape* shape = m_context.shape();
+    if (!shape || (payment.state != view::PaymentState::active && payment.state != view::PaymentState::preparing)) return false;
+    const commit::Declared& protocol = commit::declared_of((payment.protocol.name.empty() ? shape->protocol : payment.protocol).name);
+    if (!protocol.replicates && std::ranges::any_of(records, is_logged_begin)) return false;  // the coordinator resumes it
+    const auto voted_no = [](const view::Branch& branch) {
+        return branch.vote == events::Vote::no &&
+               (branch.refusal != events::Refusal::asked_to_refuse || (branch.enrolled && branch.updater));
+    };
+    if (protocol.acceptors && std::ranges::none_of(payment.branches, voted_no)) return false;
+    bool forgotten = false;
+    std::map<NodeId, events::Losses> losses;
+    for (const events::Event& record : m_context.records()) {
+        if (has_kind(record, RecordKind::lost)) losses[record.node].add(std::get<events::RecordPtr>(record.payload));
+        if (record.node != payment.xid.coordinator || record.hlc > m_complete_hlc) continue;
+        const bool restarted = has_kind(record, RecordKind::incarnation) && record.record()->incarnation > payment.xid.incarnation;
+        const bool deposed = protocol.replicates && has_kind(record, RecordKind::raft_term) && record.hlc > records.front().hlc;
+        forgotten = forgotten || restarted || deposed;
+    }
+    return forgotten && std::ranges::none_of(losses, [&](const auto& one) { return one.second.cover(payment.xid, one.first); });
 }
 
 view::TransactionPtr RowFold::fold(const Xid& xid, const PaymentRecords& records, bool faulted) {
@@ -187,6 +217,12 @@ view::TransactionPtr RowFold::fold(const Xid& xid, const PaymentRecords& records
     // Nothing would ever finish an undecided payment that no log has, except the restart of its only manager.
     const bool in_no_log = std::ranges::all_of(all, [](const events::Event& one) { return one.lsn == 0; });
     if (in_no_log && folded->open() && !is_only_manager(m_context.shape(), xid.coordinator)) return nullptr;
+    if (is_abandoned(*folded, all)) {
+        view::View alone = m_empty;
+        for (const events::Event& record : all) alone.fold(record);
+        alone.fold(presumed_abort(xid, all.back().hlc, msg("the coordinator failed or was replaced before any branch had prepared")));
+        folded = alone.find(xid);
+    }
     auto payment = std::make_shared<view::Transaction>(*folded);
     payment->faulted = payment->faulted || faulted;
     add_unlogged_votes(*payment);

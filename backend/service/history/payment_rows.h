@@ -32,7 +32,7 @@ class PaymentRecords {
     std::vector<events::Event> m_records;  // in the order of time
 };
 
-// What a row depends on beside its own records: the cluster's shape, the starts of the coordinator, and losses of records.
+// What a row depends on beside its own records: the cluster's shape, the starts and Raft terms of the managers, and losses of records.
 class RowContext {
   public:
     bool add(const events::Event& record);  // true: it is one of those, and undecided payments may have changed
@@ -48,15 +48,18 @@ class RowContext {
 class RowFold {
   public:
     // `begins_known`: the coordinator's log was read without a gap, so a BEGIN that is missing there was never on disk.
-    RowFold(const RowContext& context, std::span<const NodeId> nodes, bool begins_known);
+    // `complete_hlc`: every log was read without a gap up to this time.
+    RowFold(const RowContext& context, std::span<const NodeId> nodes, bool begins_known, std::int64_t complete_hlc);
     // Null: the records do not describe a payment, for example a note alone.
     view::TransactionPtr fold(const Xid& xid, const PaymentRecords& records, bool faulted);
 
   private:
     std::vector<events::Event> inferred(const Xid& xid, const std::vector<events::Event>& records) const;
+    bool is_abandoned(const view::Transaction& payment, const std::vector<events::Event>& records) const;
 
     const RowContext& m_context;
     const bool m_begins_known;
+    const std::int64_t m_complete_hlc;
     view::View m_empty, m_shared;
 };
 

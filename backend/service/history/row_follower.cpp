@@ -110,6 +110,7 @@ std::int64_t RowFollower::look(std::int64_t appended_hlc) {
         m_cursor.emplace(m_host, LogCursor::Nodes::all);
         m_cursor->go_to(places);
     }
+    m_all_reachable = std::ranges::none_of(nodes, [](const NodeFacts& node) { return node.state == "unreachable"; });
     std::int64_t edge = appended_hlc;
     for (const NodeFacts& node : nodes) {
         const std::uint64_t durable = m_cursor->last_lsn(node.node);
@@ -172,6 +173,17 @@ Result<bool> RowFollower::read_journal(std::int64_t until_hlc, std::uint64_t mos
     return faulted.size() < most && taken < most;
 }
 
+Result<> RowFollower::change_undecided() {
+    const auto open_rows = m_writer->open_payments();
+    if (!open_rows) return open_rows.error();
+    std::vector<Xid> undecided;
+    for (const read_model::PaymentRow& row : *open_rows)
+        if (!row.payment->decision_durable) undecided.push_back(row.payment->xid);
+    for (const Xid& xid : undecided)
+        if (const auto cached = change(xid); !cached) return cached.error();
+    return base::Ok{};
+}
+
 Result<bool> RowFollower::advance(std::uint64_t most) {
     // In this order: the time, the journal, the ends of the logs.
     const std::int64_t appended_hlc = m_host.appended_hlc();
@@ -209,19 +221,16 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
     const std::int64_t reached_hlc = next ? next->hlc - 1 : appended_hlc;
     const auto journal_done = read_journal(reached_hlc, most);
     if (!journal_done) return journal_done.error();
-    if (context_changed) {
-        const auto open_rows = m_writer->open_payments();
-        if (!open_rows) return open_rows.error();
-        std::vector<Xid> undecided;
-        for (const read_model::PaymentRow& row : *open_rows)
-            if (!row.payment->decision_durable) undecided.push_back(row.payment->xid);
-        for (const Xid& xid : undecided)
-            if (const auto cached = change(xid); !cached) return cached.error();
-    }
 
     const bool done = !next && *journal_done;
     if (!*journal_done) watermark_hlc = m_status.watermark_hlc;
     if (next) watermark_hlc = std::min(watermark_hlc, reached_hlc);  // it falls if a log has become readable again
+    // A missing record proves something only once all logs have passed the coordinator's restart.
+    const bool whole = m_all_reachable && m_state->gaps.empty() && m_cursor->unread().empty();
+    const std::int64_t before_hlc = std::exchange(m_state->complete_hlc, whole ? watermark_hlc : 0);
+    const auto passed = [&](const events::Event& record) { return before_hlc < record.hlc && record.hlc <= m_state->complete_hlc; };
+    if (context_changed || std::ranges::any_of(m_state->context.records(), passed))
+        if (auto changed = change_undecided(); !changed) return changed.error();
     if (done && !std::exchange(m_state->built, true)) m_uncommitted = true;
     if (m_uncommitted)
         if (auto committed = commit(watermark_hlc); !committed) return committed.error();
@@ -251,7 +260,8 @@ Result<> RowFollower::commit(std::int64_t watermark_hlc) {
     std::vector<NodeId> nodes;
     for (const NodeFacts& node : m_host.logs()) nodes.push_back(node.node);
     const events::ClusterShape* shape = m_state->context.shape();
-    RowFold fold(m_state->context, nodes, shape && std::ranges::count(m_state->gaps, shape->coordinator, &Gap::node) == 0);
+    RowFold fold(m_state->context, nodes, shape && std::ranges::count(m_state->gaps, shape->coordinator, &Gap::node) == 0,
+                 m_state->complete_hlc);
     const Journal& journal = m_host.journal();
     const bool any_faulted = !journal.faulted_after(0, 1).empty();
     read_model::Batch batch;

@@ -57,6 +57,7 @@ class RowFollower {
         std::vector<Gap> gaps;
         std::int64_t faulted_sequence = 0, lost_sequence = 0;  // in the journal
         bool built = false;                                    // the file has reached the end of the logs once
+        std::int64_t complete_hlc = 0;                         // every log has been read up to this time; 0: one is unavailable
     };
     struct Cached {
         PaymentRecords records;
@@ -73,6 +74,7 @@ class RowFollower {
     Result<bool> read_journal(std::int64_t until_hlc, std::uint64_t most);
     Result<Cached*> change(const Xid& xid);
     void skip(const Gap& gap);
+    Result<> change_undecided();
     Result<> commit(std::int64_t watermark_hlc);
     view::CompleteUntil unreadable() const;
 
@@ -84,7 +86,7 @@ class RowFollower {
     std::optional<LogCursor> m_cursor;
     std::unordered_map<Xid, Cached, base::IdHash> m_cache;  // the payments of this transaction and of the previous one
     std::vector<events::Event> m_actions;
-    bool m_uncommitted = false, m_yields = false;
+    bool m_uncommitted = false, m_yields = false, m_all_reachable = false;
     FollowerStatus m_status;
 };
 

@@ -104,6 +104,19 @@ void fold_durable(view::View& view, const events::Event& event) {
         view.fold(event);
 }
 
+// The payment has no branch in doubt, and a view that knows the current state of the nodes ends or drops it (view/fold/abandoned.cpp).
+bool is_abandoned(const std::vector<events::Event>& list, const view::View& nodes) {
+    const auto decides = [](const events::Event& event) { return event.record() && event.record()->outcome != events::Outcome::none; };
+    if (list.empty() || std::ranges::any_of(list, is_prepared) || std::ranges::any_of(list, decides)) return false;
+    view::View trial = nodes;
+    for (const auto& event : list) fold_durable(trial, event);
+    events::Event now = view::synthetic_event(events::EventKind::timer, list.front().xid.coordinator, trial.last_hlc(), {});
+    now.xid = list.front().xid;
+    trial.fold(now);
+    const auto payment = trial.find(now.xid);
+    return !payment || (!payment->open() && !payment->forced_open() && payment->decided_at.empty());
+}
+
 }  // namespace
 
 bool only_delivered_once(const events::Event& event) {
@@ -236,14 +249,24 @@ events::Event Folded::without_open(const events::Event& balance) {
     return event;
 }
 
-// A crash takes what was not yet on disk, and the node starts without it. What was packed has been there for long.
+// A crash takes what was not yet on disk, and the node starts without it. Of a packed payment, only the lazy BEGIN is removed.
 void Folded::forget_lost(const events::Event& restart) {
     const auto is_lost = [&restart](const events::Event& event) {
         return event.kind == events::EventKind::append && event.node == restart.node && event.incarnation < restart.incarnation &&
                event.lsn > restart.lsn;
     };
-    for (auto& [xid, open] : m_open)
+    const auto is_lost_begin = [&](const events::Event& event) {
+        return is_lost(event) && event.record() && event.record()->kind == events::RecordKind::begin;
+    };
+    for (auto& [xid, open] : m_open) {
         if (std::ranges::any_of(open->fresh, is_lost)) std::erase_if(view::own(open).fresh, is_lost);
+        if (open->packed.empty() || xid.coordinator != restart.node) continue;
+        std::vector<events::Event> list = events_of(*open);
+        if (std::ranges::any_of(list, is_prepared) || std::erase_if(list, is_lost_begin) == 0) continue;
+        open = std::make_shared<Open>();
+        view::own(open).fresh = std::move(list);
+        m_fresh.emplace_back(xid, m_folded);
+    }
     std::erase_if(m_open, [](const auto& one) { return one.second->fresh.empty() && one.second->packed.empty(); });
 }
 
@@ -262,6 +285,8 @@ void Folded::fold(events::Event&& event) {
                 if (open->fresh.empty() || open->fresh.front().node == event.node) late.push_back(xid);
             for (const base::Xid& xid : late) settle(xid, true);
         }
+        if (event.kind == events::EventKind::restart || event.kind == events::EventKind::elect || view::changes_reachability(event))
+            std::erase_if(m_open, [this](const auto& one) { return is_abandoned(events_of(*one.second), m_view); });
         m_node_events.push_back(std::move(event));
         if (m_node_events.size() >= m_thin_at) thin_node_events();
         return;

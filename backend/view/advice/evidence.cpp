@@ -30,7 +30,12 @@ Fact coordinator_fact(const view::View& view, const view::Transaction& t) {
     // too, or keep the decision, its having none says nothing.
     if (t.ended || later) return presumes ? Fact::nothing : Fact::unknown;
     // With every vote cast, COMMIT may already be in etcd.
-    const auto unvoted = [&](const view::Branch& branch) { return branch.updater && branch.vote != events::Vote::yes && !view::is_unreachable(view, branch.node); };
+    // The coordinator's own trace shows which votes it lacks, unless part of that trace may be missing.
+    const bool traced = t.traced && view.gaps() == 0 && view.node(t.xid.coordinator)->reachable_hlc < t.begun_hlc;
+    const auto unvoted = [&](const view::Branch& branch) {
+        if (traced && !branch.vote_received) return true;
+        return branch.updater && branch.vote != events::Vote::yes && !view::is_unreachable(view, branch.node);
+    };
     if (protocol && (*protocol)->declared.uses_store && std::ranges::none_of(t.branches, unvoted)) return Fact::unknown;
     // Acceptors decide without it once they have the votes: an abort there may come too late.
     const bool others_decide = protocol && (*protocol)->opens && view.shape() && view.shape()->managers().size() > 1;

@@ -48,6 +48,9 @@ Text ground_text(const commit::Advice& advice, bool with_record) {
                            toward);
             return msg("%1 have accepted %2, and no other outcome is possible; it becomes final once a quorum accepts it", holders, toward);
         case Ground::only_store_knows:
+            if (advice.would_settle.size() > 1)
+                return msg("the vote of %1 is unknown; the payment aborts unless its coordinator receives every vote and stores COMMIT",
+                           together({advice.would_settle.begin() + 1, advice.would_settle.end()}));
             return msg("etcd may have stored COMMIT; any coordinator that can reach etcd will finish the payment");
         case Ground::only_coordinator_knows:
             return msg("every reachable branch voted YES, and only the coordinator knows whether it has decided");
@@ -86,11 +89,12 @@ Text reason_of(const commit::Advice& advice, bool with_record) {
 
 Text settled_by(const commit::Advice& advice) {
     const auto& nodes = advice.would_settle;
-    if (advice.ground == Ground::only_store_knows) return msg("a response from etcd to any coordinator");
+    if (advice.ground == Ground::only_store_knows && nodes.size() <= 1) return msg("a response from etcd to any coordinator");
     if (nodes.empty()) return {};
     Text answer = msg("a response from %1", nodes.front().name());
     if (nodes.size() == 1) return answer;
-    if (advice.ground != Ground::only_coordinator_knows) return msg("a response from any of %1", together(nodes));
+    if (advice.ground != Ground::only_coordinator_knows && advice.ground != Ground::only_store_knows)
+        return msg("a response from any of %1", together(nodes));
     // The YES of a branch that is away would leave it as open as it is.
     const Text others = together({nodes.begin() + 1, nodes.end()});
     return nodes.size() == 2 ? msg("%1, or a NO vote from %2", answer, others) : msg("%1, or a NO vote from any of %2", answer, others);

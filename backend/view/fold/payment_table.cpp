@@ -104,10 +104,14 @@ void PaymentTable::drop_unlogged(const NodeRow& coordinator) {
         const bool crashed = tx.xid.incarnation < coordinator.incarnation || coordinator.state == NodeState::down;
         const bool unprepared = tx.state == PaymentState::active || tx.state == PaymentState::preparing;
         if (tx.xid.coordinator != coordinator.node || !crashed || !unprepared || tx.seen.begin || tx.waiting()) continue;
-        std::erase(m_open, slot);
-        erase(slot);
-        ++m_dropped;
+        drop_open(slot);
     }
+}
+
+void PaymentTable::drop_open(Slot slot) {
+    std::erase(m_open, slot);
+    erase(slot);
+    ++m_dropped;
 }
 
 void PaymentTable::set_handed_over(Slot slot, bool handed_over) { keep_among(m_handed_over, slot, handed_over); }

@@ -26,6 +26,7 @@ class PaymentTable : private TransactionTable {
     void drop_fragments(AccountTable& accounts, std::int64_t until_hlc);
     // Drops the undecided payments without a prepared branch whose BEGIN the coordinator lost while it was unreachable.
     void drop_unlogged(const NodeRow& coordinator);
+    void drop_open(Slot slot);  // The payment must hold no money and wait for no lock.
     void set_retained_max(std::size_t count) { m_retained_max = count; }
 
     // Both lists are in ascending order.

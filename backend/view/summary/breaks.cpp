@@ -2,6 +2,7 @@
 #include "view/summary/breaks.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
 #include <utility>
@@ -10,8 +11,10 @@
 #include "view/fold/cause_text.h"
 #include "view/fold/external.h"
 #include "view/fold/history_gaps.h"
+#include "view/fold/link_fault.h"
 #include "view/fold/reachability.h"
 #include "view/fold/rejections.h"
+#include "view/fold/text_match.h"
 #include "view/queries/waited.h"
 
 namespace indoubt::summary {
@@ -63,6 +66,40 @@ view::View nodes_of(const events::ClusterShape& shape) {
     return nodes;
 }
 
+// When a host returns, the gateway may learn that a node was down. That outage replaces the same part of the unreachable time.
+std::vector<PastCause> without_overlaps(std::vector<PastCause> all) {
+    constexpr std::int64_t same_start_ns = 1'000'000'000;  // the last contact and the last watermark differ a little
+    using Kind = view::Cause::Kind;
+    std::map<base::NodeId, std::int64_t> next_start;
+    std::vector<PastCause> kept;
+    for (auto one = all.rbegin(); one != all.rend(); ++one) {
+        const Kind kind = one->cause.kind;
+        if (!one->cause.node.empty() && (kind == Kind::node_down || kind == Kind::node_suspended || kind == Kind::node_unreachable)) {
+            if (const auto next = next_start.find(one->cause.node); next != next_start.end() && next->second < one->until_hlc) {
+                if (next->second - one->since_hlc <= (kind == Kind::node_unreachable ? same_start_ns : 0)) continue;
+                one->until_hlc = next->second;
+            }
+            next_start[one->cause.node] = one->since_hlc;
+        }
+        kept.push_back(std::move(*one));
+    }
+    std::ranges::reverse(kept);
+    std::ranges::stable_sort(kept, {}, &PastCause::since_hlc);
+    return kept;
+}
+
+// The node at which a fault rule acts. It is empty if the rule names none.
+base::NodeId acting_node(const std::string& rule) {
+    if (const auto link = view::link_fault_of(rule)) {
+        const auto& nodes = link->from.empty() ? link->to : link->from;
+        return nodes.empty() ? base::NodeId{} : nodes.front();
+    }
+    const auto words = view::split_at(rule, ' ');
+    for (std::size_t i = 0; i + 1 < words.size(); ++i)
+        if (view::same_but_for_case(words[i], "at")) return base::NodeId::of(words[i + 1]);
+    return {};
+}
+
 std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::View view) {
     std::vector<PastCause> all;
     std::vector<std::size_t> lasting;  // in `all`
@@ -88,7 +125,7 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
             if (std::find(still.begin(), still.end(), i) == still.end()) all[i].until_hlc = mark.hlc;
         lasting = std::move(still);
     }
-    return all;
+    return without_overlaps(std::move(all));
 }
 
 }  // namespace
@@ -112,6 +149,8 @@ std::vector<events::Event> marks_in(std::vector<events::Event> node_events) {
             event.kind = EventKind::restart;
             event.payload = std::make_shared<const events::Note>();
         }
+        // A gateway reports every fault in the name of the first coordinator.
+        if (event.kind == EventKind::fault_on && event.seq == 0 && event.note()) event.node = acting_node(event.note()->text.english());
         marks.push_back(std::move(event));
     }
     return marks;

@@ -126,7 +126,8 @@ void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptio
     }
     for (const Event& event : model.events) {
         const auto* record = event.record();
-        if (event.kind != EventKind::append || !event.durable || !record || event.xid.empty()) continue;
+        if (event.kind != EventKind::append || !record || event.xid.empty()) continue;
+        if (!event.durable && !record->forced) continue;  // An event that was replayed from a log is not marked as durable.
         if (billed(*record)) {
             ++cost.forced_writes;
             continue;
@@ -138,6 +139,7 @@ void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptio
             if (write.append >= 0 && &model.events[static_cast<std::size_t>(write.append)] == &event) write.surplus = true;
     }
     cost.delays = delays(model);
+    if (is_stored_in_etcd(model)) ++cost.forced_writes;  // etcd has no events.
 
     const auto n = static_cast<std::uint32_t>(tx.branches.size());
     std::uint32_t readers = 0, refusers = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "events/notes.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"
@@ -31,6 +32,7 @@ Text fault_label(const Event& event) {
 // What became of a decision to commit that a crash overtook. Only in two-phase commit is it nowhere but in the coordinator's own record;
 // in the other protocols another node holds on disk what it rests on.
 Text commit_label(const TimelineModel& model, int decide) {
+    if (is_stored_in_etcd(model)) return msg("COMMIT stored in etcd");
     Text stands = msg("decides %1", "COMMIT");
     const auto decided = model.events.begin() + decide;
     const auto others_hold_it = [&](const Event& event) {
@@ -64,6 +66,14 @@ Text decision_label(const TimelineModel& model, int decide, const events::Note& 
 }
 
 }  // namespace
+
+bool is_stored_in_etcd(const TimelineModel& model) {
+    const auto commits = [&](const Event& event) {
+        const events::Record* record = event.xid == model.xid ? event.record() : nullptr;
+        return record && record->kind == events::RecordKind::decision && record->outcome == Outcome::commit;
+    };
+    return commit::declared_of(model.protocol.name).uses_store && std::ranges::any_of(model.events, commits);
+}
 
 void build_marks(TimelineModel& model) {
     for (std::size_t i = 0; i < model.events.size(); ++i) {

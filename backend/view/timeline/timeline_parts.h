@@ -18,6 +18,7 @@ struct BlockedTurns {
     void follow(const Transaction& tx, const events::Event& at);  // as it is right behind this event
 };
 
+bool is_stored_in_etcd(const TimelineModel& model);  // The payment has committed with etcd-2pc.
 void build_marks(TimelineModel& model);
 void build_bands(TimelineModel& model, const BlockedTurns& turns);
 void build_breaks(TimelineModel& model);

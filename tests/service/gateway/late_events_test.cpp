@@ -52,15 +52,6 @@ std::string difference(const Lines& actual, const Lines& expected) {
     return text;
 }
 
-// A payment whose coordinator crashed before any branch prepared can stay "preparing" even without a delay. It may be shown or dropped.
-std::string difference_but_abandoned(Lines actual, Lines expected, Lines undelayed = {}) {
-    undelayed.insert(expected.begin(), expected.end());
-    const auto abandoned = [&](const std::string& line) { return line.ends_with(" preparing") && undelayed.contains(line); };
-    std::erase_if(actual, abandoned);
-    std::erase_if(expected, abandoned);
-    return difference(actual, expected);
-}
-
 std::vector<Event> joined(std::vector<Event> first, const std::vector<Event>& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;
@@ -123,6 +114,26 @@ Lines stored(MirrorHost& host) {
     return lines;
 }
 
+std::string unfinished(const Lines& lines, const std::string& where) {
+    std::string text;
+    for (const auto& line : lines)
+        if (line.find(" preparing") != std::string::npos) text += " " + where + "[" + line + "]";
+    return text;
+}
+
+// The payments that some bank has committed, according to the records alone.
+std::set<base::Xid> committed_in(const std::vector<Event>& trace) {
+    std::set<base::Xid> xids;
+    for (const Event& event : trace)
+        if (const auto* record = event.record(); record && record->kind == events::RecordKind::decision && !record->coordinator)
+            if (record->outcome == events::Outcome::commit) xids.insert(event.xid);
+    return xids;
+}
+
+bool is_shown_aborted(const view::TransactionPtr& payment) {
+    return payment && payment->state == view::PaymentState::aborted && payment->heuristic == events::Heuristic::none;
+}
+
 // `check` returns what is wrong. Set INDOUBT_LATE_SEEDS for a longer run.
 void for_each_run(int seeds, const std::function<std::string(const DelayedTrace&)>& check) {
     static std::map<std::pair<std::string, int>, DelayedTrace> runs;
@@ -152,13 +163,37 @@ class LateEventsTest : public QObject {
     }
 
   private slots:
+    void no_payment_stays_preparing() {
+        using namespace late_events_test;
+        for_each_run(14, [](const DelayedTrace& run) {
+            return unfinished(state_of(tests::fold(run.timely), false), "view") +
+                   unfinished(state_of(subscribed(run.timely, {}), false), "subscriber");
+        });
+    }
+
+    void a_payment_that_commits_is_never_shown_as_aborted() {
+        using namespace late_events_test;
+        for_each_run(14, [](const DelayedTrace& run) {
+            const auto committed = committed_in(run.timely);
+            for (const auto& events : {run.timely, joined(run.stale(), run.rest(false)), joined(run.stale(), run.rest(true))}) {
+                view::View view;
+                for (const Event& event : events) {
+                    view.fold(event);
+                    for (const auto& xid : view.take_changed())
+                        if (committed.contains(xid) && is_shown_aborted(view.find(xid))) return " " + line_of(*view.find(xid));
+                }
+            }
+            return std::string();
+        });
+    }
+
     void the_view_ends_the_same_data() { with_and_without_trace(); }
     void the_view_ends_the_same() {
         using namespace late_events_test;
         QFETCH(bool, records_only);
         for_each_run(14, [&](const DelayedTrace& run) {
             const view::View late = tests::fold(joined(run.stale(), run.rest(records_only)));
-            return difference_but_abandoned(state_of(late, true), state_of(tests::fold(run.timely), true));
+            return difference(state_of(late, true), state_of(tests::fold(run.timely), true));
         });
     }
 
@@ -172,7 +207,7 @@ class LateEventsTest : public QObject {
             late.set_retained_max(0);
             late.set_retained_max(1000);
             for (const Event& event : run.rest(records_only)) late.fold(event);
-            return difference_but_abandoned(state_of(late, false), state_of(tests::fold(run.timely), false));
+            return difference(state_of(late, false), state_of(tests::fold(run.timely), false));
         });
     }
 
@@ -184,10 +219,9 @@ class LateEventsTest : public QObject {
             if (!view::is_unreachable(subscribed(run.stale(), {}), *run.host.begin())) return std::string(" the mark is missing");
             if (run.back_hlc <= run.timely.back().hlc) return std::string();
             const Lines expected = state_of(tests::fold(run.timely), false);
-            const Lines undelayed = state_of(subscribed(run.timely, {}), false);
             const Lines during = state_of(subscribed(run.stale(), run.rest(records_only)), false);
             const Lines after = state_of(subscribed(joined(run.stale(), run.rest(records_only)), {}), false);
-            return difference_but_abandoned(during, expected, undelayed) + difference_but_abandoned(after, expected, undelayed);
+            return difference(during, expected) + difference(after, expected);
         });
     }
 
@@ -224,9 +258,12 @@ class LateEventsTest : public QObject {
             if (const auto during = late.read(); during.complete_until().reason != view::CompleteUntil::Reason::unreachable ||
                                                  during.complete_until().hlc >= run.lost_hlc || !during.caught_up())
                 return " " + view::cause_text(during.complete_until()).english();
+            for (auto during = late.read(); const auto& xid : committed_in(run.timely))
+                if (const auto payment = during.find(xid).value(); is_shown_aborted(payment)) return " " + line_of(*payment);
             late.cut = false;
             late.tell(run.rest(false));
-            return difference(stored(late), stored(timely));
+            const Lines expected = stored(timely);
+            return difference(stored(late), expected) + unfinished(expected, "list");
         });
     }
 

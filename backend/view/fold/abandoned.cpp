@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A payment is abandoned if its coordinator has forgotten it and no branch is in doubt, so that no node will ask for a decision.
+// A view may lack records, so only a logged NO lets it conclude an abort. Any other abandoned payment leaves the view without an outcome,
+// and returns if a delayed PREPARE still reaches a branch. The read model, which reads whole logs, keeps those that are in a log.
+#include <algorithm>
+
+#include "engine/commit/declared.h"
+#include "view/fold/folds.h"
+
+namespace indoubt::view {
+
+namespace {
+
+// Replayed events can be older than the state of the nodes, so the coordinator must have forgotten the payment by `hlc`.
+bool is_forgotten(const FoldedTransaction& tx, const NodeTable& nodes, std::int64_t hlc) {
+    const NodeRow* coordinator = nodes.find(tx.xid.coordinator);
+    if (!coordinator || coordinator->state == NodeState::unreachable || !nodes.shape()) return false;
+    const NodeTable::Observation seen = nodes.observation(coordinator->node);
+    const bool restarted = tx.xid.incarnation < coordinator->incarnation && seen.started_hlc != 0 && seen.started_hlc <= hlc;
+    const bool deposed = seen.election_hlc != 0 && seen.election_hlc <= hlc && (tx.begun_hlc < seen.election_hlc || !tx.whole_payment);
+    if ((!restarted && !deposed) || !nodes.shape()->manages(coordinator->node)) return false;
+    // A Raft replica resumes nothing from its BEGIN.
+    if (commit::declared_of((tx.protocol.name.empty() ? nodes.shape()->protocol : tx.protocol).name).replicates) return true;
+    return restarted && !tx.seen.begin;
+}
+
+// An operator can also ask a node to refuse whose vote is not needed.
+bool prevents_commit(const Branch& branch) {
+    return branch.vote == Vote::no && branch.decided_lsn != 0 &&
+           (branch.refusal != Refusal::asked_to_refuse || (branch.enrolled && branch.updater));
+}
+
+}  // namespace
+
+void PaymentLifecycle::end_if_abandoned(Slot slot, std::int64_t hlc) {
+    const FoldedTransaction& seen = *m_payments.get(slot);
+    if (seen.state != PaymentState::active && seen.state != PaymentState::preparing) return;
+    if (!is_forgotten(seen, m_nodes, hlc) || m_logs.may_have_lost(seen.xid.coordinator, seen.xid)) return;
+    const auto may_be_voting = [&](const Branch& branch) {
+        const NodeRow* row = m_nodes.find(branch.node);
+        if (!row || row->state == NodeState::unreachable || row->state == NodeState::unknown || branch.waiting) return true;
+        return m_logs.may_have_lost(branch.node, seen.xid) || std::ranges::any_of(m_logs.unsynced(branch.node), [&](const auto& one) {
+                   return one.record->xid == seen.xid && one.forced;
+               });
+    };
+    if (std::ranges::any_of(seen.branches, may_be_voting)) return;
+    m_changed.push_back(seen.xid);
+    if (std::ranges::none_of(seen.branches, prevents_commit)) return m_payments.drop_open(slot);
+    Transaction& tx = m_payments.edit(slot);
+    tx.decision = Outcome::abort;
+    tx.decision_durable = true;
+    decided(tx, Outcome::abort, hlc);
+    derive(tx, slot, hlc);
+}
+
+}  // namespace indoubt::view
