@@ -10,8 +10,10 @@ packages+=(chromium fonts-liberation clang-format clang-tidy-22 mypy poppler-uti
   openssl default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
   python3-psycopg2 python3-pymysql
   etcd-server etcd-client nginx nftables iproute2 faketime python3-zstandard)
+command -v npm >/dev/null || packages+=(npm)  # Debian's package conflicts with other builds of Node.js.
 install_packages
 install_test_servers
+install_node_example
 configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
 build_targets "the programs and the tests" 60 all
 

@@ -22,6 +22,7 @@
 #include "cli/help/standard_names.h"
 #include "cli/common/usage.h"
 #include "cli/hosts/cluster_commands.h"
+#include "cli/participant/participant_commands.h"
 #include "cli/xa/branches.h"
 
 namespace {
@@ -78,6 +79,7 @@ int main(int argc, char** argv) {
     add_transaction_commands(app, context);
     add_node_commands(app, context);
     add_cluster_commands(app, context);
+    add_participant_commands(app, context);
     add_alerts_command(app, context);
     add_rule_commands(app, context);
     add_audit_command(app, context);

@@ -25,6 +25,8 @@ install(TARGETS indoubtctl indoubtd RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} 
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/scenarios ${PROJECT_SOURCE_DIR}/resources/lessons
         DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/proto/indoubt DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt/proto COMPONENT server FILES_MATCHING PATTERN "*.proto")
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/examples DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server
+        FILES_MATCHING REGEX "/(service\\.(py|js)|package\\.json)$" REGEX "/(node_modules|__pycache__)$" EXCLUDE)
 # The manual links to ../screenshots.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/docs/ DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/indoubt-server/manual COMPONENT server)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/screenshots DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/indoubt-server COMPONENT server)

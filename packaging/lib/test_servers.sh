@@ -25,3 +25,16 @@ install_test_servers() {
     fi
   done
 }
+
+# The dependencies of the Node.js example go into the build directory. Unlike the servers above, they are required.
+install_node_example() {
+  local manifest=$root/resources/examples/accounts/node/package.json directory=$build/node-example
+  step "Dependencies of the Node.js example ($directory)"
+  if ! cmp -s "$manifest" "$directory/installed.json"; then
+    mkdir -p "$directory"
+    cp "$manifest" "$directory"
+    (cd "$directory" && npm install --ignore-scripts --no-audit --no-fund) || fail "npm could not install them; is the network up?"
+    cp "$manifest" "$directory/installed.json"
+  fi
+  note "they are installed"
+}

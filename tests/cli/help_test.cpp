@@ -46,7 +46,7 @@ class HelpTest : public QObject {
             QVERIFY2(words.mid(0, path.size()) == path, qPrintable(found.captured(1)));
             // With nobody there it gets as far as looking for a cluster, if its words are right. Those that need none are not run.
             static const QStringList alone{"bench", "branches", "cluster", "completion", "cost",    "database", "explore",
-                                           "import", "lesson",   "manual",     "ready",   "restore",  "simulate"};
+                                           "import", "lesson",   "manual",     "ready",   "restore",  "simulate", "participant"};
             if (!alone.contains(path[0]) && path != QStringList{"type", "load"}) {  // reads its file before it connects
                 const Answer tried = nobody.ctl(words);
                 QVERIFY2(tried.code == 2 && tried.err.contains("indoubtd"), tried.text());

@@ -91,6 +91,15 @@ class PackageTest : public QObject {
         QVERIFY2(compiled.code == 0, compiled.text());
     }
 
+    void the_installed_example_finds_the_contract() {
+        const QString examples = at("opt/share/indoubt/examples/accounts");
+        QVERIFY(QFile::exists(examples + "/node/service.js") && QFile::exists(examples + "/node/package.json"));
+        const ToolResult loaded =
+            run_tool("/usr/bin/python3",
+                     {"-B", "-c", "import runpy, sys; runpy.run_path(sys.argv[1])['load_messages']()", examples + "/python/service.py"});
+        QVERIFY2(loaded.code == 0, loaded.text());
+    }
+
     void the_desktop_entry_is_valid() {
         if (!has_tool("desktop-file-validate")) QSKIP("desktop-file-validate is not installed (desktop-file-utils)");
         const ToolResult checked = run_tool("desktop-file-validate", {in_source("packaging/indoubt.desktop")});

@@ -80,6 +80,8 @@ const std::map<std::string, std::string>& examples() {
         {"node resume", "node resume B"},
         {"node start", "node start B"},
         {"node stop", "node stop B"},
+        {"participant", "participant check grpc://127.0.0.1:50051"},
+        {"participant check", "participant check grpc://127.0.0.1:50051 --from alice --to bob --restart-prompt"},
         {"ready", "ready --participants 5 --ready 0.9"},
         {"report", "report payment INV-2042 --output INV-2042.html"},
         {"report incident", "report incident --since 00:00 --output incident.html"},

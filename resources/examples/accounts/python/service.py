@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Accounts in SQLite, served as indoubt.v1.Accounts. See guides/own-service.md in the manual."""
 # Install: apt install python3-grpcio python3-protobuf protobuf-compiler, or: pip install grpcio-tools
