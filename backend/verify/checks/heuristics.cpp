@@ -28,6 +28,7 @@ std::pair<Index, Outcome> heard(const Trace& trace, const Story& story, const Wr
     Index ordered = heuristic.append;  // the decision may come while the order is on its way to the disk
     for (const Index i : story.events)
         if (i < heuristic.append && trace[i].node == heuristic.node && trace[i].kind == EventKind::order) ordered = i;
+    if (events::ended_externally(*heuristic.record)) ordered = 0;  // The attempt to book the decision may be what revealed it.
     for (const Index i : story.events)
         if (i < ordered && trace[i].node == heuristic.node && receives(trace[i], MessageKind::phase_2b_all))
             acceptors.insert(trace[i].message()->from);

@@ -36,6 +36,7 @@ std::string compare_accounts_of(World& world, NodeId node) {
         if (record->kind == RecordKind::prepared && !done(branch.prepared_ns) && !lost(event.xid))
             return problem(event.xid, " is logged as prepared without a YES from the accounts");
         if (record->kind != RecordKind::decision && record->kind != RecordKind::heuristic) continue;
+        if (record->kind == RecordKind::decision && record->heuristic != events::Heuristic::none) continue;  // It books nothing.
         if (lost(event.xid) && !done(branch.prepared_ns)) continue;
         if (!done(branch.ended_ns) || model.outcome(event.xid) != record->outcome)
             return problem(event.xid, " is logged with an outcome that the accounts have not booked");
