@@ -619,6 +619,42 @@
         <source>%1 reachable again since %2</source>
         <translation>%1 自 %2 起恢复可达</translation>
     </message>
+    <message>
+        <source>%1 retrying since %2</source>
+        <translation>%1 自 %2 起重试中</translation>
+    </message>
+    <message>
+        <source>new payments with %1 abort</source>
+        <translation>涉及 %1 的新支付会中止</translation>
+    </message>
+    <message>
+        <source>Next step: release the lock in the database.</source>
+        <translation>下一步：在数据库中释放该锁。</translation>
+    </message>
+    <message>
+        <source>Ended outside Indoubt at %1</source>
+        <translation>%1 的分支在 Indoubt 之外结束</translation>
+    </message>
+    <message>
+        <source>Next step: correct the external accounts, then forget.</source>
+        <translation>下一步：更正外部账户，然后清除。</translation>
+    </message>
+    <message>
+        <source>damage: ended outside Indoubt</source>
+        <translation>不一致：在 Indoubt 之外结束</translation>
+    </message>
+    <message>
+        <source>%1 accounts failing since %2</source>
+        <translation>%1 账户自 %2 起故障</translation>
+    </message>
+    <message>
+        <source>Next step: check the service or database.</source>
+        <translation>下一步：检查服务或数据库。</translation>
+    </message>
+    <message>
+        <source>%1 retries automatically.</source>
+        <translation>%1 会自动重试。</translation>
+    </message>
 </context>
 <context>
     <name>CountRow</name>
@@ -1143,6 +1179,10 @@
     <message>
         <source>XID</source>
         <translation>XID</translation>
+    </message>
+    <message>
+        <source>kept in external accounts</source>
+        <translation>保存在外部账户中</translation>
     </message>
 </context>
 <context>
@@ -1683,6 +1723,10 @@
     <message>
         <source>%1 unreachable</source>
         <translation>%1 不可达</translation>
+    </message>
+    <message>
+        <source>external accounts of %1 failing</source>
+        <translation>%1 的外部账户故障</translation>
     </message>
 </context>
 <context>
@@ -2378,10 +2422,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>阻塞：可达节点均不知道决定</translation>
     </message>
     <message>
-        <source>Outcome forced by an operator</source>
-        <translation>操作员强制的结果</translation>
-    </message>
-    <message>
         <source>Heuristic damage: contradicts the decision</source>
         <translation>启发式不一致：与决定相矛盾</translation>
     </message>
@@ -2404,6 +2444,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>unreachable</source>
         <translation>不可达</translation>
+    </message>
+    <message>
+        <source>Heuristic outcome</source>
+        <translation>启发式结果</translation>
     </message>
 </context>
 <context>
@@ -2489,6 +2533,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Acceptor %1</source>
         <translation>接受者 %1</translation>
+    </message>
+    <message>
+        <source>ended externally</source>
+        <translation>已在外部结束</translation>
     </message>
 </context>
 <context>
@@ -3934,6 +3982,78 @@ All views will show that point in time. The history starts at %1.</source>
         <source>XID %1</source>
         <translation>XID %1</translation>
     </message>
+    <message>
+        <source>The heuristic outcome contradicts the decision. The damage is recorded when the decision is delivered.</source>
+        <translation>启发式结果与决定相矛盾。决定送达后将记录启发式不一致。</translation>
+    </message>
+    <message>
+        <source>Balances in external accounts must be corrected there.</source>
+        <translation>外部账户的余额必须在外部系统中更正。</translation>
+    </message>
+    <message>
+        <source>The heuristic outcome contradicts the decision. %1 at risk.</source>
+        <translation>启发式结果与决定相矛盾。风险金额 %1。</translation>
+    </message>
+    <message>
+        <source>The heuristic outcome matches the decision: no damage. %1</source>
+        <translation>启发式结果与决定一致：没有不一致。%1</translation>
+    </message>
+    <message>
+        <source>Forget the branch at %1</source>
+        <translation>清除 %1 的分支</translation>
+    </message>
+    <message>
+        <source>Waiting to be booked</source>
+        <translation>等待入账</translation>
+    </message>
+    <message>
+        <source>Check that service or database. The branch retries automatically.</source>
+        <translation>请检查该服务或数据库。分支会自动重试。</translation>
+    </message>
+    <message>
+        <source>The branch at %1 was committed outside Indoubt.</source>
+        <translation>%1 的分支已在 Indoubt 之外提交。</translation>
+    </message>
+    <message>
+        <source>The branch at %1 was rolled back outside Indoubt.</source>
+        <translation>%1 的分支已在 Indoubt 之外回滚。</translation>
+    </message>
+    <message>
+        <source>%1 retries the booking</source>
+        <translation>%1 重试入账</translation>
+    </message>
+    <message>
+        <source>ended externally</source>
+        <translation>已在外部结束</translation>
+    </message>
+    <message>
+        <source>booking %1</source>
+        <translation>正在执行 %1</translation>
+    </message>
+    <message>
+        <source>retries automatically</source>
+        <translation>自动重试</translation>
+    </message>
+    <message>
+        <source>external</source>
+        <translation>外部</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>不变</translation>
+    </message>
+    <message>
+        <source>rises by %1</source>
+        <translation>增加 %1</translation>
+    </message>
+    <message>
+        <source>falls by %1</source>
+        <translation>减少 %1</translation>
+    </message>
+    <message>
+        <source>Heuristic damage in external accounts cannot be compensated from Indoubt.</source>
+        <translation>外部账户中的启发式不一致无法通过 Indoubt 补偿。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -4151,6 +4271,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>&quot;%1&quot;</source>
         <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>The branch is waiting for its external accounts</source>
+        <translation>该分支正在等待其外部账户</translation>
     </message>
 </context>
 <context>
@@ -4632,6 +4756,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>details</source>
         <translation>详情</translation>
     </message>
+    <message>
+        <source>outside Indoubt: %1</source>
+        <translation>Indoubt 之外：%1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::CausesBox</name>
@@ -5031,6 +5159,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Once it is forgotten</source>
         <translation>一旦清除</translation>
+    </message>
+    <message>
+        <source>Forget the branch at %1</source>
+        <translation>清除 %1 的分支</translation>
+    </message>
+    <message>
+        <source>Before you forget it</source>
+        <translation>清除之前</translation>
+    </message>
+    <message>
+        <source>correct the external accounts; forgetting posts no entries</source>
+        <translation>请先更正外部账户；清除不会产生任何分录</translation>
     </message>
 </context>
 <context>
@@ -8839,6 +8979,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1, %2 waiting</source>
         <translation>%1，%2 笔等待</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>built-in ledger only</source>
+        <translation>仅内置账本</translation>
+    </message>
+    <message>
+        <source>built-in ledger, as of %1</source>
+        <translation>内置账本，截至 %1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::NettingPicture</name>
@@ -8944,6 +9096,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>The accounts of %1 are external. Open the account in that service or database.</source>
+        <translation>%1 使用外部账户。请在相应的服务或数据库中开户。</translation>
     </message>
 </context>
 <context>
@@ -10908,6 +11064,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>A fee is proposed so that the armed fault is shown with three banks.</source>
         <translation>已预填手续费，以便用三家银行演示待触发的故障。</translation>
+    </message>
+    <message>
+        <source>its name in the service or database</source>
+        <translation>服务或数据库中的账户名称</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>&amp;Currency</source>
+        <translation>币种(&amp;C)</translation>
+    </message>
+    <message>
+        <source>%1  %2  external account</source>
+        <translation>%1  %2  外部账户</translation>
+    </message>
+    <message>
+        <source>Enter the name of the account at %1.</source>
+        <translation>请输入 %1 的账户名称。</translation>
     </message>
 </context>
 <context>
@@ -13285,6 +13461,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>unreachable</source>
         <translation>不可达</translation>
+    </message>
+    <message>
+        <source>accounts failing</source>
+        <translation>账户故障</translation>
     </message>
 </context>
 <context>

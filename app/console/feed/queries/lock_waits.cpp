@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
@@ -61,6 +62,8 @@ QString LockWaits::behind(const view::Transaction& payment) {
     for (const auto& branch : payment.branches)
         for (const auto& xid : branch.waits_for.xids)
             if (const auto holder = view.find(xid); holder && holder->open()) return referenceText(*holder);
+    for (const auto& branch : payment.branches)
+        if (branch.waiting && !branch.accounts_wait.empty()) return localized(branch.accounts_wait);
     return QStringLiteral("?");
 }
 

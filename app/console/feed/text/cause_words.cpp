@@ -14,6 +14,7 @@
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"
 #include "view/fold/cause_text.h"
+#include "view/fold/external.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/rejections.h"
 
@@ -131,6 +132,29 @@ void fillWhole(CauseDraft& words, const view::View& view, const view::Cause& cau
     else words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
 }
 
+// Indoubt cannot act inside a user's service or database, so these causes need other advice there.
+void fillExternal(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id, const QString& since) {
+    using Kind = view::Cause::Kind;
+    const auto first = cause.payments.empty() ? nullptr : view.find(cause.payments.front());
+    const view::Branch* branch = first ? first->branch(cause.node) : nullptr;
+    const Text reported = branch ? branch->accounts_wait : Text();
+    if (cause.kind == Kind::external_accounts) {
+        const Text& outage = view.node(cause.node)->accounts_problem;
+        words.detail = localized(outage.empty() ? reported : outage);
+        words.steps.clear();
+        if (cause.repaired_hlc) words.title = Causes::tr("%1 retrying since %2").arg(id, since);
+        if (!outage.empty() && cause.payments.empty()) words.size = words.allSize = Causes::tr("new payments with %1 abort").arg(id);
+    } else if (cause.kind == Kind::lock_wait && branch && branch->waits_for.empty()) {
+        words.detail = localized(reported);
+        words.best = Causes::tr("Next step: release the lock in the database.");
+    } else if (cause.kind == Kind::heuristic && view::ended_externally(view, cause)) {
+        words.title = Causes::tr("Ended outside Indoubt at %1").arg(id);
+    } else if (cause.kind == Kind::damage) {
+        words.best = Causes::tr("Next step: correct the external accounts, then forget.");
+        words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};
+    }
+}
+
 // Names nodes and cut links: "node E and the link between D and T".
 QString dependenciesText(const view::View& view, const std::vector<std::string>& names) {
     const auto cuts = view.cuts();
@@ -192,6 +216,7 @@ QString adviceWord(Advice advice) {
 QString adviceWord(const view::View& view, const view::Transaction& transaction, const std::string& actor) {
     const auto advice = adviceOf(view, transaction, actor);
     if (advice == Advice::None || advice::forced_against(view, transaction).branches.empty()) return adviceWord(advice);
+    if (view::ended_externally(transaction)) return Causes::tr("damage: ended outside Indoubt");
     return Causes::tr("damage: forced outcome contradicts decision");
 }
 
@@ -299,6 +324,12 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             if (const auto* row = view.node(cause.node)) words.best = Causes::tr("Next step: check host %1 and the network.").arg(qs(row->host));
             words.setRemark(Causes::tr("%1 may still be running.").arg(id));
             break;
+        case Kind::external_accounts:
+            words.glyph = theme::Glyph::Partition;
+            words.title = Causes::tr("%1 accounts failing since %2").arg(id, since);
+            words.best = Causes::tr("Next step: check the service or database.");
+            words.setRemark(Causes::tr("%1 retries automatically.").arg(id));
+            break;
         case Kind::no_answer:
             words.glyph = theme::Glyph::Undetermined;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("%1 not responding since %2").arg(id, since);
@@ -397,6 +428,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         words.steps = {retry(Causes::tr("Retry now"))};
         fillWhole(words, view, cause);
     }
+    if (!cause.over() && view::is_external(view, cause.node)) fillExternal(words, view, cause, id, since);
     if (fault) fillFault(words, *fault, !cause.repaired_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
     if (words.nothingToForce())
         if (const auto asked = std::count_if(cause.payments.begin(), cause.payments.end(), [&](const base::Xid& xid) {

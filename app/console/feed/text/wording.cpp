@@ -17,6 +17,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/shown_reference.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/forced_outcomes.h"
 
 namespace indoubt::console::feed {
@@ -210,6 +211,7 @@ QString stateWord(const view::Transaction& t) {
     if (t.contradictory()) return Wording::tr("contradictory");
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
     if (t.damage) return Wording::tr("damage");
+    if (view::ended_externally(t)) return Wording::tr("ended externally");
     if (const auto outcomes = view::forced_outcomes(t); !outcomes.empty())  // not Transaction::heuristic: nobody can force "mixed"
         return outcomes.size() > 1                                  ? Wording::tr("forced, mixed")
                : outcomes.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")

@@ -31,6 +31,7 @@
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/external.h"
 
 namespace indoubt::console::desk {
 
@@ -590,6 +591,7 @@ void AdvicePane::answerRequest(const base::Xid& xid, std::int64_t askedHlc, clie
 
 // A proved outcome is delivered, never forced: forcing could only repeat it or contradict it.
 QString AdvicePane::whyNotForce(const view::Transaction& transaction, commit::Verdict verdict) const {
+    if (view::only_awaits_booking(m_context.feed->view(), transaction)) return tr("The branch is waiting for its external accounts");
     if (verdict == commit::Verdict::safe_to_commit || verdict == commit::Verdict::safe_to_roll_back)
         return tr("The decision is known: deliver it instead");
     return forceable(m_context.feed->view(), transaction).empty() ? tr("No reachable branch is prepared") : QString();

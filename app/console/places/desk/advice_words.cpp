@@ -14,6 +14,7 @@
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/node_names.h"
 #include "view/queries/same_payer.h"
 #include "view/fold/why.h"
@@ -160,11 +161,14 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
 }
 
 // Forced against what is proved: the amount is said now, not only once the branch has heard the decision.
-Markup damageAhead(const view::View& view, const advice::ForcedAgainst& against) {
+Markup damageAhead(const view::View& view, const view::Transaction& t, const advice::ForcedAgainst& against) {
     const QString forced = against.proved == events::Outcome::commit ? tr("ROLLBACK") : tr("COMMIT");
     Markup text = tr("%1 was forced at %2, contradicting the decision. Heuristic damage is recorded when the decision is delivered "
                      "there.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
+    if (view::ended_externally(t)) text = tr("The heuristic outcome contradicts the decision. The damage is recorded when the decision is delivered.");
     text += atStake(against.stake);
+    if (std::ranges::any_of(against.branches, [&](base::NodeId node) { return view::is_external(view, node); }))
+        return text.add(tr("Balances in external accounts must be corrected there."));
     return text.add(tr("It cannot be undone, but it can then be compensated."));
 }
 
@@ -182,12 +186,16 @@ QString orderedText(const view::Transaction& t, events::OrderKind order) {
 
 // Damage that its branch has on record: whose account is wrong by how much, and the way to put it right. That waits for no other branch.
 QString damageOnRecord(AdviceWords& words, const view::View& view, const view::Transaction& t) {
-    const QString text = tr("A forced outcome contradicts the decision. %1 at risk.").arg(feed::amountsText(t.damages())) + u' ';
+    QString text = (view::ended_externally(t) ? tr("The heuristic outcome contradicts the decision. %1 at risk.")
+                                              : tr("A forced outcome contradicts the decision. %1 at risk.")).arg(feed::amountsText(t.damages())) + u' ';
     if (!t.damage_open()) return text + tr("The branch was forgotten and can no longer be compensated here. Whether it was compensated "
                                            "elsewhere is unknown.") + orderedText(t, events::OrderKind::forget);
-    for (const auto& branch : t.branches)
-        if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
-    return text + wrongAccounts(view, view::owed(t)) + u' ' + tr("It cannot be undone. Compensate it to post the correcting entries.") + u' ' +
+    const view::DamageRepair repair = view::damage_repair(view.shape(), t);
+    text += wrongAccounts(view, view::owed(t));
+    for (const auto node : repair.correct) text += u' ' + feed::localized(view::correction_text(node));
+    for (const auto node : repair.compensate) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(node.name())), node};
+    if (repair.compensate.empty()) return text;
+    return text + u' ' + tr("It cannot be undone. Compensate it to post the correcting entries.") + u' ' +
            tr("If the money has already been spent, first raise the account's overdraft limit or deposit funds.");
 }
 
@@ -204,7 +212,7 @@ Markup damageText(AdviceWords& words, const view::View& view, const view::Transa
         if (t.payment) stake.add_branch(*t.payment, node);
     }
     ahead.stake = stake.sums();
-    if (!ahead.branches.empty()) text.add(damageAhead(view, ahead));
+    if (!ahead.branches.empty()) text.add(damageAhead(view, t, ahead));
     return text;
 }
 
@@ -281,6 +289,8 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         if (advice.ground == Ground::forced_for_good) {
             words.rule = tr("No decision exists other than the forced outcome. Forgetting it removes it from the queues; it stays in "
                             "the log.");
+        } else if (view::ended_externally(t)) {
+            words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
         } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
         else words.reason = commits ? tr("Every branch has committed. No action is needed.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Abort reason: %1.").arg(feed::localized(view::why_aborted(t))));
@@ -288,9 +298,32 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     for (const auto& branch : t.branches) {
         if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;
         const QString id = qs(branch.node.name());
-        words.actions << AdviceAction{Act::Forget, tr("Forget the forced branch at %1").arg(id), branch.node,
+        words.actions << AdviceAction{Act::Forget, (branch.ended_externally ? tr("Forget the branch at %1") : tr("Forget the forced branch at %1")).arg(id), branch.node,
                                       branch.heard || advice.ground == Ground::forced_for_good ? QString() : tr("%1 has not received the decision from %2 yet. Forgetting now could hide heuristic damage.").arg(id, qs(t.xid.coordinator.name()))};
     }
+}
+
+// Adds what external accounts have reported. A branch that waits for a booking rejects every action.
+void addExternal(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+    if (view::only_awaits_booking(view, t)) {
+        words.actions.removeIf([](const AdviceAction& action) { return action.act == Act::Deliver || action.act == Act::AskCoordinator || action.act == Act::TellMe; });
+        words.actions.prepend(tellWhenSettled(t));
+        if (words.glyph != theme::Glyph::Damage) {
+            words.glyph = theme::Glyph::Clock;
+            words.title = tr("Waiting to be booked");
+            words.reason = sentenceOf(advice::reason_of(advice));
+        }
+    }
+    if (const Text booking = view::booking_text(view, t); !booking.empty())
+        words.reason.add(sentenceOf(booking)).add(tr("Check that service or database. The branch retries automatically."));
+    Markup reported;
+    for (const auto& branch : t.branches) {
+        if (branch.waiting && !branch.accounts_wait.empty()) reported.add(sentenceOf(view::accounts_wait_text(branch)));
+        if (!branch.ended_externally) continue;
+        reported.add((branch.heuristic == events::Heuristic::commit ? tr("The branch at %1 was committed outside Indoubt.")
+                                                                    : tr("The branch at %1 was rolled back outside Indoubt.")).arg(nodeTitle(view, branch.node)));
+    }
+    if (!reported.isEmpty()) words.reason = reported.add(words.reason);
 }
 
 }  // namespace
@@ -313,6 +346,10 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
     QStringList who;
     for (const auto& branch : t.branches) {
         if (!branch.in_doubt() || !advice::reached(view, branch.node)) continue;
+        if (view::awaited_booking(view.node(branch.node), t, branch) != events::Outcome::none) {
+            steps.append({tr("%1 retries the booking").arg(qs(branch.node.name())), {}});
+            continue;
+        }
         who << qs(branch.node.name());
         asks = std::max(asks, branch.asks);
         last = std::max(last, branch.asked_hlc);
@@ -360,6 +397,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
         case Verdict::safe_once_fenced: fillFence(words, view, t, advice, faultsAllowed); break;
         case Verdict::settled: fillSettled(words, view, t, advice); break;
     }
+    addExternal(words, view, t, advice);
     return words;
 }
 

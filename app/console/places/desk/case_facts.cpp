@@ -16,6 +16,7 @@
 #include "feed/text/localized.h"
 #include "places/timeline/follow_dialog.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/forced_outcomes.h"
 #include "view/queries/iso_status.h"
 #include "view/fold/why.h"
@@ -90,6 +91,7 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
         case commit::Fact::forced_rollback: {
             const bool commits = branch.heuristic == Heuristic::commit;
             says = {branch.damage ? tr("heuristic damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
+            if (branch.ended_externally && !branch.damage) says.text = tr("ended externally");
             record = recordText(tr("HEURISTIC"), branch.decided_lsn);
             means = branch.damage || against ? feed::localized(base::term(view::meaning::contradicts)) : branch.phase == BranchPhase::forgotten ? feed::localized(base::term(view::meaning::forgotten)) : feed::localized(base::term(view::meaning::no_evidence));
             break;
@@ -98,6 +100,10 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             says = {feed::localized(base::term(branch.state())), Tone::Text, Glyph::InDoubt};
             record = branch.stand == view::Branch::Stand::none ? recordText(tr("PREPARED"), branch.prepared_lsn) : qs(branch.state()).toUpper();
             means = feed::localized(base::term(view::meaning::prepared));
+            if (const Outcome booking = view::awaited_booking(view.node(branch.node), t, branch); booking != Outcome::none) {
+                says = {tr("booking %1").arg(qs(events::word(booking))), Tone::Text, Glyph::Clock};
+                means = tr("retries automatically");
+            }
             break;
         case commit::Fact::committed:
             says = {tr("committed"), Tone::Text, Glyph::Committed};
@@ -180,7 +186,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
         Cell name = text(account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, session));
         name.tail = feed::nodeTitle(view, leg.node);
         row.cells = {name, text(feed::localized(base::term(events::word(leg.kind))), Tone::Muted), passed ? text(tr("not posted"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
-                     account ? money(account->posted_minor, account->currency) : text(tr("unknown"), Tone::Muted),
+                     account ? money(account->posted_minor, account->currency) : text(view::is_external(view, leg.node) ? tr("external") : tr("unknown"), Tone::Muted),
                      !account ? text({}) : account->held_minor == 0 ? text(QStringLiteral("–"), Tone::Muted) : money(account->held_minor, account->currency)};
         sum += passed ? 0 : leg.signed_minor();
         moves = moves || !passed;

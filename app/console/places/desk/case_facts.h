@@ -55,6 +55,7 @@ struct WhatIf {
         QString holder, bank;
         base::Currency currency;                  // of the account
         std::int64_t now = 0, commit = 0, rollback = 0;
+        bool external = false;                    // The balance is unknown, so the three numbers are changes.
     };
     std::vector<Line> lines;
     events::Sums nowSum;                          // of the legs' postings

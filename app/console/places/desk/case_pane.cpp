@@ -41,6 +41,7 @@
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
 #include "ui/widgets/wrapping_delegate.h"
+#include "view/fold/external.h"
 
 namespace indoubt::console::desk {
 
@@ -333,7 +334,7 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
         m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
     }
     m_heuristic->setVisible(forced);
-    m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
+    m_heuristic->setText((view::ended_externally(t) ? tr("outside Indoubt: %1") : tr("forced: %1")).arg(forcedOutcomes(t)));
     const auto zone = m_context.session->zone();
     const std::int64_t reminder = t.look_again_ns;  // the payment's own due time stands in the advice, too
     const bool onceFinished = t.open() && reminder == 0 && (!t.claimed_by.empty() || t.informed_hlc != 0);

@@ -19,6 +19,7 @@
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
+#include "view/fold/external.h"
 #include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
@@ -87,14 +88,16 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
 }
 
 ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
-    : CaseDialog(context, xid, "forget", tr("Forget the forced branch at %1").arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    : CaseDialog(context, xid, "forget", (view::is_external(context.feed->view(), branch) ? tr("Forget the branch at %1") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
     const auto* forced = m_payment ? m_payment->branch(branch) : nullptr;
     const bool damage = forced && forced->damage;
     addWords(Markup::of(tr("<b>%1</b> will be removed from the queues of forced outcomes. The operator actions and this reason "
                            "stay in the log."), m_reference));
     if (damage) {
         addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at risk: state how it was compensated").arg(feed::amountsText(m_payment->damages())));
-        addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it can no longer be compensated here; forgetting posts no "
+        if (view::is_external(context.feed->view(), branch))
+            addConsequence(theme::Glyph::Damage, tr("Before you forget it"), tr("correct the external accounts; forgetting posts no entries"));
+        else addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it can no longer be compensated here; forgetting posts no "
                                                                             "entries"));
     }
     auto* reason = addInput("Reason", tr("Reason"));

@@ -10,6 +10,7 @@
 #include "places/desk/case_facts.h"
 #include "places/desk/words.h"
 #include "view/fold/damage.h"
+#include "view/fold/external.h"
 #include "view/fold/node_names.h"
 
 namespace indoubt::console::desk {
@@ -24,7 +25,8 @@ using widgets::Tone;
 
 std::vector<base::NodeId> forceable(const view::View& view, const view::Transaction& t) {
     return view::branches_where(t, [&](const view::Branch& branch) {
-        return branch.in_doubt() && branch.heuristic == Heuristic::none && advice::reached(view, branch.node);
+        return branch.in_doubt() && branch.heuristic == Heuristic::none && branch.booking == Outcome::none &&
+               advice::reached(view, branch.node);
     });
 }
 
@@ -40,7 +42,9 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
     what.ifRollback = advice::wrong_after(t, Outcome::abort, forcing);
     for (const auto& leg : t.payment->legs) {
         if (!leg.moves_money()) continue;
-        const auto account = view.account(leg.node, leg.name());
+        const bool external = view::is_external(view, leg.node);
+        const auto account =
+            external ? view::AccountRow{leg.node, leg.name(), {}, leg.amount.currency} : view.account(leg.node, leg.name());
         const auto* branch = t.branch(leg.node);
         if (!account || !branch) {
             what.known = false;
@@ -57,7 +61,7 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
                 if (std::find(nodes.begin(), nodes.end(), leg.node) == nodes.end()) nodes.push_back(leg.node);
             };
             add(what.toVote);
-            if (-moves > account->posted_minor) add(what.unable);
+            if (!external && -moves > account->posted_minor) add(what.unable);
         }
         const bool posted = view::posted(*branch);
         if (posted) events::add(what.nowSum, leg.amount.currency, leg.signed_minor());
@@ -69,7 +73,7 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
         if (line == what.lines.end()) {
             const QString holder = qs(account->holder.empty() ? leg.account : account->holder);
             const std::int64_t now = account->posted_minor;
-            line = what.lines.insert(line, {leg, holder, feed::nodeTitle(view, leg.node), account->currency, now, now, now});
+            line = what.lines.insert(line, {leg, holder, feed::nodeTitle(view, leg.node), account->currency, now, now, now, external});
         }
         line->commit += change(Outcome::commit);
         line->rollback += change(Outcome::abort);
@@ -118,6 +122,14 @@ QList<CellRow> whatIfRows(const WhatIf& what) {
         Cell name = text(line.holder);
         name.tail = line.bank;
         const auto currency = line.currency;
+        if (line.external) {
+            const auto change = [&](std::int64_t minor) {
+                const QString amount = number(std::abs(minor), currency, Tone::Text).text;
+                return text(minor == 0 ? tr("unchanged") : (minor > 0 ? tr("rises by %1") : tr("falls by %1")).arg(amount));
+            };
+            rows << CellRow{{name, text(tr("external"), Tone::Muted), change(line.commit), change(line.rollback)}};
+            continue;
+        }
         rows << CellRow{{name, number(line.now, currency, Tone::Muted), number(line.commit, currency, Tone::Text),
                          number(line.rollback, currency, Tone::Text)}};
     }
@@ -215,6 +227,7 @@ QStringList forceEffects(const view::View& view, const view::Transaction& t, con
         effects << tr("%1 stays in doubt and waits for %2's decision.").arg(waiting.first(), T);
     else if (!waiting.isEmpty())
         effects << tr("%1 stay in doubt and wait for %2's decision.").arg(waiting.join(tr(" and ")), T);
+    if (view::is_external(view, force.branch)) effects << tr("Heuristic damage in external accounts cannot be compensated from Indoubt.");
     if (!forced.isEmpty()) effects << tr("Already forced: %1.").arg(feed::listed(forced));
     return effects;
 }

@@ -252,7 +252,9 @@ class Lines {
         if (!n.amount.currency.empty())
             row(Words::tr("amount"), feed::amountText(n.amount.minor, n.amount.currency, e.kind == EventKind::apply),
                 at + QStringLiteral(".amount"));
-        if (e.kind == EventKind::apply)
+        if (n.topic == events::NoteTopic::external_account)
+            row(Words::tr("balance"), Words::tr("kept in external accounts"), at + QStringLiteral(".topic"));
+        else if (e.kind == EventKind::apply)
             row(Words::tr("balance"), feed::amountText(n.balance_minor, n.amount.currency), at + QStringLiteral(".balance_minor"));
         if (n.held_minor) row(Words::tr("on hold"), feed::amountText(n.held_minor, n.amount.currency), at + QStringLiteral(".held_minor"));
         if (n.vote != events::Vote::none) row(Words::tr("vote"), qs(events::word(n.vote)), at + QStringLiteral(".vote"));
@@ -359,7 +361,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
         if (!n.account.empty() && !ledger) parts << account(n.account, session);
         if (!n.amount.currency.empty() && n.amount.minor && e.kind != EventKind::unlock)
             parts << feed::amountText(n.amount.minor, n.amount.currency, e.kind == EventKind::apply);
-        if (e.kind == EventKind::apply) parts << Words::tr("balance %1").arg(feed::amountText(n.balance_minor, n.amount.currency));
+        if (e.kind == EventKind::apply && n.topic != events::NoteTopic::external_account) parts << Words::tr("balance %1").arg(feed::amountText(n.balance_minor, n.amount.currency));
         if (!n.other.empty()) parts << Words::tr("behind %1").arg(localized(events::text(events::lock_blockers(n))));
         if (!n.text.empty())
             parts << forPeople(e);

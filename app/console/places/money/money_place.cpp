@@ -37,6 +37,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
+#include "view/fold/external.h"
 
 namespace indoubt::console::money {
 
@@ -195,7 +196,10 @@ QWidget* MoneyPlace::makeSums() {
     m_sumsTable->setStretchMinimum(100);
     m_sumsTable->sortByHead();
     for (const int c : {1, 2, 3, 4}) m_sumsTable->setItemDelegateForColumn(c, new widgets::AmountDelegate(m_sumsTable, c == 1, c > 1));
-    return column({m_sumsHead, m_sumsTable}, this);
+    m_external = widgets::wrappedLabel("externalAccounts", theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_external->setContentsMargins(12, 6, 12, 6);
+    m_external->hide();
+    return column({m_sumsHead, m_sumsTable, m_external}, this);
 }
 
 QWidget* MoneyPlace::makeHolds() {
@@ -376,6 +380,12 @@ void MoneyPlace::showSums() {
     for (const auto& node : feed().view().nodes())
         if (!node.coordinator && node.state == view::NodeState::down && node.incarnation == 0) absent << qs(node.node.name());
     const QString without = tr("excluding %1, which did not start").arg(feed::listed(absent));
+    QStringList locations;
+    if (const auto* shape = feed().view().shape())
+        for (const Text& location : view::external_locations(*shape)) locations << feed::localized(location);
+    const bool external = !locations.isEmpty();
+    m_external->setText(locations.join(u'\n'));
+    m_external->setVisible(external);
     std::vector<Line> lines;
     bool agree = true;
     for (const auto& [currency, posted] : sums.posted) {
@@ -395,12 +405,14 @@ void MoneyPlace::showSums() {
                       {off != 0 ? offText : way ? tr("partly posted") : tr("balanced"), off ? Tone::Strong : Tone::Text,
                        off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
         if (sums.unopened.contains(currency)) line.cells.back() = {tr("unknown: data lost"), Tone::Strong};
-        if (!absent.isEmpty()) line.cells.back() = {tr("not checked"), Tone::Muted};
+        // Money also moves to and from the external accounts, so the difference from the opening balances proves nothing.
+        if (external) line.cells[4] = {tr("unknown"), Tone::Muted};
+        if (external || !absent.isEmpty()) line.cells.back() = {tr("not checked"), Tone::Muted};
         lines.push_back(std::move(line));
     }
-    m_sumsHead->setRemark(absent.isEmpty() ? tr("per currency, all participants") : without);
-    m_sumsHead->setRight(lines.empty() ? QString() : !absent.isEmpty() ? tr("not checked") : agree ? tr("balanced") : tr("not balanced"));
-    const QString whose = !feed().actable() ? tr("all participants, as of %1").arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : absent.isEmpty() ? tr("all participants") : without;
+    m_sumsHead->setRemark(!absent.isEmpty() ? without : external ? tr("built-in ledger only") : tr("per currency, all participants"));
+    m_sumsHead->setRight(lines.empty() ? QString() : external || !absent.isEmpty() ? tr("not checked") : agree ? tr("balanced") : tr("not balanced"));
+    const QString whose = !feed().actable() ? (external ? tr("built-in ledger, as of %1") : tr("all participants, as of %1")).arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : !absent.isEmpty() ? without : external ? tr("built-in ledger only") : tr("all participants");
     m_accountsHead->setRemark(m_accounts->standsStill() ? tr("%1; row order is paused").arg(whose) : whose);
     m_accountsHead->setRight(tr("%1 of %2").arg(feed::countText(static_cast<std::uint64_t>(m_accounts->rowCount())), feed::countText(sums.accounts)));
     m_sumsModel->setLines(std::move(lines));

@@ -74,6 +74,7 @@ class MoneyPlace : public feed::Place {
     Bookings* m_bookings = nullptr;
     std::size_t m_bookingsShown = 0;  // so far somebody has scrolled
     bool m_dirty = true;
+    widgets::TextLabel* m_external = nullptr;  // says where external accounts are kept
 };
 
 }  // namespace indoubt::console::money

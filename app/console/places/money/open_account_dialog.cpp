@@ -13,6 +13,7 @@
 #include "places/money/account_dialogs.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
+#include "view/fold/external.h"
 
 namespace indoubt::console::money {
 
@@ -51,6 +52,7 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     setSafeButton(tr("Cancel"));
     setActButton(tr("Open account"), false);
     actButton()->setObjectName(QStringLiteral("open.confirm"));
+    connect(m_bank, &QComboBox::currentIndexChanged, this, &OpenAccountDialog::review);
     connect(this, &DialogFrame::acted, this, &OpenAccountDialog::carryOut);
     review();
 }
@@ -81,6 +83,9 @@ base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
 
 void OpenAccountDialog::review() {
     if (!m_dayLimit) return;  // the fields are still being made
+    if (const auto bank = base::NodeId::parse(m_bank->currentData().toString().toStdString());
+        bank && view::is_external(m_context.feed->newest(), *bank))
+        return setBlockedWhy(tr("The accounts of %1 are external. Open the account in that service or database.").arg(qs(bank->name())));
     const auto line = wanted();
     setBlockedWhy(line ? QString() : feed::localized(line.error().message));
 }

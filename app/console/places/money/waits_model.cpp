@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/roles.h"
 
@@ -23,6 +24,7 @@ std::vector<WaitRow> rowsOf(const feed::LockWaits::Known& known) {
         WaitRow row;
         row.node = queue.node;
         row.account = queue.account;
+        row.external = queue.external;
         row.seenHlc = known.atHlc;
         if (const auto* head = queue.head()) {
             row.xid = head->xid;
@@ -166,6 +168,7 @@ WaitsModel::Columns WaitsModel::describe() const {
     const auto reference = [this](const WaitRow& row) { return referenceOf(row.xid); };
     const auto since = [](const WaitRow& row) { return row.sinceHlc == 0 ? QString() : feed::ageText(row.seenHlc - row.sinceHlc); };
     const auto remark = [this](const WaitRow& row) {
+        if (row.place > 0 && row.behind.empty() && !row.external.empty()) return feed::localized(row.external);
         if (row.place > 0) return row.behind.empty() ? tr("just released") : tr("behind %1").arg(referenceOf(row.behind));
         const QString wait = feed::counted(row.waiters, tr("1 waiting"), tr("%1 waiting"));
         return tr("%1; %2", "why a payment keeps a lock; how many wait for it").arg(whyKept(row.why), wait);

@@ -19,6 +19,7 @@ struct WaitRow {
     std::int64_t sinceHlc = 0;  // 0: its vote is not on disk yet
     std::int64_t seenHlc = 0;   // last
     base::Xid behind;           // who has the lock; empty: this one, or it was let go this moment
+    Text external;              // what external accounts report about the lock
     // Of who has the lock:
     view::LockHolder::Why why = view::LockHolder::Why::slow;
     std::size_t waiters = 0, others = 0;  // that wait for it, and that have it as well

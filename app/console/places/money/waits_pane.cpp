@@ -125,6 +125,7 @@ LockChain WaitsPane::chainAt(int chain) const {
     LockChain shown;
     shown.title = tr("%1 at %2", "an account, a bank")
                       .arg(qs(events::mask_account(queue.account)), feed::nodeTitle(m_context.feed->view(), queue.node));
+    if (queue.account.empty()) shown.title = feed::nodeTitle(m_context.feed->view(), queue.node);  // A database may not name it.
     if (queue.holders.size() > 1)
         shown.title += QStringLiteral(" · ") +
                        feed::counted(queue.holders.size() - 1, tr("1 more has money on hold"), tr("%1 more have money on hold"));

@@ -36,7 +36,7 @@ class LegendSample : public QWidget {
                 {Kind::Fold, tr("Fold: a long wait, not to scale")},
                 {Kind::InDoubt, tr("In doubt: voted YES, awaiting the decision")},
                 {Kind::Blocked, tr("Blocked: no reachable node knows the decision")},
-                {Kind::Heuristic, tr("Outcome forced by an operator")},
+                {Kind::Heuristic, tr("Heuristic outcome")},
                 {Kind::Damage, tr("Heuristic damage: contradicts the decision")},
                 {Kind::Crash, tr("Crash and restart")},
                 {Kind::Suspended, tr("Node suspended")},

@@ -214,6 +214,10 @@ void ClusterPane::refresh() {
             else if (row.node == rows.front().node) node.first = tr("%1 started/s").arg(std::lround(begunPerSecond(view, now)));
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
             node.second = syncText(row);
+            if (!row.accounts_problem.empty()) {
+                node.first = tr("accounts failing");
+                node.second = feed::localized(row.accounts_problem);
+            }
         }
         if (!row.coordinator && row.state != view::NodeState::unreachable) {
             const auto counted = m_counted.find(row.node);

@@ -165,6 +165,8 @@ QString LastIncident::name(const Past& past) {
             return tr("%1 suspended").arg(id);
         case Kind::node_unreachable:
             return tr("%1 unreachable").arg(id);
+        case Kind::external_accounts:
+            return tr("external accounts of %1 failing").arg(id);
         case Kind::cut_link:
             return (cause.bidirectional ? tr("link %1 - %2 cut") : tr("link %1 → %2 cut")).arg(id, peer);
         case Kind::held_message:

@@ -12,6 +12,7 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "engine/commit/machine.h"
+#include "engine/runtime/external_accounts.h"
 #include "feed/text/days.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -24,6 +25,7 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/external.h"
 
 namespace indoubt::console::shell {
 
@@ -107,6 +109,14 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_to->setObjectName(QStringLiteral("newPayment.to"));
     m_feeTo = new imports::AccountBox(tr("Fee account"), this);
     m_feeTo->setObjectName(QStringLiteral("newPayment.feeTo"));
+    for (const auto* box : {m_from, m_to, m_feeTo}) {
+        auto* name = m_externalNames[box] = new QLineEdit(this);
+        name->setObjectName(box->objectName() + QStringLiteral(".external"));
+        name->setAccessibleName(box->accessibleName());
+        name->setPlaceholderText(tr("its name in the service or database"));
+    }
+    m_currency = new QLineEdit(QStringLiteral("EUR"), this);
+    m_currency->setObjectName(QStringLiteral("newPayment.currency"));
     m_amount = new QLineEdit(this);
     m_amount->setObjectName(QStringLiteral("newPayment.amount"));
     m_amount->setPlaceholderText(QStringLiteral("120.00"));
@@ -142,10 +152,14 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     form->setVerticalSpacing(8);
     form->addRow(tr("T&ype"), m_type);
     form->addRow(tr("&From"), m_from);
+    form->addRow(tr("Account"), m_externalNames.at(m_from));
     form->addRow(tr("&To"), m_to);
+    form->addRow(tr("Account"), m_externalNames.at(m_to));
     form->addRow(tr("&Amount"), m_amount);
+    form->addRow(tr("&Currency"), m_currency);
     form->addRow(tr("F&ee"), m_fee);
     form->addRow(tr("Fee t&o"), m_feeTo);
+    form->addRow(tr("Account"), m_externalNames.at(m_feeTo));
     form->addRow(tr("&Reference"), m_reference);
     form->addRow(tr("E&xpires"), m_expires);
     form->setRowVisible(m_expires, false);
@@ -172,19 +186,23 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     buttons->addWidget(m_pay);
     outer->addLayout(buttons);
     // As they stand there, whatever was made first.
-    const std::initializer_list<QWidget*> order{m_type, m_from, m_to, m_amount, m_fee, m_feeTo, m_reference, m_expires, m_day, m_protocol, file, cancel, m_pay};
+    const std::initializer_list<QWidget*> order{m_type, m_from, m_externalNames.at(m_from), m_to, m_externalNames.at(m_to), m_amount, m_currency, m_fee,
+                                                m_feeTo, m_externalNames.at(m_feeTo), m_reference, m_expires, m_day, m_protocol, file, cancel, m_pay};
     for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
 
     fillAccounts(last);
+    addExternalBanks(last);
     fillProtocols();
     askTypes();
     connect(m_type, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::showType);
     for (auto* box : {m_from, m_to, m_feeTo}) {
         connect(box, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
+        connect(m_externalNames.at(box), &QLineEdit::textChanged, this, &NewPaymentDialog::review);
         connect(box, &QComboBox::editTextChanged, this, &NewPaymentDialog::review);
         connect(box->lineEdit(), &QLineEdit::editingFinished, this, &NewPaymentDialog::review);
     }
-    for (auto* edit : {m_amount, m_fee, m_reference, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
+    for (auto* edit : {m_amount, m_currency, m_fee, m_reference, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
     connect(m_day, &QDateEdit::dateChanged, this, &NewPaymentDialog::review);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_pay, &QPushButton::clicked, this, &NewPaymentDialog::submit);
@@ -257,9 +275,59 @@ void NewPaymentDialog::fillAccounts(const Accounts& last) {
     m_fee->setProperty("proposed", m_fee->text());
 }
 
-view::AccountRow NewPaymentDialog::chosen(const QComboBox* box) const {
+// Each participant with external accounts gets one item, whose row has only a node.
+void NewPaymentDialog::addExternalBanks(const Accounts& last) {
+    const auto& view = m_context.feed->newest();
+    for (const auto& bank : view.nodes()) {
+        if (!view::is_external(view, bank.node)) continue;
+        for (auto* box : {m_from, m_to, m_feeTo})
+            box->addItem(tr("%1  %2  external account").arg(qs(bank.node.name()), feed::nodeTitle(view, bank.node)), static_cast<int>(m_accounts.size()));
+        m_accounts.emplace_back().node = bank.node;
+        for (const auto& [box, one] : {std::pair{m_from, last[0]}, std::pair{m_to, last[1]}}) {
+            if (one.first != bank.node) continue;
+            box->setCurrentIndex(box->count() - 1);
+            m_externalNames.at(box)->setText(feed::exact(one.second));
+        }
+    }
+}
+
+static view::AccountRow listedAccount(const std::vector<view::AccountRow>& accounts, const QComboBox* box) {
     const int i = box->currentData().toInt();
-    return i >= 0 && static_cast<std::size_t>(i) < m_accounts.size() ? m_accounts[static_cast<std::size_t>(i)] : view::AccountRow{};
+    return i >= 0 && static_cast<std::size_t>(i) < accounts.size() ? accounts[static_cast<std::size_t>(i)] : view::AccountRow{};
+}
+
+static base::Result<base::Currency> typedCurrency(const QLineEdit* field) { return base::Currency::parse(field->text().trimmed().toUpper().toStdString()); }
+
+bool NewPaymentDialog::isExternal(const QComboBox* box) const {
+    return !box->isHidden() && view::is_external(m_context.feed->newest(), listedAccount(m_accounts, box).node);
+}
+
+view::AccountRow NewPaymentDialog::chosen(const QComboBox* box) const {
+    view::AccountRow row = listedAccount(m_accounts, box);
+    if (!isExternal(box)) return row;
+    row.account = m_externalNames.at(box)->text().trimmed().toStdString();
+    for (const auto* other : {m_from, m_to})
+        if (!other->isHidden() && row.currency.empty()) row.currency = listedAccount(m_accounts, other).currency;
+    if (const auto typed = typedCurrency(m_currency); typed && row.currency.empty()) row.currency = *typed;
+    return row;
+}
+
+void NewPaymentDialog::showExternalFields() {
+    for (const auto& [box, name] : m_externalNames) m_form->setRowVisible(name, isExternal(box));
+    const auto inLedger = [this](const QComboBox* box) { return !box->isHidden() && !isExternal(box); };
+    m_form->setRowVisible(m_currency, (isExternal(m_from) || isExternal(m_to)) && !inLedger(m_from) && !inLedger(m_to));
+}
+
+QString NewPaymentDialog::externalProblem() const {
+    const std::string protocol = m_protocol->currentData().toString().toStdString();
+    for (const auto* box : {m_from, m_to, m_feeTo}) {
+        if (!isExternal(box)) continue;
+        const view::AccountRow row = chosen(box);
+        if (const auto usable = runtime::check_external_protocol(protocol.empty() ? m_usual.name : protocol, row.node); !usable) return feed::errorText(usable.error());
+        if (row.account.empty()) return tr("Enter the name of the account at %1.").arg(qs(row.node.name()));
+        if (const auto typed = typedCurrency(m_currency); !typed && row.currency.empty()) return feed::errorText(typed.error());
+    }
+    return {};
 }
 
 NewPaymentDialog::Accounts NewPaymentDialog::accounts() const {
@@ -366,6 +434,8 @@ void NewPaymentDialog::review() {
     for (auto* box : {m_from, m_to, m_feeTo})
         if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: no account matches \"%2\". Select one from "
                                                                                      "the list.").arg(box->accessibleName(), box->currentText());
+    showExternalFields();
+    if (problem.isEmpty()) problem = externalProblem();
     const auto* other = type();
     PaymentDraft draft{chosen(m_from), chosen(m_to), chosen(m_feeTo), 0, 0, m_reference->text().trimmed().toStdString(), m_day->later()};
     const auto read = [&](QLineEdit* edit, std::int64_t& minor, const QString& what) {
@@ -414,7 +484,7 @@ void NewPaymentDialog::review() {
     m_problem->setInk(warned.isEmpty() ? widgets::Ink::Muted : widgets::Ink::Text);
     if (!warned.isEmpty()) m_problem->setText((warned + u' ' + problem).trimmed());
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
-    else if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
+    else if (problem.isEmpty() && !isExternal(m_from) && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
         m_problem->setText(tr("%1 has %2 available: the bank will probably vote NO.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
     else if (!other && !m_fee->text().isEmpty() && m_fee->text() == m_fee->property("proposed").toString())
         m_problem->setText((tr("A fee is proposed so that the armed fault is shown with three banks.") + u' ' + problem).trimmed());

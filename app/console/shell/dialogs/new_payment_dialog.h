@@ -4,6 +4,7 @@
 #pragma once
 #include <QDialog>
 #include <array>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -51,6 +52,10 @@ class NewPaymentDialog : public QDialog {
 
   private:
     void fillAccounts(const Accounts& last);
+    void addExternalBanks(const Accounts& last);
+    bool isExternal(const QComboBox* box) const;
+    void showExternalFields();
+    QString externalProblem() const;
     view::AccountRow chosen(const QComboBox* box) const;
     void fillProtocols();
     void askTypes();
@@ -68,6 +73,8 @@ class NewPaymentDialog : public QDialog {
     QFormLayout* m_form;
     std::vector<client::PaymentType> m_types;  // those in m_type behind the transfer
     QLineEdit *m_amount, *m_fee, *m_reference, *m_expires;
+    std::map<const QComboBox*, QLineEdit*> m_externalNames;  // External accounts cannot be listed, so their names are typed.
+    QLineEdit* m_currency;                                   // needed if both accounts are external
     DayField* m_day;
     widgets::TextLabel *m_problem, *m_sum;
     QPushButton* m_pay;
