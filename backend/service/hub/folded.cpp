@@ -104,6 +104,12 @@ void fold_durable(view::View& view, const events::Event& event) {
         view.fold(event);
 }
 
+bool may_abandon(const events::Event& event) {
+    if (event.kind == events::EventKind::append) return event.record() && event.record()->kind == events::RecordKind::raft_term;
+    if (event.kind == events::EventKind::elect) return only_delivered_once(event);
+    return event.kind == events::EventKind::restart || event.topic() == events::NoteTopic::reachable;
+}
+
 // The payment has no branch in doubt, and a view that knows the current state of the nodes ends or drops it (view/fold/abandoned.cpp).
 bool is_abandoned(const std::vector<events::Event>& list, const view::View& nodes) {
     const auto decides = [](const events::Event& event) { return event.record() && event.record()->outcome != events::Outcome::none; };
@@ -278,6 +284,7 @@ void Folded::fold(events::Event&& event) {
     m_with_open.reset();
     if (event.xid.empty()) {
         m_view.fold(event);
+        if (may_abandon(event)) std::erase_if(m_open, [this](const auto& one) { return is_abandoned(events_of(*one.second), m_view); });
         if (!is_node_state(event)) return;
         if (event.topic() == events::NoteTopic::reachable) {  // no further late events will complete these payments
             std::vector<base::Xid> late;
@@ -285,8 +292,6 @@ void Folded::fold(events::Event&& event) {
                 if (open->fresh.empty() || open->fresh.front().node == event.node) late.push_back(xid);
             for (const base::Xid& xid : late) settle(xid, true);
         }
-        if (event.kind == events::EventKind::restart || event.kind == events::EventKind::elect || view::changes_reachability(event))
-            std::erase_if(m_open, [this](const auto& one) { return is_abandoned(events_of(*one.second), m_view); });
         m_node_events.push_back(std::move(event));
         if (m_node_events.size() >= m_thin_at) thin_node_events();
         return;

@@ -17,7 +17,8 @@ bool is_forgotten(const FoldedTransaction& tx, const NodeTable& nodes, std::int6
     if (!coordinator || coordinator->state == NodeState::unreachable || !nodes.shape()) return false;
     const NodeTable::Observation seen = nodes.observation(coordinator->node);
     const bool restarted = tx.xid.incarnation < coordinator->incarnation && seen.started_hlc != 0 && seen.started_hlc <= hlc;
-    const bool deposed = seen.election_hlc != 0 && seen.election_hlc <= hlc && (tx.begun_hlc < seen.election_hlc || !tx.whole_payment);
+    const std::int64_t role_hlc = std::max(seen.election_hlc, seen.term_hlc);
+    const bool deposed = role_hlc != 0 && role_hlc <= hlc && (tx.begun_hlc < role_hlc || !tx.whole_payment);
     if ((!restarted && !deposed) || !nodes.shape()->manages(coordinator->node)) return false;
     // A Raft replica resumes nothing from its BEGIN.
     if (commit::declared_of((tx.protocol.name.empty() ? nodes.shape()->protocol : tx.protocol).name).replicates) return true;
@@ -38,15 +39,20 @@ void PaymentLifecycle::end_if_abandoned(Slot slot, std::int64_t hlc) {
     if (!is_forgotten(seen, m_nodes, hlc) || m_logs.may_have_lost(seen.xid.coordinator, seen.xid)) return;
     const auto may_be_voting = [&](const Branch& branch) {
         const NodeRow* row = m_nodes.find(branch.node);
-        if (!row || row->state == NodeState::unreachable || row->state == NodeState::unknown || branch.waiting) return true;
+        if (!row || row->state == NodeState::unreachable || row->state == NodeState::unknown) return true;
+        if (branch.waiting && branch.waiting_hlc >= m_nodes.observation(branch.node).started_hlc) return true;
         return m_logs.may_have_lost(branch.node, seen.xid) || std::ranges::any_of(m_logs.unsynced(branch.node), [&](const auto& one) {
                    return one.record->xid == seen.xid && one.forced;
                });
     };
     if (std::ranges::any_of(seen.branches, may_be_voting)) return;
     m_changed.push_back(seen.xid);
-    if (std::ranges::none_of(seen.branches, prevents_commit)) return m_payments.drop_open(slot);
     Transaction& tx = m_payments.edit(slot);
+    for (Branch& branch : tx.branches) m_locks.stop_waiting(slot, branch);
+    if (std::ranges::none_of(tx.branches, prevents_commit)) {
+        m_locks.finish(slot);
+        return m_payments.drop_open(slot);
+    }
     tx.decision = Outcome::abort;
     tx.decision_durable = true;
     decided(tx, Outcome::abort, hlc);

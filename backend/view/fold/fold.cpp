@@ -47,9 +47,11 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
         if (event.durable) records.take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
         records.accepted(event.node, *event.record());
     }
+    const bool new_term = event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::raft_term;
+    if (new_term) nodes.observe(event.node).term_hlc = event.hlc;
     if (!event.xid.empty()) {
         if (const Slot slot = payments.find(event.xid); slot != TransactionTable::none) lifecycle.end_if_abandoned(slot, event.hlc);
-    } else if (event.kind == events::EventKind::restart || event.kind == events::EventKind::elect || event.topic() == events::NoteTopic::reachable) {
+    } else if (new_term || event.kind == events::EventKind::restart || event.kind == events::EventKind::elect || event.topic() == events::NoteTopic::reachable) {
         for (const Slot slot : payments.open_slots()) lifecycle.end_if_abandoned(slot, last.hlc);
     }
 }

@@ -165,10 +165,13 @@ class LateEventsTest : public QObject {
   private slots:
     void no_payment_stays_preparing() {
         using namespace late_events_test;
-        for_each_run(14, [](const DelayedTrace& run) {
+        const auto check = [](const DelayedTrace& run) {
             return unfinished(state_of(tests::fold(run.timely), false), "view") +
                    unfinished(state_of(subscribed(run.timely, {}), false), "subscriber");
-        });
+        };
+        for_each_run(14, check);
+        QCOMPARE(check({"raft-2pc", 21}), "");   // A crash ends a lock wait.
+        QCOMPARE(check({"raft-2pc", 140}), "");  // A higher term deposes the leader.
     }
 
     void a_payment_that_commits_is_never_shown_as_aborted() {
