@@ -36,8 +36,9 @@ std::string compare_accounts_of(World& world, NodeId node) {
         if (record->kind == RecordKind::prepared && !done(branch.prepared_ns) && !lost(event.xid))
             return problem(event.xid, " is logged as prepared without a YES from the accounts");
         if (record->kind != RecordKind::decision && record->kind != RecordKind::heuristic) continue;
-        if (record->kind == RecordKind::decision && record->heuristic != events::Heuristic::none) continue;  // It books nothing.
-        if (lost(event.xid) && !done(branch.prepared_ns)) continue;
+        // A branch that was restored from other logs may never have been prepared, or its Prepare may still be on its way.
+        const bool restored_abort = lost(event.xid) && record->outcome == Outcome::abort;
+        if (restored_abort && model.outcome(event.xid) != Outcome::commit) continue;
         if (!done(branch.ended_ns) || model.outcome(event.xid) != record->outcome)
             return problem(event.xid, " is logged with an outcome that the accounts have not booked");
         if (events::ended_externally(*record) && !branch.by_hand && !forced.contains(event.xid))
