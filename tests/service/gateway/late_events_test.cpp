@@ -218,14 +218,16 @@ class LateEventsTest : public QObject {
     void subscribers_end_the_same() {
         using namespace late_events_test;
         QFETCH(bool, records_only);
-        for_each_run(12, [&](const DelayedTrace& run) {
+        const auto check = [&](const DelayedTrace& run) {
             if (!view::is_unreachable(subscribed(run.stale(), {}), *run.host.begin())) return std::string(" the mark is missing");
             if (run.back_hlc <= run.timely.back().hlc) return std::string();
             const Lines expected = state_of(tests::fold(run.timely), false);
             const Lines during = state_of(subscribed(run.stale(), run.rest(records_only)), false);
             const Lines after = state_of(subscribed(joined(run.stale(), run.rest(records_only)), {}), false);
             return difference(during, expected) + difference(after, expected);
-        });
+        };
+        for_each_run(12, check);
+        QCOMPARE(check({"2pc", 48}), "");  // A repeated COMMIT of a finished payment arrives late.
     }
 
     void invariants_raise_no_false_violation() {
