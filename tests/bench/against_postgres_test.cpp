@@ -110,6 +110,7 @@ class AgainstPostgresTest : public QObject {
                 sum += run_sql(uri, "SELECT sum(balance_minor) FROM indoubt_accounts");
                 QCOMPARE(run_sql(uri, "SELECT count(*) FROM pg_prepared_xacts"), 0);
                 QVERIFY(static_cast<double>(run_sql(uri, "SELECT count(*) FROM indoubt_journal")) >= ours.per_second * 5);
+                run_sql(uri, "DELETE FROM indoubt_journal");  // so that the next round counts only its own
             }
             QCOMPARE(sum, 3 * opening * accounts);
             const TransferLoad theirs = run_postgres_transfers(servers.loopback(), user.file("decisions").toStdString(), accounts, clients, 1, 5);

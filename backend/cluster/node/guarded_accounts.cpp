@@ -100,8 +100,9 @@ base::Result<events::Outcome> GuardedAccounts::logged_outcome(const base::Xid& x
     for (const events::Event& event : found->events) {
         const events::Record& record = *event.record();
         if (record.coordinator) continue;
-        // A forced outcome precedes the decision, and is the one that was booked.
-        if (record.kind == events::RecordKind::heuristic || record.kind == events::RecordKind::decision) return record.outcome;
+        if (record.kind == events::RecordKind::heuristic)
+            return base::failed_precondition(msg("the log already has a heuristic outcome for it"));
+        if (record.kind == events::RecordKind::decision) return record.outcome;
         prepared = prepared || record.kind == events::RecordKind::prepared;
     }
     if (prepared) return unknown;  // Its outcome has not reached the disk.

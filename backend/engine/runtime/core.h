@@ -265,6 +265,7 @@ class Core {
     void on_booked(const Xid& xid, events::Outcome outcome, Outputs& outputs);
     void on_recovered(const ports::AccountsAnswer& answer, Outputs& outputs);
     void end_orphan(const Xid& xid, Outputs& outputs);
+    void report_orphan(const Xid& xid, const Text& why, Outputs& outputs);
     // ---- a log that has lost records: core_losses.cpp ----
     bool outdated(const Key& key, const Instance& instance) const;
     bool distrusts(const Xid& xid) const;

@@ -28,15 +28,6 @@ events::Note accounts_note(NoteTopic topic, Text text, Outcome outcome = Outcome
     return note;
 }
 
-// How a finished branch was booked. None: the node does not remember.
-Outcome booked_outcome(const FinishedXids& finished, const Xid& xid) {
-    if (const auto forced = finished.heuristic(xid); forced != events::Heuristic::none)
-        return forced == events::Heuristic::commit ? Outcome::commit : Outcome::abort;
-    const events::Knowledge known = finished.knowledge(xid);
-    if (known == events::Knowledge::unknown) return Outcome::none;
-    return known == events::Knowledge::committed ? Outcome::commit : Outcome::abort;
-}
-
 }  // namespace
 
 void Core::prepare_externally(const Xid& xid, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {
@@ -96,6 +87,7 @@ void Core::on_accounts_answer(const ports::AccountsAnswer& answer, Outputs& outp
     INDOUBT_CHECK(answer.failed || answer.outcome != Outcome::none, "the accounts port reports a reply without an outcome as a failure");
 
     if (branch->step != AccountsStep::booking) {
+        if (answer.failed && branch->step == AccountsStep::orphaned) report_orphan(answer.xid, answer.text, outputs);
         if (!answer.failed && (branch->step == AccountsStep::orphaned || answer.outcome != branch->outcome)) {
             const Text text = msg("the external accounts still had a branch of %1, which has now ended with %2", answer.xid.text(),
                                   events::word(answer.outcome));
@@ -170,23 +162,31 @@ void Core::on_recovered(const ports::AccountsAnswer& answer, Outputs& outputs) {
 }
 
 void Core::end_orphan(const Xid& xid, Outputs& outputs) {
-    Outcome outcome = booked_outcome(m_finished, xid);
-    if (const auto* open = records(xid, false)) {
-        const auto forced = std::ranges::find(*open, events::RecordKind::heuristic, &events::Record::kind);
-        if (forced == open->end()) return;  // It is in doubt, or about to finish.
-        outcome = (*forced)->outcome;
-    }
-    if (outcome == Outcome::none && m_losses.cover(xid, m_config.self)) {
-        const Text text =
-            msg("the external accounts have a prepared branch of %1, but %2 has lost its records of that period; the branch "
-                "is left in doubt",
-                xid.text(), m_config.self.name());
-        return observe({}, EventKind::note, accounts_note(NoteTopic::none, text), 0, 0, outputs);
+    const auto* open = records(xid, false);
+    const bool heuristic = open ? std::ranges::count(*open, events::RecordKind::heuristic, &events::Record::kind) > 0
+                                : m_finished.heuristic(xid) != events::Heuristic::none;
+    // That outcome may have come from the wrong database, and an operator may have corrected the balances since. Neither call is safe.
+    if (heuristic) return report_orphan(xid, msg("the log already has a heuristic outcome for it"), outputs);
+    if (open) return;  // It is in doubt, or about to finish.
+    const events::Knowledge known = m_finished.knowledge(xid);
+    if (known == events::Knowledge::unknown && m_losses.cover(xid, m_config.self)) {
+        if (!m_losses.open()) report_orphan(xid, msg("the node has lost its records of that period"), outputs);
+        return;
     }
     // Without a PREPARED record no YES has left this node, so the payment cannot have committed with this branch.
-    auto call = m_books.external()->end(xid, outcome == Outcome::none ? Outcome::abort : outcome, AccountsStep::orphaned, 0);
-    call.orphan = outcome == Outcome::none;
+    const Outcome outcome = known == events::Knowledge::committed ? Outcome::commit : Outcome::abort;
+    auto call = m_books.external()->end(xid, outcome, AccountsStep::orphaned, 0);
+    call.orphan = known == events::Knowledge::unknown;
     outputs.push_back({std::move(call)});
+}
+
+void Core::report_orphan(const Xid& xid, const Text& why, Outputs& outputs) {
+    if (!m_books.external()->first_report(xid)) return;
+    const Text text =
+        msg("the branch of %1 is left prepared in the external accounts: %2. If it stays prepared, check the payment's outcome "
+            "and end the branch there",
+            xid.text(), why);
+    observe({}, EventKind::note, accounts_note(NoteTopic::none, text), 0, 0, outputs);
 }
 
 }  // namespace indoubt::runtime

@@ -50,7 +50,8 @@ class ExternalAccounts {
     const std::optional<Text>& outage() const { return m_outage; }  // why the last Recover failed
     void call_failed() { m_needs_recovery = true; }
     bool needs_recovery() const { return m_needs_recovery; }  // a call has failed since the last Recover began
-    bool recovering() const { return m_recovering; }
+    // Returns true once for an orphan, for as long as Recover keeps listing it.
+    bool first_report(const base::Xid& orphan) { return m_reported.insert(orphan).second; }
 
     friend bool operator==(const ExternalAccounts& a, const ExternalAccounts& b) {
         return a.m_branches == b.m_branches && a.m_recovering == b.m_recovering && a.m_overlapped == b.m_overlapped &&
@@ -63,6 +64,7 @@ class ExternalAccounts {
     bool m_recovering = false, m_needs_recovery = false;
     std::set<base::Xid> m_overlapped;  // forgotten while Recover is under way
     std::optional<Text> m_outage;
+    std::set<base::Xid> m_reported;  // not part of the value
 };
 
 }  // namespace indoubt::runtime

@@ -134,6 +134,28 @@ class ExternalBranchTest : public QObject {
         QCOMPARE(world.act(OrderKind::forget), base::ErrorCode::ok);
     }
 
+    // An empty database says that the branch has aborted. The right one, which is connected later, still has it prepared.
+    void a_branch_that_reappears_after_a_heuristic_outcome_is_reported_once_and_left_alone() {
+        ExternalWorld world;
+        world.prepare();
+        world.service().end_by_hand(world.xid, Outcome::abort);
+        world.pass(100);
+        QVERIFY(world.logged(RecordKind::damage));
+        auto to_node = std::exchange(world.service().answered, [](const ports::AccountsAnswer&) {});
+        world.service().call({ports::AccountsMethod::prepare, world.xid});
+        world.service().answered = std::move(to_node);
+        for (int round = 0; round < 4; ++round) {
+            if (round == 2) QCOMPARE(world.act(OrderKind::forget), base::ErrorCode::ok);
+            world.recover_accounts();
+            world.pass(100);
+            QVERIFY(world.service().model().prepared.contains(world.xid));
+        }
+        const auto reports = [](const events::Event& event) {
+            return event.note() && event.note()->text.english().find("is left prepared") != std::string::npos;
+        };
+        QCOMPARE(std::ranges::count_if(world.trace(), reports), 1);
+    }
+
     void unsuitable_protocols_are_rejected() {
         for (const char* protocol : {"2pc-pc", "3pc-quorum", "3pc-e3pc"}) {
             ExternalWorld world;

@@ -13,13 +13,14 @@ const PROTO = "proto/indoubt/v1/accounts_service.proto";
 const { values: options } = parseArgs({
   options: {
     listen: { type: "string", default: "127.0.0.1:50051" },
-    db: { type: "string", default: "accounts.sqlite" },
+    db: { type: "string" },
     cert: { type: "string" },
     key: { type: "string" },
     ca: { type: "string" },
   },
 });
 
+if (!options.db) throw new Error("pass --db FILE, and use the same file after a restart");
 const db = new Database(options.db);
 db.defaultSafeIntegers(true); // Amounts are BigInt, because a Number is rounded above 2^53.
 db.exec(`
@@ -50,6 +51,7 @@ function prepare({ branchId, legs, payment }) {
 // The balance must stay valid whichever prepared branches commit. The holds include this leg.
 function check(leg) {
   const [account] = query("SELECT currency, balance FROM accounts WHERE name = ?", leg.account);
+  if (leg.bank) return { reason: "REASON_UNKNOWN_ACCOUNT", text: `there are no accounts of bank ${leg.bank} here` };
   if (!account) return { reason: "REASON_UNKNOWN_ACCOUNT", text: `there is no account ${leg.account}` };
   if (account.currency !== leg.currency) return { reason: "REASON_WRONG_CURRENCY", text: `${leg.account} is in ${account.currency}` };
   const holds = query("SELECT amount FROM holds WHERE account = ?", leg.account);

@@ -47,6 +47,8 @@ class Accounts:
     def check(self, leg: Any) -> Reply | None:
         """The balance must stay valid whichever prepared branches commit. The holds include this leg."""
         account = self.db.execute("SELECT currency, balance FROM accounts WHERE name = ?", (leg.account,)).fetchone()
+        if leg.bank:
+            return {"reason": "REASON_UNKNOWN_ACCOUNT", "text": f"there are no accounts of bank {leg.bank} here"}
         if not account:
             return {"reason": "REASON_UNKNOWN_ACCOUNT", "text": f"there is no account {leg.account}"}
         currency, balance = account
@@ -108,7 +110,7 @@ def handler(accounts: Accounts, messages: Any, method: Any) -> Any:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--listen", default="127.0.0.1:50051", metavar="HOST:PORT")
-    parser.add_argument("--db", default="accounts.sqlite", metavar="FILE")
+    parser.add_argument("--db", required=True, metavar="FILE", help="must be the same file after a restart")
     for name in ("--cert", "--key", "--ca"):
         parser.add_argument(name, type=Path, metavar="FILE", help="for mutual TLS")
     options = parser.parse_args()
