@@ -78,7 +78,9 @@ std::string sum_line(const backup::SumVerdict& sum) {
     if (sum.money.external > 0) line += ", " + text(sum.money.external) + " paid to external accounts";
     if (sum.money.external < 0) line += ", " + text(-sum.money.external) + " received from external accounts";
     if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " in transit";
-    if (sum.money.forced != 0) line += ", " + text(sum.money.forced) + " of it from heuristic damage";
+    if (sum.money.forced != 0)
+        line += ", " + text(sum.money.forced) +
+                (sum.money.external == 0 ? " of it from heuristic damage" : " difference from heuristic damage");
     if (!sum.known()) {
         if (sum.money.unbooked != 0) line += ", " + text(sum.money.unbooked) + " lost and not recovered";
         if (sum.unopened > 0) line += ", " + counted(sum.unopened, "opening balance") + " lost";

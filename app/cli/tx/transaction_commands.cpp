@@ -134,7 +134,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
                local_time(tx.begun_hlc), (tx.open() ? ", " : ", duration ") + base::duration_text(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
     if (!tx.reason.empty()) say("abort reason: {}  (pain.002: {})\n", view::why_aborted(tx), view::iso_text(tx));
     if (const std::string cause = view::why(tx, broken); !cause.empty()) say("{}\n", cause);
-    const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared; });
+    const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared && branch.booking == events::Outcome::none; });
     if (const Proof proof = proof_of(tx); waits && proof.outcome != events::Outcome::none)
         say("{}. To deliver the decision to the branches in doubt (forces nothing): indoubtctl tx deliver {}\n", capitalized(proof.text), tx.xid.text());
     if (!payment.remark.empty()) say("{}\n", payment.remark);

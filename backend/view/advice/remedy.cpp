@@ -25,7 +25,7 @@ Text ground_text(const commit::Advice& advice, bool with_record) {
     switch (advice.ground) {
         case Ground::all_agree:
             if (advice.toward == events::Outcome::none) return msg("the payment has finished at every branch; no action is needed");
-            return msg("the payment has finished with %1 at every branch; no action is needed", toward);
+            return msg("the payment has finished with the decision %1; no action is needed", toward);
         case Ground::decision_record:
             return msg("%1 has decided %2", node, outcome) + record;
         case Ground::branch_outcome:

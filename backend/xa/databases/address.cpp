@@ -23,7 +23,7 @@ using base::invalid_argument;
 base::Error no_password() {
     return invalid_argument(
         msg("it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or "
-            "~/.my.cnf (MySQL, MariaDB), or you are prompted for it"));
+            "~/.my.cnf (MySQL, MariaDB)"));
 }
 
 // A part of the URI with its escapes read; empty: it has none.
