@@ -46,11 +46,16 @@ std::string damage_text(const view::Transaction& tx, const advice::ForcedAgainst
     return "Heuristic damage: the decision is " + std::string(events::word(against.proved)) + ", and " + join(names_of(against.branches), " and ") + (against.branches.size() == 1 ? " was" : " were") + " forced to the opposite outcome" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " affected");
 }
 
-void print_evidence(const std::vector<commit::Reading>& readings, const commit::Quorum& quorum) {
+Text reading_text(const view::Transaction& tx, const commit::Reading& reading) {
+    const view::Branch* branch = reading.coordinator ? nullptr : tx.branch(reading.node);
+    return branch && branch->ended_externally ? view::ended_externally_text(branch->heuristic) : base::verbatim(commit::word(reading));
+}
+
+void print_evidence(const view::Transaction& tx, const std::vector<commit::Reading>& readings, const commit::Quorum& quorum) {
     Table table({{"NODE"}, {"ROLE"}, {"STATE"}, {"RECORD", Align::right}, {"AS OF"}});
     const auto as_of = [](bool reached, std::int64_t when) { return reached ? std::string("now") : when > 0 ? "last seen " + local_time(when) : std::string("never"); };
     for (const auto& reading : readings)
-        table.row({full_name(reading.node), reading.coordinator ? "coordinator" : "branch", std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-", as_of(reading.reached, reading.as_of_ns)});
+        table.row({full_name(reading.node), reading.coordinator ? "coordinator" : "branch", reading_text(tx, reading).english(), reading.lsn > 0 ? std::to_string(reading.lsn) : "-", as_of(reading.reached, reading.as_of_ns)});
     say("\n");
     table.print();
     if (quorum.size > 1) say("Quorum is {} of {}: {}\n", quorum.size, quorum.keepers.size(), [&] {
@@ -77,7 +82,7 @@ void print_external(const view::View& known, const view::Transaction& tx, const 
         if (branch.ended_externally && against.branches.empty()) say("{} was {}.\n", branch.node.name(), view::ended_externally_text(branch.heuristic));
     }
     if (const Text booking = view::booking_text(known, tx); !booking.empty())
-        say("{}.\nCheck that service or database. The branch retries automatically and rejects operator actions until then.\n", capitalized(booking));
+        say("{}\nCheck that service or database. The branch retries automatically and rejects operator actions until then.\n", capitalized(booking));
 }
 
 struct Known {
@@ -140,7 +145,7 @@ void advise(Context& context, const base::Xid& xid) {
         say_xa(there);
         auto asked_here = readings;  // its manager is no node of this cluster
         std::erase_if(asked_here, [&](const commit::Reading& one) { return one.node == payment->xid.coordinator; });
-        print_evidence(asked_here, quorum);
+        print_evidence(*payment, asked_here, quorum);
         return context.message(missing_coverage(coverage));
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(*payment, against));
@@ -162,7 +167,7 @@ void advise(Context& context, const base::Xid& xid) {
     }
     else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To remove it from the lists (it stays in the log): {}\n", next);
     say("Customer message: {}\n", customer);
-    print_evidence(readings, quorum);
+    print_evidence(*payment, readings, quorum);
     context.message(missing_coverage(coverage));
 }
 

@@ -17,8 +17,8 @@ std::vector<Text> external_locations(const events::ClusterShape& shape) {
     std::vector<Text> sentences;
     for (const auto& member : shape.members)
         if (!member.accounts.empty())
-            sentences.push_back(
-                msg("The accounts of %1 are kept at %2, so their balances are unknown here.", member.node.name(), member.accounts));
+            sentences.push_back(msg("The accounts of %1 are kept at %2, so their balances are unknown here.", member.node.name(),
+                                    member.accounts.substr(0, member.accounts.find('?'))));
     return sentences;
 }
 

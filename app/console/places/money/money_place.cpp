@@ -179,7 +179,10 @@ QWidget* MoneyPlace::makeAccounts() {
     connect(m_accounts, &AccountsModel::scanned, this, &MoneyPlace::showSums);
     connect(m_accountsTable, &widgets::DataTable::holdChanged, m_accounts, &AccountsModel::setHeld);
     connect(m_accounts, &AccountsModel::waiting, m_accountsTable, &widgets::DataTable::setWaiting);
-    return column({m_accountsHead, row, new widgets::Rule(Qt::Horizontal, false, this), m_accountsTable}, this);
+    m_external = widgets::wrappedLabel("externalAccounts", theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_external->setContentsMargins(12, 6, 12, 6);
+    m_external->hide();
+    return column({m_accountsHead, row, m_external, new widgets::Rule(Qt::Horizontal, false, this), m_accountsTable}, this);
 }
 
 QWidget* MoneyPlace::makeSums() {
@@ -196,10 +199,7 @@ QWidget* MoneyPlace::makeSums() {
     m_sumsTable->setStretchMinimum(100);
     m_sumsTable->sortByHead();
     for (const int c : {1, 2, 3, 4}) m_sumsTable->setItemDelegateForColumn(c, new widgets::AmountDelegate(m_sumsTable, c == 1, c > 1));
-    m_external = widgets::wrappedLabel("externalAccounts", theme::TextRole::Small, widgets::Ink::Muted, this);
-    m_external->setContentsMargins(12, 6, 12, 6);
-    m_external->hide();
-    return column({m_sumsHead, m_sumsTable, m_external}, this);
+    return column({m_sumsHead, m_sumsTable}, this);
 }
 
 QWidget* MoneyPlace::makeHolds() {

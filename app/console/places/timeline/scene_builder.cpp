@@ -117,6 +117,11 @@ void addSpans(const view::TimelineModel& model, Scene& scene) {
                 break;
             case view::BandKind::waiting:
                 span.kind = SceneSpan::Kind::Waiting;
+                if (const auto& wait = model.events[static_cast<std::size_t>(band.begin)]; wait.topic() == events::NoteTopic::accounts_waiting) {
+                    constexpr qsizetype longest = 60;  // The table of events has the whole text.
+                    const QString reason = feed::localized(wait.note()->text);
+                    scene.marks.push_back({SceneMark::Kind::Note, band.begin, reason.size() > longest ? reason.left(longest) + u'…' : reason});
+                }
                 break;
             case view::BandKind::down:
                 span.kind = SceneSpan::Kind::Down;

@@ -168,7 +168,7 @@ void ClusterMap::paintLink(QPainter& painter, const theme::Tokens& tokens, const
     const bool broken = away || node.cut == MapNode::Cut::Both, half = !away && (node.cut == MapNode::Cut::NotHeard || node.cut == MapNode::Cut::Deaf);
     const bool unknown = node.state == view::NodeState::unknown || node.state == view::NodeState::unreachable;
     QPen pen(broken ? tokens.blocked : tokens.muted, broken ? 1.5 : 1.2);
-    if (broken || unknown) pen.setDashPattern({3, 3});
+    if (broken || unknown || m_nodes[m_leader].state == view::NodeState::unreachable) pen.setDashPattern({3, 3});
     painter.setPen(pen);
     const QPointF a(from.center().x(), from.bottom()), b(to.center().x(), to.top());
     if (half) paintHalfCut(painter, tokens, a, b, node.cut == MapNode::Cut::NotHeard);
@@ -187,13 +187,14 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     const bool selected = node.node == m_selected;
     painter.setBrush(selected ? tokens.selection : tokens.panel);
     const bool first = m_managers > 1 && node.leads;
-    QPen edge(down ? tokens.blocked : selected ? tokens.accent : unknown ? tokens.muted : first ? tokens.text : tokens.border, down || first ? 1.5 : 1);
+    QPen edge(down || node.accountsFail ? tokens.blocked : selected ? tokens.accent : unknown ? tokens.muted : first ? tokens.text : tokens.border, down || first ? 1.5 : 1);
     if (down || unknown) edge.setDashPattern({3, 2});
     painter.setPen(edge);
     painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), theme::grid::radius, theme::grid::radius);
     const QRectF plate(box.left() + 6, box.top() + 6, 16, 16);
     if (down) theme::paintGlyph(painter, theme::Glyph::Crash, plate, tokens);
     else if (suspended) theme::paintGlyph(painter, theme::Glyph::Suspended, plate, tokens);
+    else if (node.accountsFail) theme::paintGlyph(painter, theme::Glyph::Partition, plate, tokens);
     else theme::paintPlate(painter, plate, node.id, tokens);
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     painter.setPen(tokens.text);
@@ -201,7 +202,7 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     const qreal nameLeft = stacked ? box.left() + 5 : plate.right() + 4, lineHeight = 13;
     const qreal nameWidth = box.right() - nameLeft - (node.coordinator ? 5 : 2);
     // When a status icon replaces the plate, the node's letter precedes the name.
-    const QString prefix = down || suspended ? node.id + u' ' : QString();
+    const QString prefix = down || suspended || node.accountsFail ? node.id + u' ' : QString();
     if (stacked) painter.drawText(plate.translated(plate.width() + 4, 0), Qt::AlignLeft | Qt::AlignVCenter, prefix);
     QStringList lines = nameLines(stacked ? node.name : prefix + node.name, painter.fontMetrics(), static_cast<int>(nameWidth));
     if (lines.isEmpty() && !stacked) lines << prefix;

@@ -24,6 +24,7 @@ struct MapNode {
     QString link;              // "168": messages a second with the coordinator; "asks 2/s" when it does not answer
     enum class Cut { None, NotHeard, Deaf, Both } cut = Cut::None;  // of the link: what it sends is lost, what is sent to it, or either
     QString apart;             // "B → C cut": what else a fault cuts here, between nodes that no line joins; may be empty
+    bool accountsFail = false;  // it is up, but cannot use its external accounts
 };
 
 // "T → B cut": what T sends does not reach B; "T - B cut": neither way.

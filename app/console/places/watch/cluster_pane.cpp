@@ -215,6 +215,7 @@ void ClusterPane::refresh() {
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
             node.second = syncText(row);
             if (!row.accounts_problem.empty()) {
+                node.accountsFail = true;
                 node.first = tr("accounts failing");
                 node.second = feed::localized(row.accounts_problem);
             }
