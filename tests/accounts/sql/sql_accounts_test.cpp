@@ -266,7 +266,7 @@ class SqlAccountsTest : public QObject {
         QCOMPARE(caller.answer(open), "prepared");
         m_server->kill();
         Caller successor(address());
-        VERIFY_MATCH(successor.abort(open), "^failed");
+        VERIFY_MATCH(successor.abort(open), "^failed: [^\t]*connect[^\t]*$");
         restart();
         VERIFY_MATCH(caller.pay({debit("bob", 999999)}), "^insufficient funds");
         QCOMPARE(caller.pay({credit("bob", 11)}), "committed");
