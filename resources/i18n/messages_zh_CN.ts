@@ -4,6 +4,10 @@
 <context>
     <name>backend</name>
     <message>
+        <source>external accounts unavailable</source>
+        <translation>外部账户不可用</translation>
+    </message>
+    <message>
         <source>not connected to a cluster</source>
         <translation>未连接到集群</translation>
     </message>
@@ -90,6 +94,214 @@
     <message>
         <source>no database is attached in the environment %1. Attach one with `indoubtctl database add NAME URI`, or start two practice databases with `indoubtctl database drill`</source>
         <translation>环境 %1 中没有已接入的数据库。可用 `indoubtctl database add NAME URI` 接入，或用 `indoubtctl database drill` 启动两个演练数据库</translation>
+    </message>
+    <message>
+        <source>accounts of %1: %2</source>
+        <translation>%1 的账户：%2</translation>
+    </message>
+    <message>
+        <source>the address is longer than %1 bytes</source>
+        <translation>地址超过 %1 字节</translation>
+    </message>
+    <message>
+        <source>the address is not valid UTF-8</source>
+        <translation>地址不是有效的 UTF-8</translation>
+    </message>
+    <message>
+        <source>the address must begin with grpc://, postgresql://, mariadb:// or mysql://</source>
+        <translation>地址必须以 grpc://、postgresql://、mariadb:// 或 mysql:// 开头</translation>
+    </message>
+    <message>
+        <source>accounts: expected NODE=URI, such as B=grpc://127.0.0.1:50051</source>
+        <translation>accounts：应为 NODE=URI，例如 B=grpc://127.0.0.1:50051</translation>
+    </message>
+    <message>
+        <source>accounts: node %1 is given twice</source>
+        <translation>accounts：节点 %1 被指定了两次</translation>
+    </message>
+    <message>
+        <source>accounts: %1 is not a participant; the participants are A to %2</source>
+        <translation>accounts：%1 不是参与者；参与者为 A 至 %2</translation>
+    </message>
+    <message>
+        <source>a grpc:// address takes only the parameters ca, cert and key</source>
+        <translation>grpc:// 地址只接受参数 ca、cert 和 key</translation>
+    </message>
+    <message>
+        <source>the address has the parameter %1 twice</source>
+        <translation>地址中的参数 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>the parameter %1 must be the absolute path of a PEM file</source>
+        <translation>参数 %1 必须是 PEM 文件的绝对路径</translation>
+    </message>
+    <message>
+        <source>the parameter key requires the parameter cert</source>
+        <translation>参数 key 需要与参数 cert 一起使用</translation>
+    </message>
+    <message>
+        <source>the address of an accounts service must be grpc://HOST:PORT, with an IP address or a DNS name and a port from 1 to 65535</source>
+        <translation>账户服务的地址必须是 grpc://HOST:PORT，其中主机为 IP 地址或 DNS 名称，端口为 1 至 65535</translation>
+    </message>
+    <message>
+        <source>a grpc:// address must not contain a user or a password; use a client certificate instead</source>
+        <translation>grpc:// 地址不得包含用户名或密码；请改用客户端证书</translation>
+    </message>
+    <message>
+        <source>the outcome must be BRANCH_OUTCOME_COMMITTED or BRANCH_OUTCOME_ABORTED</source>
+        <translation>结果必须是 BRANCH_OUTCOME_COMMITTED 或 BRANCH_OUTCOME_ABORTED</translation>
+    </message>
+    <message>
+        <source>VOTE_YES must not have a reason</source>
+        <translation>VOTE_YES 不得附带原因</translation>
+    </message>
+    <message>
+        <source>the vote must be VOTE_YES or VOTE_NO</source>
+        <translation>投票必须是 VOTE_YES 或 VOTE_NO</translation>
+    </message>
+    <message>
+        <source>VOTE_NO must have a reason, such as REASON_DECLINED</source>
+        <translation>VOTE_NO 必须附带原因，例如 REASON_DECLINED</translation>
+    </message>
+    <message>
+        <source>branch %1 is listed with two different states</source>
+        <translation>分支 %1 被列出了两种不同的状态</translation>
+    </message>
+    <message>
+        <source>it is not the protobuf message that the contract defines</source>
+        <translation>它不是接口约定所定义的 protobuf 消息</translation>
+    </message>
+    <message>
+        <source>the service at %1 is busy with %2 other Prepare calls</source>
+        <translation>位于 %1 的服务正忙于处理另外 %2 个 Prepare 调用</translation>
+    </message>
+    <message>
+        <source>the service at %1 has not voted yet</source>
+        <translation>位于 %1 的服务尚未投票</translation>
+    </message>
+    <message>
+        <source>the service at %1 ended %2 without a reply</source>
+        <translation>位于 %1 的服务结束了 %2，但没有应答</translation>
+    </message>
+    <message>
+        <source>the service at %1 sent an invalid reply to %2: %3</source>
+        <translation>位于 %1 的服务对 %2 返回了无效应答：%3</translation>
+    </message>
+    <message>
+        <source>the service at %1 did not answer %2 within %3</source>
+        <translation>位于 %1 的服务未在 %3 内应答 %2</translation>
+    </message>
+    <message>
+        <source>the service at %1 does not implement indoubt.v1.Accounts/%2</source>
+        <translation>位于 %1 的服务未实现 indoubt.v1.Accounts/%2</translation>
+    </message>
+    <message>
+        <source>the service at %1 is unavailable: %2</source>
+        <translation>位于 %1 的服务不可用：%2</translation>
+    </message>
+    <message>
+        <source>the service at %1 is unavailable over TLS (if it is running, check both certificates): %2</source>
+        <translation>无法通过 TLS 访问位于 %1 的服务（如果它正在运行，请检查双方的证书）：%2</translation>
+    </message>
+    <message>
+        <source>%1 failed at %2 with gRPC status %3: %4</source>
+        <translation>%1 在 %2 失败，gRPC 状态为 %3：%4</translation>
+    </message>
+    <message>
+        <source>payment %1 holds a database lock</source>
+        <translation>支付 %1 持有数据库锁</translation>
+    </message>
+    <message>
+        <source>prepared transaction %1 holds a database lock</source>
+        <translation>已准备的事务 %1 持有数据库锁</translation>
+    </message>
+    <message>
+        <source>a prepared transaction holds a database lock</source>
+        <translation>一个已准备的事务持有数据库锁</translation>
+    </message>
+    <message>
+        <source>session %1 of user %2 holds a database lock</source>
+        <translation>用户 %2 的会话 %1 持有数据库锁</translation>
+    </message>
+    <message>
+        <source>another session holds a database lock</source>
+        <translation>另一个会话持有数据库锁</translation>
+    </message>
+    <message>
+        <source>the address names no database; expected a URI such as mysql://USER@HOST:3306/DATABASE</source>
+        <translation>地址未指定数据库；应为类似 mysql://USER@HOST:3306/DATABASE 的 URI</translation>
+    </message>
+    <message>
+        <source>MySQL 8.0.30 or MariaDB 10.5.2 or later is required, but the server has version %1</source>
+        <translation>需要 MySQL 8.0.30 或 MariaDB 10.5.2 及以上版本，但服务器版本为 %1</translation>
+    </message>
+    <message>
+        <source>database user %1 needs the global privilege %2</source>
+        <translation>数据库用户 %1 需要全局权限 %2</translation>
+    </message>
+    <message>
+        <source>the database is read-only; connect to the primary or turn off %1</source>
+        <translation>数据库为只读；请连接主库或关闭 %1</translation>
+    </message>
+    <message>
+        <source>the database server is a replica; connect to the primary, or run RESET REPLICA ALL if it has been promoted</source>
+        <translation>该数据库服务器是副本；请连接主库，若它已被提升为主库，请执行 RESET REPLICA ALL</translation>
+    </message>
+    <message>
+        <source>the database could lose payments in a crash; set %1</source>
+        <translation>数据库崩溃时可能丢失支付；请设置 %1</translation>
+    </message>
+    <message>
+        <source>another database connection still holds branch %1; if this persists, end that connection or restart the database server</source>
+        <translation>另一个数据库连接仍持有分支 %1；如果持续如此，请终止该连接或重启数据库服务器</translation>
+    </message>
+    <message>
+        <source>%1 calls are already waiting for a database connection</source>
+        <translation>已有 %1 个调用在等待数据库连接</translation>
+    </message>
+    <message>
+        <source>cannot connect to the database: too many open files</source>
+        <translation>无法连接数据库：打开的文件过多</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>the database did not answer within %1</source>
+        <translation>数据库未在 %1 内应答</translation>
+    </message>
+    <message>
+        <source>the database's locks cannot be read: %1</source>
+        <translation>无法读取数据库的锁：%1</translation>
+    </message>
+    <message>
+        <source>the PostgreSQL server is a standby; connect to the primary</source>
+        <translation>该 PostgreSQL 服务器是备库；请连接主库</translation>
+    </message>
+    <message>
+        <source>prepared transactions are disabled; set max_prepared_transactions to 200 or more and restart PostgreSQL</source>
+        <translation>两阶段事务已禁用；请将 max_prepared_transactions 设为 200 或更大，并重启 PostgreSQL</translation>
+    </message>
+    <message>
+        <source>%1; increase max_prepared_transactions</source>
+        <translation>%1；请增大 max_prepared_transactions</translation>
+    </message>
+    <message>
+        <source>an account name in a database must be UTF-8 text without NUL characters</source>
+        <translation>数据库中的账户名必须是不含 NUL 字符的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>account %1: %2</source>
+        <translation>账户 %1：%2</translation>
+    </message>
+    <message>
+        <source>%1 is missing or not accessible to this database user, and cannot be created: %2</source>
+        <translation>%1 不存在或该数据库用户无权访问，且无法创建：%2</translation>
+    </message>
+    <message>
+        <source>invalid database address: %1</source>
+        <translation>数据库地址无效：%1</translation>
     </message>
     <message>
         <source>desktop: no session bus (%1); run the cluster in the recipient's desktop session</source>
@@ -516,6 +728,10 @@
         <translation>%1，另有 %2 个</translation>
     </message>
     <message>
+        <source>this needs the built-in ledger, but %1 is an external account</source>
+        <translation>此功能需要内置账本，但 %1 是外部账户</translation>
+    </message>
+    <message>
         <source>account '%1' not found</source>
         <translation>未找到账户“%1”</translation>
     </message>
@@ -856,8 +1072,16 @@
         <translation>已由 %1 认领</translation>
     </message>
     <message>
+        <source>a branch was ended outside Indoubt: review this payment individually</source>
+        <translation>有分支在 Indoubt 之外被结束：请单独核查这笔支付</translation>
+    </message>
+    <message>
         <source>a branch was forced: review this payment individually</source>
         <translation>有分支被强制了结果：请单独处理这笔支付</translation>
+    </message>
+    <message>
+        <source>external accounts have not confirmed the outcome; the branch retries automatically</source>
+        <translation>外部账户尚未确认结果；分支会自动重试</translation>
     </message>
     <message>
         <source>filter: specify which payments, for example state:in-doubt</source>
@@ -906,6 +1130,10 @@
     <message>
         <source>it depends on other payments, and may be rejected: %1</source>
         <translation>结果取决于其他支付，可能被拒绝：%1</translation>
+    </message>
+    <message>
+        <source>the accounts of %1 are external, so the result cannot be predicted</source>
+        <translation>%1 使用外部账户，因此无法预测结果</translation>
     </message>
     <message>
         <source>the banks' clearing accounts could not be read</source>
@@ -1010,6 +1238,10 @@
     <message>
         <source>limited to one payment a second: %1 payments are decided but not yet posted at every participant</source>
         <translation>已限速为每秒一笔：%1 笔支付已决定，但尚未在所有参与者处入账</translation>
+    </message>
+    <message>
+        <source>generated traffic needs the built-in ledger, but every participant has external accounts</source>
+        <translation>生成流量需要内置账本，但所有参与者都使用外部账户</translation>
     </message>
     <message>
         <source>created by</source>
@@ -1444,12 +1676,24 @@
         <translation>启发式不一致</translation>
     </message>
     <message>
+        <source>the decision is %1, but %2</source>
+        <translation>决定为 %1，但%2</translation>
+    </message>
+    <message>
         <source>the decision is %1, but the opposite was forced at %2</source>
         <translation>决定是 %1，但在 %2 强制了相反的结果</translation>
     </message>
     <message>
         <source>discrepancy</source>
         <translation>差额</translation>
+    </message>
+    <message>
+        <source>retried automatically</source>
+        <translation>自动重试</translation>
+    </message>
+    <message>
+        <source>repair</source>
+        <translation>修复</translation>
     </message>
     <message>
         <source>safe next step</source>
@@ -1672,10 +1916,6 @@
         <translation>%1 不可达，因此缺少其记录。</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>事件</translation>
     </message>
@@ -1836,6 +2076,10 @@
         <translation>协议：“%1”需要 etcd；请用 `indoubtctl cluster init --etcd` 创建集群，或试用 `indoubtctl cluster demo`</translation>
     </message>
     <message>
+        <source>cannot write to %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
         <source>%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW</source>
         <translation>%1 是备份，不是数据目录；请用以下命令还原：indoubtctl restore %2 --data NEW</translation>
     </message>
@@ -1868,10 +2112,6 @@
         <translation>%2 正被另一个运行中的集群（进程 %1）使用；请停止该集群，或用 --data 选择其他目录</translation>
     </message>
     <message>
-        <source>cannot write to %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
         <source>the database %1 belongs to a different cluster than the other databases in its directory; restore the original file</source>
         <translation>数据库 %1 与同目录下的其他数据库不属于同一个集群；请恢复原文件</translation>
     </message>
@@ -1886,6 +2126,14 @@
     <message>
         <source>node %1 is missing: the database %2 belongs to a cluster that includes it, and its accounts would be lost; start the cluster with --participants %3</source>
         <translation>缺少节点 %1：数据库 %2 所属的集群包含该节点，缺少它会丢失其账户；请以 --participants %3 启动集群</translation>
+    </message>
+    <message>
+        <source>the database %1 was created with the built-in ledger at %2, whose balances and open payments cannot move to external accounts; choose a new directory with --data</source>
+        <translation>创建数据库 %1 时 %2 使用内置账本，其余额和未完成的支付无法迁移到外部账户；请用 --data 指定新目录</translation>
+    </message>
+    <message>
+        <source>the database %1 was created with external accounts at %2, whose balances and open payments cannot move to the built-in ledger; specify their address again</source>
+        <translation>创建数据库 %1 时 %2 使用外部账户，其余额和未完成的支付无法迁移到内置账本；请重新指定其地址</translation>
     </message>
     <message>
         <source>the database %1 was created with the coordinator nodes %2; start the cluster with --faults %3 --colocated</source>
@@ -2196,6 +2444,10 @@
         <translation>正在启动</translation>
     </message>
     <message>
+        <source>node %1 is unreachable: %2</source>
+        <translation>节点 %1 不可达：%2</translation>
+    </message>
+    <message>
         <source>the host's clock is %1 ahead of the other hosts; its nodes wait until the clock is corrected</source>
         <translation>该主机的时钟比其他主机快 %1；其节点将等待时钟校正</translation>
     </message>
@@ -2210,6 +2462,10 @@
     <message>
         <source>node %1 cannot read its record %2</source>
         <translation>节点 %1 无法读取其记录 %2</translation>
+    </message>
+    <message>
+        <source>its log cannot be copied: %1</source>
+        <translation>无法复制其日志：%1</translation>
     </message>
     <message>
         <source>its cluster file assigns other nodes to it than the gateway's does</source>
@@ -2248,6 +2504,10 @@
         <translation>%1。请放回其最新文件后重启其主机，或用网关中最新的镜像替换这些文件，并在启动时加上 --accept-loss %2 --reason TEXT</translation>
     </message>
     <message>
+        <source>the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's files with gateway/%2.db* from the data directory of %1, and start with --accept-loss %2 again</source>
+        <translation>未接受记录丢失，因为网关 %1 上的镜像包含其日志缺少的记录。请停止两台主机，用 %1 数据目录中的 gateway/%2.db* 替换该节点的文件，然后再次以 --accept-loss %2 启动</translation>
+    </message>
+    <message>
         <source>go on without lost records</source>
         <translation>放弃丢失的记录并继续运行</translation>
     </message>
@@ -2278,6 +2538,10 @@
     <message>
         <source>it waits until the gateways have compared its log with their mirrors</source>
         <translation>正在等待网关将其日志与镜像比对</translation>
+    </message>
+    <message>
+        <source>records are missing: its log ends at record %1, but it had reported record %2 to the other hosts</source>
+        <translation>记录缺失：其日志止于记录 %1，但它曾向其他主机报告过记录 %2</translation>
     </message>
     <message>
         <source>its log was replaced and may lack its last records</source>
@@ -2314,6 +2578,30 @@
     <message>
         <source>%1 (a log can be read only while its node is up)</source>
         <translation>%1（节点运行时才能读取其日志）</translation>
+    </message>
+    <message>
+        <source>cannot use its external accounts: %1</source>
+        <translation>无法使用其外部账户：%1</translation>
+    </message>
+    <message>
+        <source>this data directory is a copy, so it is not attached to the external accounts; if it replaces the original, stop the original and start indoubtd once with --attach-accounts</source>
+        <translation>此数据目录是副本，因此未连接外部账户；如果要用它取代原目录，请停止原集群，并以 --attach-accounts 启动一次 indoubtd</translation>
+    </message>
+    <message>
+        <source>this data directory is a copy, and waits until no branch is prepared in the external accounts</source>
+        <translation>此数据目录是副本，正在等待外部账户中所有已准备的分支结束</translation>
+    </message>
+    <message>
+        <source>this data directory is a copy, and cannot know what the original decided; commit or roll back the prepared branches by hand (%1 left, including %2)</source>
+        <translation>此数据目录是副本，无法得知原集群的决定；请手动提交或回滚已准备的分支（剩余 %1 个，包括 %2）</translation>
+    </message>
+    <message>
+        <source>the log cannot yet show how the branch of %1 ended</source>
+        <translation>日志暂时无法表明 %1 的分支如何结束</translation>
+    </message>
+    <message>
+        <source>the log already has a heuristic outcome for it</source>
+        <translation>日志中已有该分支的启发式结果</translation>
     </message>
     <message>
         <source>the database %1 contains the log of node %2, not of %3, so its balances and votes would be counted twice; restore the original file</source>
@@ -2940,6 +3228,10 @@
         <translation>提前投 NO，以免其他分支阻塞</translation>
     </message>
     <message>
+        <source>the branch at %1 is waiting for its external accounts to book %2, and retries automatically</source>
+        <translation>%1 上的分支正在等待外部账户执行 %2，并会自动重试</translation>
+    </message>
+    <message>
         <source>the branch at %1 already has a forced outcome</source>
         <translation>%1 上的分支已有强制结果</translation>
     </message>
@@ -2970,6 +3262,10 @@
     <message>
         <source>nothing to compensate: the forced outcome at %1 matches the decision</source>
         <translation>无需补偿：%1 上的强制结果与决定一致</translation>
+    </message>
+    <message>
+        <source>compensation needs the built-in ledger; correct the balances in the external accounts of %1, and then forget the branch</source>
+        <translation>补偿需要内置账本；请在 %1 的外部账户中更正余额，然后清除该分支</translation>
     </message>
     <message>
         <source>the branch at %1 has already voted and can no longer vote NO</source>
@@ -3420,6 +3716,30 @@
         <translation>修改账户</translation>
     </message>
     <message>
+        <source>the external accounts still had a branch of %1, which has now ended with %2</source>
+        <translation>外部账户中遗留了 %1 的分支，现已以 %2 结束</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 have not confirmed the forced outcome, and %1 will retry until it restarts: %2</source>
+        <translation>%1 的外部账户尚未确认强制结果，%1 在重启之前会持续重试：%2</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 had already ended this branch with %2</source>
+        <translation>%1 的外部账户此前已以 %2 结束该分支</translation>
+    </message>
+    <message>
+        <source>the external accounts are available again</source>
+        <translation>外部账户已恢复可用</translation>
+    </message>
+    <message>
+        <source>the node has lost its records of that period</source>
+        <translation>该节点丢失了那段时间的记录</translation>
+    </message>
+    <message>
+        <source>the branch of %1 is left prepared in the external accounts: %2. If it stays prepared, check the payment's outcome and end the branch there</source>
+        <translation>%1 的分支在外部账户中仍处于已准备状态：%2。如果持续如此，请核实支付结果并在那里结束该分支</translation>
+    </message>
+    <message>
         <source>this idempotency key belongs to %1, which started before the coordinator restarted and is not decided yet; retry with the same key</source>
         <translation>该幂等键属于 %1，该事务始于协调者重启之前，尚未决定；请使用同一幂等键重试</translation>
     </message>
@@ -3546,6 +3866,18 @@
     <message>
         <source>it ends at record %1, but %2 has posted a payment based on record %3</source>
         <translation>日志止于记录 %1，而 %2 已依据记录 %3 入账</translation>
+    </message>
+    <message>
+        <source>protocol "%1" cannot be used with the external accounts of %2: its branches can decide by writing to their own log, but external accounts must book an outcome before it is logged</source>
+        <translation>协议“%1”不能用于 %2 的外部账户：其分支可以通过写入自己的日志作出决定，而外部账户必须先入账再写日志</translation>
+    </message>
+    <message>
+        <source>protocol "%1" cannot be used with the external accounts of %2: it does not acknowledge commits, so the coordinator would not learn whether the money was booked</source>
+        <translation>协议“%1”不能用于 %2 的外部账户：它不确认提交，协调者无法得知资金是否已入账</translation>
+    </message>
+    <message>
+        <source>this needs the built-in ledger, but the accounts of %1 are in an external service or database</source>
+        <translation>此功能需要内置账本，但 %1 的账户位于外部服务或数据库中</translation>
     </message>
     <message>
         <source>fault rule: expected %1 at the end</source>
@@ -4448,6 +4780,18 @@
         <translation>%1：%2，操作者 %3</translation>
     </message>
     <message>
+        <source>external accounts available</source>
+        <translation>外部账户可用</translation>
+    </message>
+    <message>
+        <source>wait for external accounts</source>
+        <translation>等待外部账户</translation>
+    </message>
+    <message>
+        <source>wait to book %1</source>
+        <translation>等待执行 %1</translation>
+    </message>
+    <message>
         <source>%1 behind %2</source>
         <translation>%1，排在 %2 之后</translation>
     </message>
@@ -4486,6 +4830,10 @@
     <message>
         <source>gap of %1 events %2</source>
         <translation>缺失 %1 个事件：%2</translation>
+    </message>
+    <message>
+        <source>%1, ended outside Indoubt</source>
+        <translation>%1，在 Indoubt 之外结束</translation>
     </message>
     <message>
         <source>operator action</source>
@@ -5122,6 +5470,14 @@
     <message>
         <source>beyond what is left</source>
         <translation>超过剩余金额</translation>
+    </message>
+    <message>
+        <source>external accounts error</source>
+        <translation>外部账户错误</translation>
+    </message>
+    <message>
+        <source>declined by the bank</source>
+        <translation>被银行拒绝</translation>
     </message>
     <message>
         <source>refused</source>
@@ -5904,6 +6260,10 @@
         <translation>“%1”不是 cluster、external 或 none</translation>
     </message>
     <message>
+        <source>each key must be the name of a participant</source>
+        <translation>每个键都必须是参与者的名称</translation>
+    </message>
+    <message>
         <source>this release of Indoubt reads only version %1</source>
         <translation>当前的 Indoubt 只能读取版本 %1</translation>
     </message>
@@ -6680,6 +7040,14 @@
         <translation>XML 格式错误：未知实体“&amp;%1”</translation>
     </message>
     <message>
+        <source>%1@%2 for %3</source>
+        <translation>%3 使用 %1@%2</translation>
+    </message>
+    <message>
+        <source>%1. If it is an external account, add its bank: %2</source>
+        <translation>%1。如果是外部账户，请加上其银行：%2</translation>
+    </message>
+    <message>
         <source>the original payment has no remaining amount</source>
         <translation>原支付已无剩余金额</translation>
     </message>
@@ -7054,6 +7422,10 @@
     <message>
         <source>account: %1, as in %2</source>
         <translation>account：%1，例如 %2</translation>
+    </message>
+    <message>
+        <source>account '%1' not found in the built-in ledger; Indoubt cannot show or change external accounts</source>
+        <translation>内置账本中没有账户“%1”；Indoubt 无法查看或更改外部账户</translation>
     </message>
     <message>
         <source>node: '%1' exists at %2 and %3; specify one</source>
@@ -8094,6 +8466,10 @@
     <message>
         <source>the coordinator crashed before it had anything of this payment on disk</source>
         <translation>协调者尚未将此支付的任何内容落盘就崩溃了</translation>
+    </message>
+    <message>
+        <source>the coordinator failed or was replaced before any branch had prepared</source>
+        <translation>在任何分支完成准备之前，协调者已故障或被替换</translation>
     </message>
     <message>
         <source>the state before these events is not yet known: the history is still being read (%1 records remaining)</source>
@@ -9440,6 +9816,10 @@
         <translation>%1 在 %2 上已中止，但预中止未达法定多数</translation>
     </message>
     <message>
+        <source>the simulated accounts did not respond</source>
+        <translation>模拟账户没有响应</translation>
+    </message>
+    <message>
         <source>the payment was not accepted</source>
         <translation>支付未被接受</translation>
     </message>
@@ -9458,6 +9838,10 @@
     <message>
         <source>log matching</source>
         <translation>日志匹配</translation>
+    </message>
+    <message>
+        <source>booked before logged</source>
+        <translation>先入账后写日志</translation>
     </message>
     <message>
         <source>stability</source>
@@ -9498,6 +9882,10 @@
     <message>
         <source>%1 receives a report that %2 is down</source>
         <translation>%1 收到 %2 宕机的报告</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 make move %2</source>
+        <translation>%1 的外部账户执行步骤 %2</translation>
     </message>
     <message>
         <source>an operator requests an abort at %1</source>
@@ -10368,8 +10756,8 @@
         <translation>支付已在所有分支上结束，无需操作</translation>
     </message>
     <message>
-        <source>the payment has finished with %1 at every branch; no action is needed</source>
-        <translation>支付已在所有分支上以 %1 结束，无需操作</translation>
+        <source>the payment has finished with the decision %1; no action is needed</source>
+        <translation>支付已结束，决定为 %1，无需操作</translation>
     </message>
     <message>
         <source>%1 has decided %2</source>
@@ -10410,6 +10798,10 @@
     <message>
         <source>%1 have accepted %2, and no other outcome is possible; it becomes final once a quorum accepts it</source>
         <translation>%1 均已接受 %2，不可能再有其他结果；法定多数接受后即为最终结果</translation>
+    </message>
+    <message>
+        <source>the vote of %1 is unknown; the payment aborts unless its coordinator receives every vote and stores COMMIT</source>
+        <translation>%1 的投票未知；除非协调者收到全部投票并存储 COMMIT，否则支付将中止</translation>
     </message>
     <message>
         <source>etcd may have stored COMMIT; any coordinator that can reach etcd will finish the payment</source>
@@ -11084,6 +11476,42 @@
         <translation>%1 不可达</translation>
     </message>
     <message>
+        <source>payments that waited for the external accounts of %1 are being retried</source>
+        <translation>正在重试等待 %1 外部账户的支付</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 are unavailable: %2</source>
+        <translation>%1 的外部账户不可用：%2</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 do not confirm outcomes</source>
+        <translation>%1 的外部账户未确认结果</translation>
+    </message>
+    <message>
+        <source>a branch at %1 was ended outside Indoubt, against the decision</source>
+        <translation>%1 上有分支在 Indoubt 之外被结束，且与决定不一致</translation>
+    </message>
+    <message>
+        <source>branches at %1 were ended outside Indoubt</source>
+        <translation>%1 上有分支在 Indoubt 之外被结束</translation>
+    </message>
+    <message>
+        <source>a heuristic outcome at %1 contradicts the decision</source>
+        <translation>%1 上的启发式结果与决定不一致</translation>
+    </message>
+    <message>
+        <source>branches at %1 have heuristic outcomes</source>
+        <translation>%1 上的分支有启发式结果</translation>
+    </message>
+    <message>
+        <source>an outcome forced at %1 contradicts the decision</source>
+        <translation>在 %1 强制的结果与决定不一致</translation>
+    </message>
+    <message>
+        <source>outcomes were forced at %1</source>
+        <translation>%1 上有被强制的结果</translation>
+    </message>
+    <message>
         <source>a server has not yet applied a decision</source>
         <translation>有服务器尚未执行决定</translation>
     </message>
@@ -11160,14 +11588,6 @@
         <translation>%1 的一次投票丢失；该节点对其他支付响应正常</translation>
     </message>
     <message>
-        <source>outcomes were forced at %1</source>
-        <translation>%1 上有被强制的结果</translation>
-    </message>
-    <message>
-        <source>an outcome forced at %1 contradicts the decision</source>
-        <translation>在 %1 强制的结果与决定不一致</translation>
-    </message>
-    <message>
         <source>%1 has lost its records, and no reachable branch knows the outcome</source>
         <translation>%1 丢失了记录，可达的分支均不知道结果</translation>
     </message>
@@ -11202,6 +11622,30 @@
     <message>
         <source>lost when %1 crashed</source>
         <translation>因 %1 崩溃而丢失</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 have not confirmed %2: %3</source>
+        <translation>%1 的外部账户尚未确认 %2：%3</translation>
+    </message>
+    <message>
+        <source>The accounts of %1 are kept at %2, so their balances are unknown here.</source>
+        <translation>%1 的账户保存在 %2，因此这里无法得知其余额。</translation>
+    </message>
+    <message>
+        <source>waiting at %1: %2</source>
+        <translation>在 %1 等待：%2</translation>
+    </message>
+    <message>
+        <source>committed outside Indoubt</source>
+        <translation>已在 Indoubt 之外提交</translation>
+    </message>
+    <message>
+        <source>rolled back outside Indoubt</source>
+        <translation>已在 Indoubt 之外回滚</translation>
+    </message>
+    <message>
+        <source>Correct the balances in the external accounts of %1, and then forget the branch. Compensation needs the built-in ledger.</source>
+        <translation>请在 %1 的外部账户中更正余额，然后清除该分支。补偿需要内置账本。</translation>
     </message>
     <message>
         <source>%1 has lost its records</source>
@@ -11456,6 +11900,10 @@
         <translation>强制结果曾与决定不一致，现已补偿</translation>
     </message>
     <message>
+        <source>a branch was ended outside Indoubt, against the decision</source>
+        <translation>有分支在 Indoubt 之外被结束，且与决定不一致</translation>
+    </message>
+    <message>
         <source>mixed outcome: %1 committed, but %2 aborted</source>
         <translation>分支结果不一致：%1 已提交，但 %2 已中止</translation>
     </message>
@@ -11668,6 +12116,10 @@
         <translation>故障</translation>
     </message>
     <message>
+        <source>COMMIT stored in etcd</source>
+        <translation>COMMIT 已存入 etcd</translation>
+    </message>
+    <message>
         <source>about to decide %1</source>
         <translation>即将决定 %1</translation>
     </message>
@@ -11792,8 +12244,8 @@
         <translation>无法解码从偏移量 %1 开始的字节</translation>
     </message>
     <message>
-        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MySQL, MariaDB), or you are prompted for it</source>
-        <translation>其中包含密码，该密码会被存入文件；请将其删除。密码从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MySQL、MariaDB）读取，或提示您输入</translation>
+        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MySQL, MariaDB)</source>
+        <translation>其中包含密码，该密码会被存入文件；请将其删除。密码从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MySQL、MariaDB）读取</translation>
     </message>
     <message>
         <source>it has an @ after the host name, which can happen if a password contains / or #. Remove the password, and percent-encode any @ in a name</source>
@@ -12052,6 +12504,14 @@
         <translation>PgDog 运行期间会重试；崩溃后只能依据其预写日志处理该事务</translation>
     </message>
     <message>
+        <source>in the log of the payment's coordinator; run indoubtctl tx show %1</source>
+        <translation>在该支付的协调者日志中；请运行 indoubtctl tx show %1</translation>
+    </message>
+    <message>
+        <source>the participant resolves it as soon as it learns the decision, and records a manual resolution as a heuristic outcome</source>
+        <translation>参与者得知决定后会立即处理它，并将手动处理记录为启发式结果</translation>
+    </message>
+    <message>
         <source>in the latest completed checkpoint or savepoint of job %1</source>
         <translation>在作业 %1 最近完成的检查点或保存点中</translation>
     </message>
@@ -12122,6 +12582,10 @@
     <message>
         <source>TLS is required, but the server does not offer it</source>
         <translation>要求使用 TLS，但服务器未提供</translation>
+    </message>
+    <message>
+        <source>the server expects another number of parameters</source>
+        <translation>服务器要求的参数个数不同</translation>
     </message>
     <message>
         <source>sessions waiting for a table metadata lock: %1. MariaDB does not report who holds these locks</source>
@@ -12646,6 +13110,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the payment has finished with %1 at every branch; no action is needed</source>
+        <translation type="vanished">支付已在所有分支上以 %1 结束，无需操作</translation>
+    </message>
+    <message>
+        <source>it contains a password, which would be stored in a file; remove it. The password is read from ~/.pgpass (PostgreSQL) or ~/.my.cnf (MySQL, MariaDB), or you are prompted for it</source>
+        <translation type="vanished">其中包含密码，该密码会被存入文件；请将其删除。密码从 ~/.pgpass（PostgreSQL）或 ~/.my.cnf（MySQL、MariaDB）读取，或提示您输入</translation>
     </message>
     <message>
         <source>%1 NO, %2</source>
