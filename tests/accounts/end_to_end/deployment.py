@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A daemon whose participants are the built-in ledger (A), PostgreSQL (B), MariaDB (C) and the Python example (D)."""
+import json
+import random
+from contextlib import ExitStack
+from pathlib import Path
+
+from stores import accounts_options, start_stores
+from api import Client, grpc, operator
+from atomicity import violations
+from harness import argument_parser, report
+from node_log import read_log
+from process import PATH, Process, equal, eventually, matches
+from programs import Indoubt
+from workload import DAEMON_OPTIONS, Transfer
+
+
+def fill(stores):
+    """Replaces all accounts, once the adapters have created their tables."""
+    def filled(store):
+        try:
+            store.sql(f"DELETE FROM {store.table}")
+        except Exception as error:  # Each driver has its own class.
+            raise AssertionError(error) from error
+        store.open_accounts()
+        return True
+    for store in stores.values():
+        eventually(lambda: filled(store))
+
+
+class Deployment(Indoubt):
+    def __init__(self, stack, programs, stores, *options):
+        super().__init__(stack, programs)
+        self.stores, self.data = stores, self.home / "data"
+        self.transfers, self.random, self.protocol = [], random.Random(1), None
+        stack.push(self._show_log)
+        # Later starts have no options, so they depend on the stored addresses.
+        self.start(*accounts_options(stores), *DAEMON_OPTIONS, *options)
+        fill(stores)
+
+    def _show_log(self, failure, *_):
+        if failure:
+            print(*(line[:400] for line in (self.home / "daemon.log").read_text().splitlines()[-25:]), sep="\n", flush=True)
+
+    def launch(self, *options, data=None, log="daemon.log"):
+        command = [self.programs / "indoubtd", "--json", "--hidden", "--data", data or self.data, "--prepare-timeout-ms", 600_000, *options]
+        daemon = Process(command, self.home / log, env=self.environment | {"PATH": PATH})
+        self.stack.callback(daemon.kill)
+        return daemon
+
+    def start(self, *options):
+        self.daemon = self.launch(*options)
+        ready = json.loads(self.daemon.wait_for_line("{"))
+        self.environment.update(INDOUBT_CONNECT=ready["address"], INDOUBT_TOKEN_FILE=ready["token_file"])
+        channel = grpc.insecure_channel(ready["address"], [("grpc.use_local_subchannel_pool", 1), ("grpc.max_reconnect_backoff_ms", 500)])
+        self.client = Client(channel, Path(ready["token_file"]).read_text().strip())
+
+    def kill(self):
+        self.daemon.kill()
+
+    def call(self, name, timeout, **fields):
+        """Lets Transfer.submit() use the chosen protocol."""
+        return self.client.call(name, timeout, protocol=self.protocol and {"name": self.protocol}, **fields)
+
+    def transfer(self, banks="ABCD", share=None):
+        self.transfers.append(Transfer.between(f"payment-{self.random.getrandbits(48):012x}", banks, self.random, share))
+        return self.transfers[-1]
+
+    def pay(self, banks="ABCD"):
+        """Repeats a payment until it is booked. A call to a store can time out on a busy machine."""
+        transfer = self.transfer(banks)
+        eventually(lambda: matches("outcome='commit'", transfer.submit(self, wait=operator.WAIT_APPLIED)))
+        return transfer
+
+    def hold(self, rule):
+        """Returns a payment across all banks that the fault rule has stopped, with its external branches prepared."""
+        def stopped():
+            self.do("fault", "clear")
+            eventually(self.idle)
+            self.do("fault", "add", rule)
+            transfer = self.transfer()
+            transfer.submit(self, wait=operator.WAIT_NONE)
+            eventually(lambda: self.payment(transfer).refusal or self.voted(transfer))
+            return self.voted(transfer) and transfer
+        self.pay()
+        return eventually(stopped)
+
+    def voted(self, transfer):
+        return sum(branch.prepared_lsn > 0 for branch in self.payment(transfer).branches if branch.node in self.stores) == len(self.stores)
+
+    def payment(self, transfer):
+        return eventually(lambda: self.client.call("ListTransactions", filter=transfer.key).transactions)[0]
+
+    def idle(self):
+        return all(node.state == "up" and node.instances == 0 for node in self.client.nodes().values())
+
+    def violations(self):
+        return list(violations({path.stem: read_log(path) for path in self.data.glob("*.db")}, self.stores, self.transfers))
+
+    def check(self):
+        eventually(lambda: equal(self.violations(), []) and self.idle())
+
+    def verify(self):
+        """Returns the sums in EUR of `log verify`, which must know how much has moved to the stores."""
+        sums = next(row for row in self.do("log", "verify", "--json").json["sums"] if row["currency"] == "EUR")
+        equal((sums["agrees"], sums["external_minor"]), (True, sum(sum(store.changes().values()) for store in self.stores.values())))
+        return sums
+
+
+def run_cases(description, cases):
+    """Gives each case a new cluster on the same stores. A case must leave nothing prepared."""
+    parser = argument_parser(description)
+    parser.add_argument("--only", nargs="+", choices=[case.__name__ for case in cases])
+    arguments = parser.parse_args()
+    with ExitStack() as servers:
+        stores = start_stores(servers)
+        for case in cases:
+            if arguments.only and case.__name__ not in arguments.only:
+                continue
+            report(case.__name__)
+            with ExitStack() as stack:
+                site = Deployment(stack, arguments.bin, stores)
+                case(site)
+                eventually(lambda: all(equal(store.prepared(), []) for store in stores.values()))
+                for file in [site.home / "daemon.log", *site.data.glob("*.db")]:
+                    assert not any(stores[node].password.encode() in file.read_bytes() for node in "BC"), f"{file} contains a password"
+        report("All cases have passed.")
