@@ -111,6 +111,11 @@ bool LogRepairer::ask(Member& witness, Member& node, Endpoint& life, RepairState
     for (std::uint64_t added = 1; added > 0;) {  // Repeat, because a restored in-doubt branch can end only in the next pass.
         const auto reported = read_through(**there, life, node.id(), state.unproved);
         if (!reported) return false;
+        // External accounts confirm later, or may be down. Until then every pass reports the same payments.
+        if (*reported > 0 && m_members.shape().has_external_accounts(node.id())) {
+            state.written = std::max(state.written, *reported);
+            return false;
+        }
         state.written += added = *reported;
     }
     if (!state.unread.contains(witness.id())) return true;
