@@ -29,9 +29,10 @@ def fill(stores):
 
 
 class Deployment(Indoubt):
-    def __init__(self, stack, programs, stores, *options):
+    def __init__(self, stack, programs, stores, *options, prepare_timeout_ms=600_000):
+        """By default, a payment waits for a vote that the test holds back."""
         super().__init__(stack, programs)
-        self.stores, self.data = stores, self.home / "data"
+        self.stores, self.data, self.timeout_ms = stores, self.home / "data", prepare_timeout_ms
         self.transfers, self.random, self.protocol = [], random.Random(1), None
         stack.push(self._show_log)
         # Later starts have no options, so they depend on the stored addresses.
@@ -43,7 +44,7 @@ class Deployment(Indoubt):
             print(*(line[:400] for line in (self.home / "daemon.log").read_text().splitlines()[-25:]), sep="\n", flush=True)
 
     def launch(self, *options, data=None, log="daemon.log"):
-        command = [self.programs / "indoubtd", "--json", "--hidden", "--data", data or self.data, "--prepare-timeout-ms", 600_000, *options]
+        command = [self.programs / "indoubtd", "--json", "--hidden", "--data", data or self.data, "--prepare-timeout-ms", self.timeout_ms, *options]
         daemon = Process(command, self.home / log, env=self.environment | {"PATH": PATH})
         self.stack.callback(daemon.kill)
         return daemon

@@ -150,7 +150,8 @@ def main():
     parser.add_argument("--daemon", nargs="...", default=[], help="further options of indoubtd")
     arguments = parser.parse_args()
     with ExitStack() as stack:
-        site = Deployment(stack, arguments.bin, start_stores(stack), *arguments.daemon)
+        timeout = {"prepare_timeout_ms": 10_000} if arguments.random else {}  # Paxos Commit needs it to end payments that lack a vote.
+        site = Deployment(stack, arguments.bin, start_stores(stack), *arguments.daemon, **timeout)
         if arguments.random:
             kill_under_load(site, arguments.random, arguments.seed)
         else:
