@@ -5,9 +5,6 @@
 
 namespace indoubt::sql {
 
-namespace {
-
-// The first account in lock order that both payments use. Empty if there is none.
 std::string shared_account(const events::Payment& waiting, const events::Payment& holding) {
     std::string first;
     for (const events::Leg& wanted : waiting.legs)
@@ -16,8 +13,6 @@ std::string shared_account(const events::Payment& waiting, const events::Payment
                 first = held.name();
     return first;
 }
-
-}  // namespace
 
 ports::AccountsWait explain_wait(const ports::AccountsCall& call, std::int64_t session, const LockWaits& waits, const OwnBranches& own,
                                  const adapter::BranchIds& ids) {

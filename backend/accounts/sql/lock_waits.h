@@ -22,6 +22,9 @@ struct OwnBranches {
     const std::map<base::Xid, events::PaymentPtr>& prepared;
 };
 
+// The first account in lock order that both payments use. Empty if there is none.
+std::string shared_account(const events::Payment& waiting, const events::Payment& holding);
+
 // `waits` must contain `session`.
 ports::AccountsWait explain_wait(const ports::AccountsCall& call, std::int64_t session, const LockWaits& waits, const OwnBranches& own,
                                  const adapter::BranchIds& ids);

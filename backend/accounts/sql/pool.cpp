@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "base/duration_text.h"
+#include "base/give_way.h"
 #include "base/utf8.h"
 
 namespace indoubt::sql {
@@ -24,6 +25,7 @@ namespace {
 
 constexpr auto idle_time_max = 30s;
 constexpr auto attached_time_max = 1s;  // After that, an administrator can end the branch.
+constexpr auto batch_delay_max = 20ms;
 constexpr auto detach_time = 250ms;
 constexpr auto deadline_interval = 100ms;
 constexpr auto lock_interval = 200ms;  // InnoDB refreshes its list of transactions only if nobody has read it for 100 ms.
@@ -69,6 +71,7 @@ void Pool::start() {
     const Lock lock(m_mutex);
     spawn(nullptr, &Pool::watch_deadlines);
     spawn(nullptr, &Pool::watch_locks);
+    m_batcher = &spawn(nullptr, &Pool::deliver_batches);
 }
 
 void Pool::stop() {
@@ -151,6 +154,7 @@ Pool::Worker* Pool::free_worker(Lane& lane, const base::Xid& xid) {
 }
 
 void Pool::work(Worker& worker, Lock& lock) {
+    base::give_way();  // The node hands out all its calls before the first one runs.
     while (!m_stopping) {
         if (!worker.job) {
             worker.attached.empty() ? await_job(worker, lock) : await_decision(worker, lock);
@@ -271,7 +275,35 @@ void Pool::finish(Worker& worker, Result<AccountsAnswer> result, Lock& lock) {
     for (const ports::AccountsBranch& branch : answer.branches)
         if (branch.outcome != events::Outcome::none) m_prepared.erase(branch.xid);
     if (answer.refusal == Refusal::lock_timeout && !job.wait.empty()) answer.text = msg("%1 (%2)", answer.text, job.wait);
-    deliver(m_settings.answered, std::move(answer), lock);
+    answer_in_batch(std::move(answer), job, lock);
+}
+
+// Answers that reach the node together share one forced write and one network message. Under load, an answer therefore waits briefly for
+// the other running calls. The delay is proportional to the duration of its own call, so it stays short on a fast server.
+void Pool::answer_in_batch(AccountsAnswer answer, const Job& job, Lock& lock) {
+    constexpr int running_min = 3, delay_factor = 8;
+    const auto running = std::ranges::count_if(m_workers, [&](const Worker& worker) {
+        if (!worker.job || !worker.job->wait.empty()) return false;
+        const auto& other = worker.job->call.payment;  // If it needs the same account, it is waiting for this answer.
+        return !other || !job.call.payment || shared_account(*other, *job.call.payment).empty();
+    });
+    if (m_batch.empty() && running < running_min) return deliver(m_settings.answered, std::move(answer), lock);
+    m_batch.push_back(std::move(answer));
+    if (m_batch.size() > 1 && running > 0) return;
+    const auto now = Clock::now();
+    m_batch_due = running == 0 ? now : now + std::min<Clock::duration>(delay_factor * (now - job.submitted), batch_delay_max);
+    m_batcher->wake.notify_one();
+}
+
+void Pool::deliver_batches(Worker& self, Lock& lock) {
+    while (!m_stopping) {
+        if (m_batch.empty())
+            self.wake.wait(lock);
+        else if (const auto due = m_batch_due; Clock::now() < due)
+            self.wake.wait_until(lock, due);
+        else
+            for (AccountsAnswer& answer : std::exchange(m_batch, {})) deliver(m_settings.answered, std::move(answer), lock);
+    }
 }
 
 void Pool::watch_deadlines(Worker& self, Lock& lock) {

@@ -40,7 +40,7 @@ class Pool : public std::enable_shared_from_this<Pool> {
         std::vector<Worker*> idle = {};  // The last one is used first, so a light load needs few connections.
     };
     struct Worker {
-        Lane* lane = nullptr;  // null for the two that watch the others
+        Lane* lane = nullptr;  // null for a thread that runs no calls
         std::thread thread;
         std::condition_variable wake;
         std::optional<Job> job;
@@ -63,6 +63,8 @@ class Pool : public std::enable_shared_from_this<Pool> {
     bool hand_over(Worker& worker, Lock& lock);
     Result<ports::AccountsAnswer> execute(Worker& worker, Lock& lock);
     void finish(Worker& worker, Result<ports::AccountsAnswer> result, Lock& lock);
+    void answer_in_batch(ports::AccountsAnswer answer, const Job& job, Lock& lock);
+    void deliver_batches(Worker& self, Lock& lock);
     void watch_deadlines(Worker& self, Lock& lock);
     void watch_locks(Worker& self, Lock& lock);
     bool pause(Worker& worker, Clock::duration time, Lock& lock);  // false: the pool is stopping
@@ -79,6 +81,9 @@ class Pool : public std::enable_shared_from_this<Pool> {
     std::list<Worker> m_workers;
     std::map<base::Xid, events::PaymentPtr> m_prepared;
     std::map<base::Xid, Clock::time_point> m_detaching;  // when the connection of a branch was closed
+    std::vector<ports::AccountsAnswer> m_batch;
+    Clock::time_point m_batch_due;
+    Worker* m_batcher = nullptr;
     bool m_installed = false, m_stopping = false;
     int m_callbacks = 0;                 // how many are running
     std::condition_variable m_progress;  // for stop()
