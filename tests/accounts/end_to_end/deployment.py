@@ -34,6 +34,7 @@ class Deployment(Indoubt):
         super().__init__(stack, programs)
         self.stores, self.data, self.timeout_ms = stores, self.home / "data", prepare_timeout_ms
         self.transfers, self.random, self.protocol = [], random.Random(1), None
+        self.acceptors = {"A", "B"} if {"paxos-commit", "--colocated"} <= set(options) else set()
         stack.push(self._show_log)
         # Later starts have no options, so they depend on the stored addresses.
         self.start(*accounts_options(stores), *DAEMON_OPTIONS, *options)
@@ -93,7 +94,9 @@ class Deployment(Indoubt):
         return eventually(lambda: self.client.call("ListTransactions", filter=transfer.key).transactions)[0]
 
     def idle(self):
-        return all(node.state == "up" and node.instances == 0 for node in self.client.nodes().values())
+        """A Paxos acceptor keeps its last instances until a later payment carries the coordinator's low-water mark."""
+        return all(node.state == "up" and node.in_doubt == 0 and (node.instances == 0 or name in self.acceptors)
+                   for name, node in self.client.nodes().items())
 
     def violations(self):
         return list(violations({path.stem: read_log(path) for path in self.data.glob("*.db")}, self.stores, self.transfers))
