@@ -225,7 +225,9 @@ void Pool::disconnect(Worker& worker, Lock& lock) {
 // A server that accepts no more connections can still serve the call on an existing one.
 bool Pool::hand_over(Worker& worker, Lock& lock) {
     Lane& lane = worker.job->call.method == AccountsMethod::prepare ? m_prepares : m_decisions;
-    const auto usable = [&](const Worker& other) { return other.lane == &lane && other.session && !is_closed(other.socket); };
+    const auto usable = [&](const Worker& other) {
+        return other.lane == &lane && other.session && (other.job || !is_closed(other.socket));
+    };
     if (worker.job->expired || std::ranges::none_of(m_workers, usable)) return false;
     if (const auto idle = std::ranges::find_if(lane.idle, [&](const Worker* other) { return usable(*other); }); idle != lane.idle.end()) {
         (*idle)->job = std::move(worker.job);
