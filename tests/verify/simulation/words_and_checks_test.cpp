@@ -142,6 +142,8 @@ class Reader {
         });
         if (label == "decides COMMIT")
             check(written || Truth::end_of(*m_story) != Outcome::abort, "a COMMIT that never was", label);
+        else if (label == "COMMIT stored in etcd")
+            check(Truth::end_of(*m_story) == Outcome::commit, "a stored COMMIT that never was", label);
         else if (label.find("COMMIT") != std::string::npos)
             check(!written, "a COMMIT that was", label);
     }
