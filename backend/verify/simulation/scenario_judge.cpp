@@ -199,7 +199,12 @@ void judge(const std::vector<PlannedExpectation>& expectations, World& world, co
     for (const Event& event : result.trace) view.fold(event);
     const checks::Trace trace(result.trace);
     for (const checks::Story& story : trace.stories()) {
-        const auto transaction = view.find(story.xid);
+        auto transaction = view.find(story.xid);
+        if (!transaction) {  // The view drops a payment that its coordinator has forgotten, but a result lists every payment.
+            view::View alone;
+            for (const checks::Index i : story.events) alone.fold(trace[i]);
+            transaction = alone.find(story.xid);
+        }
         if (!transaction) continue;
         result.transactions.push_back(result_of(*transaction, story, world));
         result.transactions.back().cost = checks::cost_of(trace, story);

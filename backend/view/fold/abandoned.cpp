@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A payment is abandoned if its coordinator has forgotten it and no branch is in doubt, so that no node will ask for a decision.
-// A view may lack records, so only a logged NO lets it conclude an abort. Any other abandoned payment leaves the view without an outcome,
-// and returns if a delayed PREPARE still reaches a branch. The read model, which reads whole logs, keeps those that are in a log.
+// A view may lack records, so it concludes an abort only from a logged NO, or from a trace in which a Raft leader lacks a vote. Any other
+// abandoned payment leaves the view without an outcome, and returns if a delayed PREPARE still reaches a branch. The read model, which
+// reads whole logs, keeps those that are in a log.
 #include <algorithm>
 
 #include "engine/commit/declared.h"
@@ -20,8 +21,10 @@ bool is_forgotten(const FoldedTransaction& tx, const NodeTable& nodes, std::int6
     const std::int64_t role_hlc = std::max(seen.election_hlc, seen.term_hlc);
     const bool deposed = role_hlc != 0 && role_hlc <= hlc && (tx.begun_hlc < role_hlc || !tx.whole_payment);
     if ((!restarted && !deposed) || !nodes.shape()->manages(coordinator->node)) return false;
-    // A Raft replica resumes nothing from its BEGIN.
-    if (commit::declared_of((tx.protocol.name.empty() ? nodes.shape()->protocol : tx.protocol).name).replicates) return true;
+    const commit::Declared& protocol = commit::declared_of((tx.protocol.name.empty() ? nodes.shape()->protocol : tx.protocol).name);
+    if (protocol.replicates) return true;  // A Raft replica resumes nothing from its BEGIN.
+    // never_began() ends the payments of a single coordinator, once its log is known to lack them.
+    if (nodes.shape()->managers().size() == 1 && !protocol.uses_store) return false;
     return restarted && !tx.seen.begin;
 }
 
@@ -29,6 +32,12 @@ bool is_forgotten(const FoldedTransaction& tx, const NodeTable& nodes, std::int6
 bool prevents_commit(const Branch& branch) {
     return branch.vote == Vote::no && branch.decided_lsn != 0 &&
            (branch.refusal != Refusal::asked_to_refuse || (branch.enrolled && branch.updater));
+}
+
+// The payment was traced from its submission, which precedes its BEGIN.
+bool leader_lacked_a_vote(const FoldedTransaction& tx) {
+    return commit::declared_of(tx.protocol.name).replicates && tx.seen.begin && tx.begun_hlc < tx.seen.first_hlc &&
+           std::ranges::any_of(tx.branches, [](const Branch& branch) { return branch.updater && branch.vote == Vote::none; });
 }
 
 }  // namespace
@@ -47,11 +56,16 @@ void PaymentLifecycle::end_if_abandoned(Slot slot, std::int64_t hlc) {
     };
     if (std::ranges::any_of(seen.branches, may_be_voting)) return;
     m_changed.push_back(seen.xid);
-    Transaction& tx = m_payments.edit(slot);
+    FoldedTransaction& tx = m_payments.edit(slot);
     for (Branch& branch : tx.branches) m_locks.stop_waiting(slot, branch);
     if (std::ranges::none_of(tx.branches, prevents_commit)) {
-        m_locks.finish(slot);
-        return m_payments.drop_open(slot);
+        if (!leader_lacked_a_vote(tx)) {
+            m_locks.finish(slot);
+            return m_payments.drop_open(slot);
+        }
+        tx.refusal = Refusal::coordinator_restart;
+        tx.reason = msg("the coordinator failed or was replaced before any branch had prepared");
+        hlc = tx.seen.first_hlc;  // As in the read model, it ends with its last record.
     }
     tx.decision = Outcome::abort;
     tx.decision_durable = true;
