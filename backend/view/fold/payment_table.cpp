@@ -90,7 +90,8 @@ void PaymentTable::drop_fragments(AccountTable& accounts, std::int64_t until_hlc
     std::vector<Slot> fragments;
     for (std::size_t i = 0; i < size(); ++i) {
         const FoldedTransaction& tx = *at(i);
-        const bool only_messages = tx.open() && !tx.payment;  // A repeated message can be much newer than its payment.
+        const bool only_messages =
+            tx.open() && !tx.payment && tx.seen.first_hlc == 0;  // A repeated message can be much newer than its payment.
         if ((tx.begun_hlc > until_hlc && !only_messages) || tx.in_doubt_hlc != 0 || tx.waiting() || tx.forced_open()) continue;
         if (tx.open() && tx.decision_durable) continue;  // It waits for a node that is still unreachable.
         if (tx.open() || !tx.seen.begin || std::ranges::any_of(tx.branches, unseen)) fragments.push_back(find(tx.xid));
