@@ -58,8 +58,6 @@ Text storable(Text text) {
 }
 
 AccountsAnswer failure(const ports::AccountsCall& call, Text text) {
-    // libpq follows a connection error with indented lines of general advice.
-    if (const auto advice = text.english().find(" \t"); advice != std::string::npos) text = text.substr(0, advice);
     return {.method = call.method, .xid = call.xid, .failed = true, .text = std::move(text)};
 }
 

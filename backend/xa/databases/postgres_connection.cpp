@@ -19,6 +19,8 @@ using base::Error;
 using base::ErrorCode;
 
 std::string one_line(std::string text) {
+    // libpq follows a connection error with indented lines of general advice.
+    for (auto at = text.find("\n\t"); at != std::string::npos; at = text.find("\n\t", at)) text.erase(at, text.find('\n', at + 1) - at);
     while (!text.empty() && (text.back() == '\n' || text.back() == ' ')) text.pop_back();
     std::replace(text.begin(), text.end(), '\n', ' ');
     return text;
