@@ -2,6 +2,7 @@
 #include "cli/common/payments_at.h"
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "client/api/read_state.h"
@@ -11,11 +12,24 @@ namespace indoubt::cli {
 
 namespace {
 
+bool is_unread(base::NodeId node, const client::Coverages& coverage) {
+    return std::ranges::any_of(coverage, [&](const auto& one) { return !one.reached && one.node == node; });
+}
+
+// Without its coordinator's records, the view takes a payment that was only refused for an abandoned one, and drops it.
+std::size_t dropped_payments(const client::PointInTime& moment, const view::View& then, std::int64_t at) {
+    std::set<base::Xid> dropped;
+    for (const auto* list : {&moment.state, &moment.events})
+        for (const events::Event& event : *list)
+            if (event.hlc <= at && event.record() && event.record()->kind == events::RecordKind::refused &&
+                is_unread(event.xid.coordinator, moment.coverage) && !then.find(event.xid))
+                dropped.insert(event.xid);
+    return dropped.size();
+}
+
 // What the branches wrote does not tell whether a payment was over, unless one of them was in doubt: only its manager's log does.
 bool may_have_been_over(const view::Transaction& payment, const client::Coverages& coverage) {
-    const bool unread =
-        std::any_of(coverage.begin(), coverage.end(), [&](const auto& one) { return !one.reached && one.node == payment.xid.coordinator; });
-    return unread && payment.open() &&
+    return is_unread(payment.xid.coordinator, coverage) && payment.open() &&
            std::none_of(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.in_doubt(); });
 }
 
@@ -67,7 +81,7 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
     context.now_hlc = at;
     context.zone = view::local_zone;
     context.actor = actor;
-    std::size_t matched = 0, unreported = 0;
+    std::size_t matched = 0, unreported = dropped_payments(*moment, then, at);
     for (std::size_t i = then.size(); i-- > 0;) {
         auto payment = then.find(then.at(i).xid);
         if (!payment || !wanted->matches(*payment, context)) continue;

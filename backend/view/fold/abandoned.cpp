@@ -23,8 +23,6 @@ bool is_forgotten(const FoldedTransaction& tx, const NodeTable& nodes, std::int6
     if ((!restarted && !deposed) || !nodes.shape()->manages(coordinator->node)) return false;
     const commit::Declared& protocol = commit::declared_of((tx.protocol.name.empty() ? nodes.shape()->protocol : tx.protocol).name);
     if (protocol.replicates) return true;  // A Raft replica resumes nothing from its BEGIN.
-    // never_began() ends the payments of a single coordinator, once its log is known to lack them.
-    if (nodes.shape()->managers().size() == 1 && !protocol.uses_store) return false;
     return restarted && !tx.seen.begin;
 }
 
