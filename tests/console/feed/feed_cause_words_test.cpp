@@ -218,10 +218,13 @@ class FeedCauseWordsTest : public QObject {
         rule.said = "7 payments took longer than 10 s";
         Cause lost_vote = causeOf(Kind::not_delivered), missed_vote = causeOf(Kind::not_delivered, "T");
         lost_vote.payments = missed_vote.payments = {s.xid(1)};
+        Cause accounts = causeOf(Kind::external_accounts);
+        accounts.said = "connection refused";
         std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "is down"},
                                     {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
                                     {causeOf(Kind::node_unreachable), "B unreachable", "is unreachable"},
                                     {causeOf(Kind::no_answer), "B not responding", "is up but not responding"},
+                                    {accounts, "B accounts failing", "the external accounts of %1 are unavailable: connection refused"},
                                     {late, "B slow", "is responding slowly"},
                                     {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
                                     {cut, "Link B → C cut", "the link from B to C is cut"},
