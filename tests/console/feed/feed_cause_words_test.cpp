@@ -218,28 +218,27 @@ class FeedCauseWordsTest : public QObject {
         rule.said = "7 payments took longer than 10 s";
         Cause lost_vote = causeOf(Kind::not_delivered), missed_vote = causeOf(Kind::not_delivered, "T");
         lost_vote.payments = missed_vote.payments = {s.xid(1)};
-        Cause accounts = causeOf(Kind::external_accounts);
-        accounts.said = "connection refused";
-        std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "is down"},
-                                    {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
-                                    {causeOf(Kind::node_unreachable), "B unreachable", "is unreachable"},
-                                    {causeOf(Kind::no_answer), "B not responding", "is up but not responding"},
-                                    {accounts, "B accounts failing", "the external accounts of %1 are unavailable: connection refused"},
-                                    {late, "B slow", "is responding slowly"},
-                                    {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
-                                    {cut, "Link B → C cut", "the link from B to C is cut"},
-                                    {bidirectional, "Link B - C cut", "the link between B and C is cut"},
-                                    {causeOf(Kind::lock_wait), "for a lock", "waiting for locks"},
-                                    {causeOf(Kind::not_delivered), "Not delivered to B", "a decision has not reached %1"},
-                                    {delivered_late, "B slow", "is responding slowly"},
-                                    {lost_vote, "Votes from B lost", "a vote from %1 was lost"},
-                                    {missed_vote, "Votes not received by T", "a vote has not reached %1"},
-                                    {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
-                                    {causeOf(Kind::damage), "Heuristic damage", "contradicts the decision"},
-                                    {causeOf(Kind::lost_records), "Log records lost at B", "%1 has lost its records"},
-                                    {causeOf(Kind::not_known), "Unknown cause", "unknown cause"},
-                                    {slow, "Payments slow", "slow node not identified: payments take 912 ms"},
-                                    {rule, "Slow banks", "Slow banks: 7 payments"}};
+        std::vector<SameThing> list{
+            {causeOf(Kind::node_down), "B down", "is down"},
+            {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
+            {causeOf(Kind::node_unreachable), "B unreachable", "is unreachable"},
+            {causeOf(Kind::no_answer), "B not responding", "is up but not responding"},
+            {causeOf(Kind::external_accounts), "B accounts failing", "the external accounts of %1 do not confirm outcomes"},
+            {late, "B slow", "is responding slowly"},
+            {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
+            {cut, "Link B → C cut", "the link from B to C is cut"},
+            {bidirectional, "Link B - C cut", "the link between B and C is cut"},
+            {causeOf(Kind::lock_wait), "for a lock", "waiting for locks"},
+            {causeOf(Kind::not_delivered), "Not delivered to B", "a decision has not reached %1"},
+            {delivered_late, "B slow", "is responding slowly"},
+            {lost_vote, "Votes from B lost", "a vote from %1 was lost"},
+            {missed_vote, "Votes not received by T", "a vote has not reached %1"},
+            {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
+            {causeOf(Kind::damage), "Heuristic damage", "contradicts the decision"},
+            {causeOf(Kind::lost_records), "Log records lost at B", "%1 has lost its records"},
+            {causeOf(Kind::not_known), "Unknown cause", "unknown cause"},
+            {slow, "Payments slow", "slow node not identified: payments take 912 ms"},
+            {rule, "Slow banks", "Slow banks: 7 payments"}};
         // What was mended and is still waited for; and what is over.
         for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is up again"},
                                              {Kind::node_suspended, "B up again", "%1 has resumed"},
