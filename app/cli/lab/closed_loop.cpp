@@ -58,6 +58,7 @@ void ClosedLoop::answered(std::size_t index, const base::Result<client::SubmitRe
             ++m_result.committed;
             if (now <= m_end) ++m_result.committed_in_time;
         } else if (reply && reply->outcome == events::Outcome::abort) {
+            if (!reply->applied) return;  // An abort is also reported twice.
             ++m_result.aborted;
         } else {
             ++m_result.failed;
