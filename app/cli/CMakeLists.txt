@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # LAYERS are as in backend/CMakeLists.txt.
-indoubt_sources(. LAYERS common accounts payments tx admin xa hosts lab participant help)
+indoubt_sources(. LAYERS common accounts payments tx admin xa hosts lab participant feed help)
 list(FILTER sources INCLUDE REGEX "\\.cpp$")
 add_executable(indoubtctl ${sources})
 target_include_directories(indoubtctl PRIVATE ${PROJECT_SOURCE_DIR}/app)

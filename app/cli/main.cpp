@@ -21,6 +21,7 @@
 #include "cli/common/output.h"
 #include "cli/help/standard_names.h"
 #include "cli/common/usage.h"
+#include "cli/feed/feed_commands.h"
 #include "cli/hosts/cluster_commands.h"
 #include "cli/participant/participant_commands.h"
 #include "cli/xa/branches.h"
