@@ -22,6 +22,9 @@ indoubt_library(view        LAYERS fold queries store filter timeline audit expo
 indoubt_library(view/advice ARROWS view commit events base)
 indoubt_library(view/summary ARROWS view events base)
 
+# Business events for other systems, derived from the logs.
+indoubt_library(outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
+
 indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing ARROWS view events base)
 indoubt_library(payments/files    COMPILE_SOON ARROWS events base LIBRARIES pugixml::pugixml fmt::fmt)
@@ -51,13 +54,13 @@ indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
 indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
-indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
-                ARROWS clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
+indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc
+                ARROWS outbox clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.
-indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS outbox types rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)
@@ -67,7 +70,7 @@ indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary da
 indoubt_library(brokers COMPILE_SOON ARROWS security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ PkgConfig::HIREDIS OpenSSL::SSL)
 
 indoubt_library(verify/checks     ARROWS events commit base)
-indoubt_library(verify/simulation ARROWS clearing types runtime wire view checks advice)
+indoubt_library(verify/simulation ARROWS outbox clearing types runtime wire view checks advice)
 
 # Lessons on commit protocols, which run on the simulator.
 indoubt_library(lessons/course COMPILE_SOON ARROWS simulation files view wire PRIVATE_LIBRARIES lesson_messages lesson_files)

@@ -10,6 +10,7 @@
 #include "client/api/merged_parts.h"
 #include "client/api/past.h"
 #include "client/api/payment_lists.h"
+#include "client/api/feed_calls.h"
 #include "client/api/rule_calls.h"
 #include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
@@ -173,6 +174,7 @@ class GrpcClient final : public OperatorClient {
         const auto reply = m_target->ask(&Stub::KeepTrace, request, question_most);
         return reply ? Result<>(base::Ok{}) : reply.error();
     }
+    FeedCalls& feed() override { return *m_feed; }
     RuleCalls& rules() override { return *m_rules; }
     SettlementCalls& settlement() override { return *m_settlement; }
     Result<view::Users> people() override {
@@ -225,6 +227,7 @@ class GrpcClient final : public OperatorClient {
     }
 
     std::shared_ptr<Target> m_target;
+    const std::unique_ptr<FeedCalls> m_feed = make_feed_calls(m_target);
     const std::unique_ptr<RuleCalls> m_rules;
     const std::unique_ptr<SettlementCalls> m_settlement;
     std::atomic<bool> m_reminds = false;  // it was asked, and does

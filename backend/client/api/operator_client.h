@@ -232,6 +232,7 @@ class SubmitSession {  // many payments in flight over one stream
     virtual void allow_duplicates() = 0;
 };
 
+class FeedCalls;  // client/api/feed_calls.h
 class RuleCalls;        // client/api/rule_calls.h
 class SettlementCalls;  // client/api/settlement_calls.h
 
@@ -297,6 +298,7 @@ class OperatorClient {
     // A page of it from its participant's log, back to the first booking: the last ones before this time. An older service answers with all
     // that it can tell at once.
     virtual Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) = 0;
+    virtual FeedCalls& feed();
     virtual RuleCalls& rules();  // alerts that reach people; a source that has none says so at every call
     virtual SettlementCalls& settlement();  // likewise
     // Keep this XID's trace, everywhere.

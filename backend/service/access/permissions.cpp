@@ -88,6 +88,10 @@ Text audit_name(const Attempt& attempt) {
             return msg("load types");
         case Operation::download_backup:
             return msg("download backup");
+        case Operation::use_subscription:
+            return msg("read subscription");
+        case Operation::set_subscription:
+            return msg("change subscription");
         case Operation::set_account:
             return object.empty() ? msg("set account") : msg("set account: %1", object);
         case Operation::withdraw_scheduled:

@@ -29,6 +29,8 @@ enum class Operation : std::uint8_t {
     change_users,
     load_types,
     download_backup,
+    use_subscription,
+    set_subscription,
 };
 
 // What a caller asks for. The values have not been validated.

@@ -5,6 +5,7 @@
 
 #include "indoubt/v1/backup.pb.h"
 #include "indoubt/v1/causes.pb.h"
+#include "indoubt/v1/feed.pb.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "indoubt/v1/rules.pb.h"
@@ -47,6 +48,9 @@ OperationTable make_operation_table() {
     map_requests<v1::ChangePeopleRequest>(table, Operation::change_users);
     map_requests<v1::LoadTypesRequest>(table, Operation::load_types);
     map_requests<v1::DownloadBackupRequest>(table, Operation::download_backup);
+    map_requests<v1::ReadFeedRequest, v1::ListSubscriptionsRequest>(table, Operation::read);
+    map_requests<v1::AckFeedRequest>(table, Operation::use_subscription);
+    map_requests<v1::SetSubscriptionRequest>(table, Operation::set_subscription);
     return table;
 }
 
@@ -57,6 +61,9 @@ Attempt attempt_of(const google::protobuf::Message& request) {
     const auto found = table.find(request.GetDescriptor());
     if (found == table.end()) return {Operation::unknown, request.GetDescriptor()->name()};
     const Operation operation = found->second;
+    // A subscription has one reader at a time, so reading it affects its publisher.
+    if (found->first == v1::ReadFeedRequest::descriptor() && !static_cast<const v1::ReadFeedRequest&>(request).subscription().empty())
+        return {Operation::use_subscription};
     switch (operation) {
         case Operation::payment_action: {
             const auto& order = static_cast<const v1::OrderRequest&>(request);

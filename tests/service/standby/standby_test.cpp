@@ -99,6 +99,7 @@ class StandbyTest : public QObject {
                                .split(' ');
         const auto forwarded = QString(
                                    "Submit Pay ListTypes LoadTypes GetFollowUps WithdrawParked OpenAccounts SetAccount DownloadBackup "
+                                   "ReadFeed AckFeed ListSubscriptions SetSubscription "
                                    "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
                                    .split(' ');
         GatewayPair pair;
