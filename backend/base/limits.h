@@ -42,6 +42,11 @@ inline constexpr std::size_t batch_events_max = 2048;          // events in one 
 // Storage
 inline constexpr std::uint64_t snapshot_records = 100000;      // records between two snapshots: a start holds so many of each node in memory
 
+// Payment requests from a queue
+inline constexpr std::size_t queue_message_bytes_max = 32u << 10;
+inline constexpr std::size_t queue_batch_messages_max = 64;  // in one call, and unacknowledged at one consumer
+inline constexpr std::size_t queued_waiting_max = 100000;    // stored and unanswered at one coordinator
+
 // Import
 inline constexpr std::size_t import_file_bytes_max = 64u << 20;
 inline constexpr int import_payments_max = 200000;

@@ -10,7 +10,7 @@ namespace indoubt::events {
 // Whoever adds a member to a struct adds it to fields.h, too, and to proto/indoubt/v1/event.proto.
 static_assert(whole<Amount> && whole<EventRef> && whole<ProtocolChoice> && whole<Enrolled> && whole<Leg> && whole<Party> &&
               whole<References>);
-static_assert(whole<Payment>);
+static_assert(whole<Payment> && whole<QueuedRequest>);
 static_assert(whole<InstanceVote> && whole<LogEntry> && whole<Agreement>);
 static_assert(whole<Message>);
 static_assert(whole<Envelope>);
@@ -26,6 +26,7 @@ bool operator==(const NoteFacts& a, const NoteFacts& b) {
     static const NoteFacts absent;
     return same(a.inferred ? absent : a, b.inferred ? absent : b);
 }
+bool operator==(const Payment& a, const Payment& b) { return same(a, b); }
 bool operator==(const LogEntry& a, const LogEntry& b) { return same(a, b); }
 bool operator==(const Message& a, const Message& b) { return same(a, b); }
 bool operator==(const Record& a, const Record& b) { return same(a, b, a.at_ns); }

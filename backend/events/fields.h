@@ -103,6 +103,15 @@ constexpr void visit_fields(V& v, In<V, References>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, QueuedRequest>& x) {
+    v.name(1, "digest", x.digest);
+    v.fixed(2, "expires_at_ns", x.expires_at_ns);
+    v.word(3, "refusal", x.refusal, refusal_kinds);
+    v.text(4, "rejection", x.rejection);
+    v.ids(5, "rejection_ids", x.rejection);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(1, "idempotency_key", x.idempotency_key);
     v.part(2, "refs", x.refs);
@@ -120,6 +129,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(14, "reason_code", x.reason_code);
     v.fixed(15, "expires_at_ns", x.expires_at_ns);
     v.ids(16, "remark_ids", x.remark);
+    v.shared(17, "queued", x.queued);
 }
 
 template <class V>
@@ -321,6 +331,7 @@ constexpr void visit_fields(V& v, In<V, Parking>& x) {
     v.name(2, "due", x.due);
     v.word(3, "end", x.end, scheduled_ends);
     v.part(4, "xid", x.xid);
+    v.word(5, "reason", x.reason, parking_reasons);
 }
 
 template <class V>

@@ -106,6 +106,7 @@ Payment branch_of(const Payment& payment, NodeId node) {
     branch.elsewhere.reserve(std::erase_if(branch.legs, foreign));
     std::copy_if(payment.legs.begin(), payment.legs.end(), std::back_inserter(branch.elsewhere), foreign);
     branch.by.clear();  // who works here is no business of another bank
+    branch.queued.reset();
     return branch;
 }
 
@@ -129,6 +130,10 @@ std::uint64_t hash_value(const Payment& payment) {
     if (!payment.follows.empty()) hasher.add("follows").add(payment.follows);
     if (!payment.reason_code.empty()) hasher.add("reason_code").add(payment.reason_code);
     if (payment.expires_at_ns != 0) hasher.add("expires").add(static_cast<std::uint64_t>(payment.expires_at_ns));
+    if (const QueuedRequest* queued = payment.queued.get()) {
+        hasher.add("queued").add(queued->digest).add(static_cast<std::uint64_t>(queued->expires_at_ns));
+        hasher.add(static_cast<std::uint64_t>(queued->refusal)).add(queued->rejection.english());
+    }
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();
 }

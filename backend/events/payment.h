@@ -59,6 +59,17 @@ struct References {
     friend bool operator==(const References&, const References&) = default;
 };
 
+enum class Refusal : std::uint8_t;  // events/message.h
+
+// Marks a payment that came from a message queue. The coordinator stores it before the first attempt, and a rejection is final.
+struct QueuedRequest {
+    std::string digest;              // of the request as it was sent; it identifies a redelivery, whose legs may be derived differently
+    std::int64_t expires_at_ns = 0;  // no attempt starts after this time; 0: the end of the day after it is due
+    Refusal refusal = {};            // the kind of `rejection`, if it has one
+    Text rejection = {};             // why admission rejected it; such a payment may be invalid and never starts
+    friend bool operator==(const QueuedRequest&, const QueuedRequest&) = default;
+};
+
 struct Payment {
     std::string idempotency_key;  // never empty once accepted
     References refs;
@@ -75,7 +86,8 @@ struct Payment {
     std::string reason_code = {};  // ISO 20022: why money goes back
     std::string by = {};  // the person who made it by hand or handed in its file; empty: a program made it, or an older client
     std::int64_t expires_at_ns = 0;  // of an authorisation: when the service releases what is left of it; 0: never
-    friend bool operator==(const Payment&, const Payment&) = default;
+    std::shared_ptr<const QueuedRequest> queued = nullptr;  // set by the service, and not sent to participants
+    friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;
 

@@ -70,6 +70,7 @@ std::size_t rough_bytes(const Record& record) {
     for (const ReferenceKind& kind : reference_kinds) bytes += (payment.refs.*kind.text).size();
     bytes += payment.debtor.name.size() + payment.creditor.name.size() + payment.remark.size() + payment.remark.ids().size() + payment.by.size();
     for (const Leg& leg : payment.legs) bytes += 60 + leg.account.size() + leg.bank.size();
+    if (payment.queued) bytes += 60 + payment.queued->rejection.size() + payment.queued->rejection.ids().size();
     return bytes;
 }
 
@@ -92,6 +93,7 @@ std::uint64_t hash_value(const Record& record) {
     if (record.agreement) hasher.add(hash_value(*record.agreement));  // the chain of orders rests on the hashes of older records
     if (const Parking* parking = record.parking.get())
         hasher.add(parking->why).add(parking->due).add(static_cast<std::uint64_t>(parking->end)).add(base::hash_value(parking->xid));
+    if (record.parking && record.parking->reason != ParkingReason::dated) hasher.add(static_cast<std::uint64_t>(record.parking->reason));
     return hasher.value();
 }
 

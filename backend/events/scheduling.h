@@ -17,11 +17,17 @@ enum class ParkedEnd : std::uint8_t { none = 0, started = 1, refused = 2, withdr
 inline constexpr int scheduled_ends = 4;
 std::string_view word(ParkedEnd end);  // "waiting", "started", ...
 
+// dated: its execution date is ahead. queued: it came from a message queue (QueuedRequest).
+enum class ParkingReason : std::uint8_t { dated = 0, queued = 1 };
+inline constexpr int parking_reasons = 1;  // the highest value
+std::string_view word(ParkingReason reason);
+
 struct Parking {
-    std::string why;  // "dated"
+    std::string why;  // word(reason), which released clients display
     std::string due;  // not before this day, YYYY-MM-DD
     ParkedEnd end = ParkedEnd::none;
     base::Xid xid;  // started, refused: the transaction that it was
+    ParkingReason reason = ParkingReason::dated;
     friend bool operator==(const Parking&, const Parking&) = default;
 };
 

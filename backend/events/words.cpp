@@ -194,6 +194,14 @@ constexpr Kind about(ParkedEnd end) {
     return {"unknown"};
 }
 
+constexpr Kind about(ParkingReason reason) {
+    switch (reason) {
+        case ParkingReason::dated: return {"dated"};
+        case ParkingReason::queued: return {"queued"};
+    }
+    return {"unknown"};
+}
+
 // Whether `most`, as the headers have it, is the last value.
 template <class E>
 constexpr bool ends_at(int most) {
@@ -202,6 +210,7 @@ constexpr bool ends_at(int most) {
 }
 static_assert(ends_at<MessageKind>(message_kinds) && ends_at<RecordKind>(record_kinds) && ends_at<EventKind>(event_kinds));
 static_assert(ends_at<Refusal>(refusal_kinds) && ends_at<Knowledge>(knowledge_kinds) && ends_at<ParkedEnd>(scheduled_ends));
+static_assert(ends_at<ParkingReason>(parking_reasons));
 
 }  // namespace
 
@@ -211,6 +220,7 @@ std::string_view word(EventKind kind) { return about(kind).word; }
 std::string_view word(Refusal refusal) { return about(refusal).word; }
 std::string_view word(Knowledge knowledge) { return about(knowledge).word; }
 std::string_view word(ParkedEnd end) { return about(end).word; }
+std::string_view word(ParkingReason reason) { return about(reason).word; }
 std::string_view meaning(MessageKind kind) { return about(kind).meaning; }
 std::string_view meaning(RecordKind kind) { return about(kind).meaning; }
 std::string_view meaning(EventKind kind) { return about(kind).meaning; }

@@ -48,6 +48,7 @@ std::string enum_text(const google::protobuf::EnumDescriptor& type, std::uint64_
     else if (name == "AccountKind") word = as(events::AccountKind{}, events::account_kinds);
     else if (name == "AccountState") word = as(events::AccountState{}, events::account_states);
     else if (name == "ParkedEnd") word = as(events::ParkedEnd{}, events::scheduled_ends);
+    else if (name == "ParkingReason") word = as(events::ParkingReason{}, events::parking_reasons);
     else if (name == "Vote") word = as(events::Vote{}, 3);
     else if (name == "Outcome") word = as(events::Outcome{}, 2);
     else if (name == "Heuristic") word = as(events::Heuristic{}, 4);

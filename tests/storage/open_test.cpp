@@ -65,11 +65,11 @@ class OpenTest : public QObject {
 
     void a_newer_schema_is_refused_with_both_versions_and_left_alone() {
         const QString path = written(43);
-        sql(path, "PRAGMA user_version=7");
+        sql(path, "PRAGMA user_version=8");
         const QByteArray before = bytes(path);
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::failed_precondition);
-        QVERIFY2(text(error).contains("schema version 7") && text(error).contains(QString("versions up to %1").arg(storage::schema_version)) && text(error).contains("newer version"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("schema version 8") && text(error).contains(QString("versions up to %1").arg(storage::schema_version)) && text(error).contains("newer version"), qPrintable(text(error)));
         QCOMPARE(bytes(path), before);
     }
 

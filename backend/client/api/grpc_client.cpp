@@ -61,6 +61,9 @@ class GrpcClient final : public OperatorClient {
     Result<view::AccountRow> set_account(const AccountOrder& order, Coverages* coverage) override;
 
     Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) override;
+    Result<std::vector<EnqueueResult>> enqueue(const std::vector<QueueMessage>& messages, const std::stop_token& stop) override {
+        return enqueue_messages(*m_target, messages, stop);
+    }
     Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
         v1::WithdrawParkedRequest request;
         request.set_payment(order.payment);

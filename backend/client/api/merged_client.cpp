@@ -53,6 +53,9 @@ class MergedClient final : public OperatorClient {
     Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) override {
         return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.scheduled(filter, limit); });
     }
+    Result<std::vector<EnqueueResult>> enqueue(const std::vector<QueueMessage>& messages, const std::stop_token& stop) override {
+        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.enqueue(messages, stop); });
+    }
     Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
         return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.withdraw_scheduled(order, coverage); });
     }

@@ -79,6 +79,16 @@ struct SubmitReply {
     std::string parked_until = {};      // its execution date is ahead: it is kept, and paid on this day, "2027-01-03". No XID, no outcome as yet
 };
 
+// A payment request as a broker delivered it, and what to do with it (queue.proto).
+struct QueueMessage {
+    std::string id, body;
+};
+struct EnqueueResult {
+    enum class Disposition : std::uint8_t { retry, acknowledge, dead_letter } disposition = Disposition::retry;
+    bool duplicate = false;
+    Text reason;
+};
+
 struct ScheduledList {                     // by day
     std::vector<ParkedPayment> payments;
     std::uint64_t matched = 0;          // before the limit
@@ -254,6 +264,10 @@ class OperatorClient {
     // Payments that wait for their day. submit() takes them like any other, with an execution date that is ahead.
     virtual Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) = 0;
     virtual Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage = nullptr) = 0;  // the payment after it
+    // Stores requests from a message queue, and returns one result for each. After an error, it is safe to send them again.
+    virtual Result<std::vector<EnqueueResult>> enqueue(const std::vector<QueueMessage>& /*messages*/, const std::stop_token& /*stop*/) {
+        return base::Error{base::ErrorCode::unimplemented, msg("this source cannot take payment requests from a queue")};
+    }
 
     // The newest `limit` matches and their total, however many pages they take.
     virtual Result<TransactionList> list(const std::string& filter, std::size_t limit) = 0;

@@ -128,7 +128,8 @@ bool KeyAdmission::bypasses_group(const std::optional<events::ProtocolChoice>& p
 base::Result<> KeyAdmission::submit(Submission submission) {
     const auto day = events::day_of(submission.payment->execution_date);
     const base::Digest128 key = runtime::key_digest(submission.payment->idempotency_key);
-    Request request{std::move(submission), key, day && *day > m_clock.today()};
+    const bool scheduled = submission.payment->queued || (day && *day > m_clock.today());
+    Request request{std::move(submission), key, scheduled};
     auto& protocol = request.submission.protocol;
 
     std::unique_lock lock(m_mutex);
@@ -215,6 +216,12 @@ void KeyAdmission::check_queued() {
                 request.submission.paid = *paid;
                 request.submission.is_scheduled =
                     std::ranges::any_of(answers[i], [](const auto& answer) { return answer.second.scheduled != nullptr; });
+                // Only the group is sure to know whether a queued request was rejected.
+                const auto is_queued = [](const auto& answer) {
+                    return answer.second.scheduled && answer.second.scheduled->payment->queued;
+                };
+                if (bypasses_group(request.submission.protocol) && std::ranges::any_of(answers[i], is_queued))
+                    request.submission.protocol.reset();
                 begun = pass_on(request);
             } else {
                 begun = paid.error();
@@ -256,6 +263,11 @@ base::Result<std::optional<ports::Paid>> KeyAdmission::judge(const Request& requ
             return key_unknown_without(request.submission.payment->idempotency_key, paid->xid.coordinator);
         return paid;
     }
+    // A redelivery starts no attempt, so an open branch or a silent bank does not matter.
+    const events::Payment& payment = *request.submission.payment;
+    for (const auto& [node, use] : answers)
+        if (payment.queued && use.scheduled && use.scheduled->payment->queued && runtime::repeats_stored(*use.scheduled->payment, payment))
+            return paid;
     if (auto free = check_open_payments(request, answers); !free) return free.error();
     if (auto certain = check_other_hosts(request, answers); !certain) return certain.error();
     if (auto certain = check_silent_nodes(request, answers); !certain) return certain.error();
@@ -274,8 +286,7 @@ base::Result<> KeyAdmission::check_open_payments(const Request& request, const A
         // A follower may not have heard of a withdrawal yet, so what the group has scheduled is judged by its leader where possible.
         const bool of_group = use.scheduled->proof_lsn != 0;
         const bool counts = !of_group || (bypasses_group(request.submission.protocol) && (use.leads || !has_leader));
-        if (counts && !runtime::is_payment(runtime::payment_digest(*use.scheduled->payment), payment))
-            return runtime::key_scheduled_for(payment.idempotency_key, use.scheduled->parking->due);
+        if (counts && !runtime::repeats_stored(*use.scheduled->payment, payment)) return runtime::key_stored_for(*use.scheduled);
     }
     if (!std::includes(guarded.begin(), guarded.end(), open.begin(), open.end())) return key_undecided(payment.idempotency_key);
     return base::Ok{};

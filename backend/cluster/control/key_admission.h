@@ -66,7 +66,7 @@ class KeyAdmission {
     struct Request {
         Submission submission;
         base::Digest128 key;
-        bool scheduled = false;         // its execution date is in the future
+        bool scheduled = false;         // it is a queued request, or its execution date is in the future
         std::size_t interruptions = 0;  // of its claim when it arrived
     };
     // The submissions of one key that have no outcome yet.

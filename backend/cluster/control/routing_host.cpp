@@ -38,7 +38,7 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
                                    operators::ProgressCallback progress) {
     // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
     const auto day = events::day_of(payment->execution_date);
-    if (day && *day > today() && m_roster.replicated(m_roster.shape().protocol.name)) protocol.reset();
+    if ((payment->queued || (day && *day > today())) && m_roster.replicated(m_roster.shape().protocol.name)) protocol.reset();
     Submission submission{std::move(payment), std::move(protocol), std::move(progress)};
     return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
 }
@@ -51,7 +51,8 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;
     auto begun = begin(std::move(submission));
-    if (!begun && begun.error().code == base::ErrorCode::unavailable) {
+    // A queued request stays with the broker, so it does not count as rejected.
+    if (!begun && begun.error().code == base::ErrorCode::unavailable && !asked->queued) {
         const auto away =
             (m_roster.all_coordinate() ? *m_roster.managers()[m_roster.place_for(asked->idempotency_key)] : m_roster.coordinator()).facts();
         const std::string name = away.node.name();
@@ -71,7 +72,7 @@ base::Result<> RoutingHost::begin(Submission submission) {
     if (m_roster.replicated(protocol ? protocol->name : m_roster.shape().protocol.name)) {
         // Those that are up may be too few to elect a leader, which shows only after a while.
         auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
-            if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader)
+            if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader && !payment->queued)
                 m_rejections.add(m_roster.coordinator().id(),
                                  m_roster.all_coordinate() ? msg("no coordinator could use etcd") : msg("the replicas had no leader"),
                                  payment, protocol.value_or(m_roster.shape().protocol));
@@ -80,7 +81,8 @@ base::Result<> RoutingHost::begin(Submission submission) {
         std::optional<std::size_t> place;
         if (m_roster.all_coordinate()) place = m_roster.place_for(payment->idempotency_key);
         // A scheduled payment is in one coordinator's log only, where a retry or a cancellation must find it.
-        if (const auto day = events::day_of(payment->execution_date); place && (submission.is_scheduled || (day && *day > today()))) {
+        if (const auto day = events::day_of(payment->execution_date);
+            place && (submission.is_scheduled || payment->queued || (day && *day > today()))) {
             const auto keeper = m_roster.managers()[*place]->reach();
             return keeper ? (*keeper)->submit(std::move(payment), {}, std::move(counted), submission.paid) : keeper.error();
         }

@@ -60,6 +60,7 @@ void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outpu
     if (timer.kind == TimerKind::scheduled) {  // arm_due_timer()
         m_due_armed_ns = 0;
         m_due.advance(m_host_ns);
+        m_scheduled.wake_expired(m_now_ns);
         return begin_scheduled(token, outputs);
     }
     if (timer.kind != TimerKind::lock) return disarmed(key, timer.kind) ? void() : run(key, commit::Timeout{timer.kind}, token, outputs);
@@ -71,9 +72,10 @@ void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outpu
 
 base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& protocol) const {
     if (!m_config.manages()) return base::failed_precondition(msg("node %1 is not a coordinator; submit the payment to the coordinator", m_config.self.name()));
-    if (auto valid = events::validate(*submit.payment); !valid) return valid.error();
+    const bool rejected = submit.payment->queued && !submit.payment->queued->rejection.empty();  // It is only stored, so it may be invalid.
+    if (auto valid = events::validate(*submit.payment); !valid && !rejected) return valid.error();
     for (const auto& leg : submit.payment->legs) {
-        if (!m_config.shape->participates(leg.node)) return base::invalid_argument(msg("legs: this cluster has no participant named "
+        if (!rejected && !m_config.shape->participates(leg.node)) return base::invalid_argument(msg("legs: this cluster has no participant named "
                                                                                        "\"%1\"", leg.node.name()));
     }
     auto found = commit::find_protocol(submit.protocol ? submit.protocol->name : m_config.shape->protocol.name);
@@ -81,7 +83,7 @@ base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& prot
     protocol = *found;
     if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counterexample for teaching and cannot be used for payments", protocol->name));
     for (const auto& leg : submit.payment->legs)
-        if (m_config.shape->has_external_accounts(leg.node))
+        if (!rejected && m_config.shape->has_external_accounts(leg.node))
             if (auto works = check_external_protocol(protocol->name, leg.node); !works) return works;
     const bool replicated = protocol->make_group != nullptr;
     if (protocol->declared.uses_store && !m_uses_store)
@@ -151,6 +153,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     if (auto accepted = accepts(submit, protocol); !accepted) {
         // While etcd is unavailable, the retry of a payment that has begun here must not be rejected as if it were new.
         if (m_uses_store && accepted.error().code == base::ErrorCode::unavailable) {
+            if (answer_queued(submit, digest, token, outputs)) return;
             const KeyState earlier = look_up(submit, digest, answer);
             if (earlier == KeyState::answered) return tell(std::move(answer));
             if (earlier == KeyState::under_way) return;
@@ -162,13 +165,15 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         if (wonders) run({Xid{}, true}, commit::Told{commit::ToldKind::asked, {}}, token, outputs);
         return;
     }
+    if (answer_queued(submit, digest, token, outputs)) return;
     const KeyState state = look_up(submit, digest, answer);
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
+    if (submit.scheduled && end_unpayable(digest, token, outputs)) return;
     events::PaymentPtr payment = submit.payment;
     if (const auto* scheduled = m_scheduled.find(digest); scheduled && scheduled->waits()) {  // its day has come
         m_scheduled.set_step(digest, ScheduledPayments::Step::begins);
-        m_due.start(ScheduledPayments::place(digest, *scheduled), *payment, m_host_ns);
+        if (!scheduled->queued()) m_due.start(ScheduledPayments::place(digest, *scheduled), *payment, m_host_ns);
     } else if (!payment->execution_date.empty() && events::made_by_hand(*payment)) {
         // The audit lists a dated payment when it is scheduled, not when it begins (events/order_record.h). This one was never scheduled,
         // so it is recorded without its date.

@@ -298,6 +298,10 @@ class Core {
     std::uint64_t keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
     void agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs);
     void not_agreed(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
+    // ---- requests from a queue: core_queued.cpp ----
+    bool answer_queued(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    bool is_unpayable(const ScheduledPayments::Entry& entry) const;
+    bool end_unpayable(const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     void make_group();
     void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
     void on_peer_down(const PeerDown& peer, std::uint64_t token, Outputs& outputs);

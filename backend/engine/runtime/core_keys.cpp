@@ -135,12 +135,12 @@ KeyUse Core::use_of(const base::Digest128& key, const std::optional<ports::Paid>
     if (!m_started)  // Recovered transactions are not in m_open_keys yet.
         for (const auto& [id, instance] : m_instances)
             if (id.coordinator && instance.key == key) coordinates(id.xid, instance);
-    if (const auto* entry = m_scheduled.find(key); entry && entry->waits()) use.scheduled = entry->scheduled;
+    if (const auto* entry = m_scheduled.find(key); entry && entry->holds_key()) use.scheduled = entry->scheduled;
     return use;
 }
 
 std::vector<base::Digest128> Core::keys_in_memory() const {
-    std::vector<base::Digest128> keys = m_scheduled.waiting_keys();
+    std::vector<base::Digest128> keys = m_scheduled.held_keys();
     for (const ports::Paid& paid : m_keys.sorted()) keys.push_back(paid.key);
     for (const auto& [id, instance] : m_instances)
         if (instance.key) keys.push_back(*instance.key);

@@ -32,9 +32,10 @@ OutAnswer kept_until(const events::Record& scheduled, std::uint64_t request) {
     return answer;
 }
 
-// Lack of funds is final only once the payment's day is over.
+// Lack of funds is final only once the payment's day is over. For a queued request it is final at once.
 bool retries_for_funds(const ScheduledPayments::Entry& entry, const OutAnswer& answer, Day today) {
-    return answer.outcome == Outcome::abort && answer.refusal == events::Refusal::insufficient_funds && today <= entry.due;
+    return !entry.queued() && answer.outcome == Outcome::abort && answer.refusal == events::Refusal::insufficient_funds &&
+           today <= entry.due;
 }
 
 }  // namespace
@@ -52,10 +53,10 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     const auto* known = m_scheduled.find(key);
     const bool waits = known && known->waits();
     if (const RecordPtr before = waits ? known->scheduled : asked != m_scheduled_asks.end() ? asked->record : nullptr) {
-        if (!is_payment(payment_digest(*before->payment), *submit.payment)) {
+        if (!repeats_stored(*before->payment, *submit.payment)) {
             OutAnswer another;
             another.request = submit.request;
-            another.reject(key_scheduled_for(submit.payment->idempotency_key, before->parking->due));
+            another.reject(key_stored_for(*before));
             outputs.push_back({std::move(another), 0, token});
             return true;
         }
@@ -69,7 +70,9 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
         return true;
     }
     const auto due = events::day_of(submit.payment->execution_date);
-    if (!due || *due <= m_today) return false;
+    const events::QueuedRequest* queued = submit.payment->queued.get();
+    const bool dated = due && *due > m_today && (!queued || queued->rejection.empty());
+    if (!dated && !queued) return false;
     auto record = std::make_shared<events::Record>();
     record->kind = RecordKind::scheduled;
     record->forced = true;
@@ -77,10 +80,16 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     record->payment = submit.payment;
     // A group begins it with whoever leads then, and only the cluster's own protocol can be led by any.
     record->protocol = submit.protocol && !m_instances.contains({Xid{}, true}) ? *submit.protocol : events::ProtocolChoice{"", false};
+    const auto reason = queued ? events::ParkingReason::queued : events::ParkingReason::dated;
     record->parking =
-        std::make_shared<const events::Parking>(events::Parking{"dated", submit.payment->execution_date, ParkedEnd::none, {}});
+        std::make_shared<const events::Parking>(events::Parking{std::string(events::word(reason)),
+                                                                dated ? submit.payment->execution_date : events::date_text(m_today),
+                                                                ParkedEnd::none,
+                                                                {},
+                                                                reason});
     OutAnswer kept = kept_until(*record, submit.request);
     write_scheduled(std::move(record), std::move(kept), token, outputs);
+    if (queued) begin_scheduled(token, outputs);
     return true;
 }
 
@@ -118,7 +127,12 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
         if (!next) break;
         const RecordPtr scheduled = next->scheduled;
         const auto key = key_digest(scheduled->idempotency_key);
-        if (next->due + events::scheduled_late_days < m_today) {
+        if (is_unpayable(*next)) {  // on_submit() ends it, after it has looked up the key.
+            m_scheduled.set_step(key, Step::begins);
+            outputs.push_back({OutBegin{scheduled}, 0, token});
+            continue;
+        }
+        if (!next->queued() && next->due + events::scheduled_late_days < m_today) {
             events::Record over;
             over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
                             events::scheduled_late_days);
@@ -132,7 +146,7 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
             later = true;
             break;
         }
-        if (!m_due.try_start(ScheduledPayments::place(key, *next), *scheduled->payment, m_host_ns)) {
+        if (!next->queued() && !m_due.try_start(ScheduledPayments::place(key, *next), *scheduled->payment, m_host_ns)) {
             m_scheduled.set_step(key, Step::held);
             continue;
         }
@@ -149,7 +163,12 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
 
 // This timer differs from that of wait_with_scheduled() in its `coordinator` flag.
 void Core::arm_due_timer(Outputs& outputs) {
-    const auto next_ns = m_due.next_ns();
+    auto next_ns = m_due.next_ns();
+    if (const auto expiry_ns = m_scheduled.next_expiry_ns()) {
+        // An expired request waits only if its last attempt is undecided, so it is not polled faster than others.
+        const std::int64_t at_ns = m_host_ns + std::clamp(*expiry_ns - m_now_ns, again_first_ms * 1'000'000, again_most_ms * 1'000'000);
+        next_ns = std::min(next_ns.value_or(at_ns), at_ns);
+    }
     if (!next_ns || (m_due_armed_ns != 0 && m_due_armed_ns <= *next_ns)) return;
     m_due_armed_ns = *next_ns;
     // The host clock jumps ahead when a computer wakes up and timers do not, so a long delay is served in parts.

@@ -117,14 +117,28 @@ bool is_payment(const base::Digest128& paid, const events::Payment& payment, std
     return matches(bare);
 }
 
+std::string request_digest(const events::Payment& sent) {
+    DigestInput text;
+    text.add(digest_text(payment_digest(sent))).add(sent.type).add(sent.follows).add(sent.debtor.bic).add(sent.creditor.bic);
+    return digest_text(sha256(text.text()));
+}
+
+bool repeats_stored(const events::Payment& stored, const events::Payment& asked) {
+    if (stored.queued && asked.queued && stored.queued->digest == asked.queued->digest) return true;
+    return is_payment(payment_digest(stored), asked);
+}
+
 base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other) {
     return base::invalid_argument(msg("idempotency_key: \"%1\" was already used for a different payment, %2; no money was moved. Use a "
                                       "new key, or resend the original payment unchanged", idempotency_key, other.short_text()));
 }
 
-base::Error key_scheduled_for(const std::string& idempotency_key, const std::string& due) {
+base::Error key_stored_for(const events::Record& scheduled) {
+    if (scheduled.payment->queued)
+        return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to an earlier request from a queue; this payment was not accepted. "
+                                          "Use a new key", scheduled.idempotency_key));
     return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to a different payment, scheduled for %2; this payment was not "
-                                      "accepted. Use a new key, or resend the original payment unchanged", idempotency_key, due));
+                                      "accepted. Use a new key, or resend the original payment unchanged", scheduled.idempotency_key, scheduled.parking->due));
 }
 
 std::string digest_text(const base::Digest128& digest) {

@@ -32,10 +32,15 @@ bool is_payment(const base::Digest128& paid, const events::Payment& payment, std
 // The error for a submission whose key belongs to the different payment `other`.
 base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other);
 // The same where the other payment is scheduled for the day `due`.
-base::Error key_scheduled_for(const std::string& idempotency_key, const std::string& due);
+base::Error key_stored_for(const events::Record& scheduled);
 
 // 32 hexadecimal digits, and back; none: not of that form.
 std::string digest_text(const base::Digest128& digest);
 std::optional<base::Digest128> digest_from(std::string_view text);
+
+// The value of QueuedRequest::digest for a payment as its sender wrote it.
+std::string request_digest(const events::Payment& sent);
+// Whether `asked` repeats a payment that is stored in a PARKED record.
+bool repeats_stored(const events::Payment& stored, const events::Payment& asked);
 
 }  // namespace indoubt::runtime

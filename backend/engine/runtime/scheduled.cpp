@@ -23,6 +23,11 @@ std::int64_t listed_until_ns(const ScheduledPayments::Entry& entry) {
     return events::scheduled_listed_until_ns(entry.due, entry.over->at_ns);
 }
 
+// Zero unless the entry is a queued request that waits for a retry and has an explicit expiry.
+std::int64_t retry_expiry_ns(const ScheduledPayments::Entry& entry) {
+    return entry.queued() && entry.step == ScheduledPayments::Step::later ? entry.scheduled->payment->queued->expires_at_ns : 0;
+}
+
 }  // namespace
 
 void ScheduledPayments::leave(const Key& key, const Entry& entry) {
@@ -31,6 +36,8 @@ void ScheduledPayments::leave(const Key& key, const Entry& entry) {
         return;
     }
     --m_waiting;
+    if (entry.queued()) --m_queued_waiting;
+    m_expiries.erase({retry_expiry_ns(entry), key});
     if (entry.step == Step::begins) --m_under_way;
     if (entry.step == Step::rests) m_ready.erase(place(key, entry));
 }
@@ -41,6 +48,8 @@ void ScheduledPayments::enter(const Key& key, const Entry& entry) {
         return;
     }
     ++m_waiting;
+    if (entry.queued()) ++m_queued_waiting;
+    if (const std::int64_t expiry_ns = retry_expiry_ns(entry); expiry_ns != 0) m_expiries.emplace(expiry_ns, key);
     if (entry.step == Step::begins) ++m_under_way;
     if (entry.step == Step::rests) m_ready.insert(place(key, entry));
 }
@@ -52,6 +61,7 @@ bool ScheduledPayments::put(const RecordPtr& record, std::uint64_t lsn) {
     if (record->kind == RecordKind::scheduled) {
         const auto due = events::day_of(record->parking->due);
         if (!due || !record->payment) return false;
+        if (record->parking->reason == events::ParkingReason::queued && !record->payment->queued) return false;
         if (known != m_entries.end()) leave(key, known->second);
         enter(key, m_entries.insert_or_assign(key, Entry{record, nullptr, *due, lsn, Step::rests}).first->second);
         return true;
@@ -107,11 +117,22 @@ const ScheduledPayments::Entry* ScheduledPayments::next(Day today) const {
     return &m_entries.at(std::get<Key>(*m_ready.begin()));
 }
 
-std::vector<ScheduledPayments::Key> ScheduledPayments::waiting_keys() const {
+std::vector<ScheduledPayments::Key> ScheduledPayments::held_keys() const {
     std::vector<Key> keys;
     for (const auto& [key, entry] : m_entries)
-        if (entry.waits()) keys.push_back(key);
+        if (entry.holds_key()) keys.push_back(key);
     return keys;
+}
+
+std::optional<std::int64_t> ScheduledPayments::next_expiry_ns() const {
+    return m_expiries.empty() ? std::nullopt : std::optional(m_expiries.begin()->first);
+}
+
+void ScheduledPayments::wake_expired(std::int64_t now_ns) {
+    while (!m_expiries.empty() && m_expiries.begin()->first <= now_ns) {
+        const Key key = m_expiries.begin()->second;  // a copy, because set_step() erases the element
+        set_step(key, Step::rests);
+    }
 }
 
 void ScheduledPayments::lose(const events::Record& lost) {

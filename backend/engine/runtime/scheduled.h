@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 #include <vector>
@@ -28,6 +29,9 @@ class ScheduledPayments {
         std::uint64_t lsn = 0;  // of the newer of the two, here; 0: from a snapshot
         Step step = Step::rests;
         bool waits() const { return !over; }
+        bool queued() const { return scheduled->parking->reason == events::ParkingReason::queued; }
+        // A queued request keeps its key after a rejection. Lost records end it without an answer, so then it may be sent again.
+        bool holds_key() const { return waits() || (queued() && !events::is_end_after_loss(*over)); }
     };
     using Place = std::tuple<Day, std::uint64_t, Key>;  // by day, then as they came
     static Place place(const Key& key, const Entry& entry) { return {entry.due, entry.scheduled->low_water, key}; }
@@ -44,7 +48,11 @@ class ScheduledPayments {
     const Entry* next(Day today) const;
     std::size_t under_way() const { return m_under_way; }
     std::size_t waiting() const { return m_waiting; }
-    std::vector<Key> waiting_keys() const;
+    std::size_t queued_waiting() const { return m_queued_waiting; }
+    std::vector<Key> held_keys() const;
+    // The earliest expiry among the queued requests that wait for a retry. wake_expired() makes next() return those that have expired.
+    std::optional<std::int64_t> next_expiry_ns() const;
+    void wake_expired(std::int64_t now_ns);
     std::size_t size() const { return m_entries.size(); }
 
     // The log of the group up to here is in these records: what is delivered again after a restart is known.
@@ -76,7 +84,8 @@ class ScheduledPayments {
     std::map<Key, Entry> m_entries;
     std::set<Place> m_ready;                         // those that wait and rest
     std::set<std::pair<std::int64_t, Key>> m_ended;  // by the time until which they are listed
-    std::size_t m_waiting = 0, m_under_way = 0;
+    std::set<std::pair<std::int64_t, Key>> m_expiries;
+    std::size_t m_waiting = 0, m_queued_waiting = 0, m_under_way = 0;
     std::uint64_t m_applied = 0;
 };
 

@@ -8,6 +8,7 @@
 #include "indoubt/v1/feed.pb.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
+#include "indoubt/v1/queue.pb.h"
 #include "indoubt/v1/rules.pb.h"
 #include "indoubt/v1/settlement.pb.h"
 #include "indoubt/v1/summary.pb.h"
@@ -33,7 +34,7 @@ OperationTable make_operation_table() {
                  v1::ListCausesRequest, v1::GetPositionsRequest, v1::ListTypesRequest, v1::GetFollowUpsRequest>(table, Operation::read);
     map_requests<v1::ExportTransactionsRequest>(table, Operation::read);
     map_requests<v1::GetSummaryRequest>(table, Operation::read);
-    map_requests<v1::SubmitRequest, v1::PayRequest>(table, Operation::pay);
+    map_requests<v1::SubmitRequest, v1::PayRequest, v1::EnqueueRequest>(table, Operation::pay);
     map_requests<v1::OrderRequest>(table, Operation::payment_action);
     map_requests<v1::WithdrawParkedRequest>(table, Operation::withdraw_scheduled);
     map_requests<v1::OpenAccountsRequest>(table, Operation::open_accounts);

@@ -12,6 +12,7 @@
 #include "service/convert/convert.h"
 #include "service/convert/users_file.h"
 #include "service/grpc/coverage.h"
+#include "service/grpc/enqueue.h"
 #include "service/grpc/forwarder.h"
 #include "service/grpc/handlers.h"
 #include "service/history/keyframes.h"
@@ -92,6 +93,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_metrics.reset();
         if (m_rules) m_rules->stop();
         if (m_settlement) m_settlement->stop();
+        m_queued.stop();
         if (m_admission) m_admission->stop();
         for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials,
                                &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control, &m_backups})
@@ -125,6 +127,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         const auto admitted = m_gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
         return make_submit(*m_admission, *request, admitted.caller, *reply);
+    }
+
+    ServerUnaryReactor* Enqueue(CallbackServerContext* context, const v1::EnqueueRequest* request, v1::EnqueueReply* reply) override {
+        return on(m_queued, context, request, [this, request, reply](const Caller& caller) { return enqueue(m_host, *m_admission, m_refusals, caller, *request, *reply); });
     }
 
     // ---- questions ----
@@ -378,6 +384,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_clock{"operator-clock"};                  // never queues behind another kind of call
     Worker m_queries{"operator-query"};                // answers from memory
     Worker m_payments{"operator-payment", payment_threads};// waits for the indexes of the logs
+    Worker m_queued{"operator-queue", payment_threads};// waits until queued requests are stored
     Worker m_searches{"operator-search", search_threads};// may scan the read model for seconds
     Worker m_exports{"operator-export", export_threads};// waits for clients to read
     Worker m_records{"operator-log"};                  // waits for every node's disk to cut the logs

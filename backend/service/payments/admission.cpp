@@ -21,6 +21,7 @@ bool needs_expansion(const events::Payment& payment) { return payment.legs.empty
 // Step 1.
 Result<> validate_and_sign(PaymentRequest& request) {
     events::Payment& payment = request.payment;
+    payment.queued = request.queued;
     if (payment.idempotency_key.empty())
         return base::invalid_argument(
             msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));

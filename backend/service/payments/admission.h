@@ -31,7 +31,8 @@ struct PaymentRequest {
     bool has_amount = true;                // a follow-up without an amount takes all that is left
     std::optional<std::string> user = {};  // the authenticated user, who replaces payment.by
     std::optional<events::ProtocolChoice> protocol = {};
-    bool allow_duplicate = false;  // pay a row of a file even if it is a suspected duplicate
+    bool allow_duplicate = false;                                   // pay a row of a file even if it is a suspected duplicate
+    std::shared_ptr<const events::QueuedRequest> queued = nullptr;  // replaces payment.queued, which a client cannot set
 };
 
 class PaymentAdmission {

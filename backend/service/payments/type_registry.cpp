@@ -252,8 +252,11 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
             return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
                    (!type->asks_payee() || is_party_of(view, payment.creditor, made, made.creditor));
         });
-        if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns()))
-            return m_next((*known)->payment, std::move(protocol), progress);
+        if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns())) {
+            auto again = std::make_shared<events::Payment>(made);
+            again->queued = payment.queued;
+            return m_next(std::move(again), std::move(protocol), progress);
+        }
         return key_was_used(payment.idempotency_key, (*known)->xid);
     }
     if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())

@@ -85,6 +85,9 @@ base::Result<> from_4_to_5(Connection& connection) {
 // Version 6 has accounts with bounds and states, and payments with types. Older programs would pay from a frozen account.
 base::Result<> from_5_to_6(Connection& connection) { return connection.execute("PRAGMA user_version=6"); }
 
+// Version 7 has payment requests from a queue. Older programs would execute one that was rejected or has expired.
+base::Result<> from_6_to_7(Connection& connection) { return connection.execute("PRAGMA user_version=7"); }
+
 base::Error of_another_program(const std::string& path) { return base::failed_precondition(msg("%1 is a database of another program; choose another data directory", path)); }
 
 base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
@@ -96,7 +99,8 @@ struct Migration {
     int from;
     base::Result<> (*run)(Connection&);
 };
-constexpr Migration migrations[] = {{0, from_0_to_1}, {1, from_1_to_2}, {2, from_2_to_3}, {3, from_3_to_4}, {4, from_4_to_5}, {5, from_5_to_6}};
+constexpr Migration migrations[] = {{0, from_0_to_1}, {1, from_1_to_2}, {2, from_2_to_3}, {3, from_3_to_4}, {4, from_4_to_5}, {5, from_5_to_6},
+                                    {6, from_6_to_7}};
 
 }  // namespace
 

@@ -36,6 +36,8 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
         if (same || !record->payment) return false;
         // A replica that comes late tells of a waiting that others have seen end.
         if (known && record->proof_lsn != 0 && known->scheduled->proof_lsn > record->proof_lsn) return false;
+        const bool queued = record->parking->reason == events::ParkingReason::queued;
+        if (queued && record->proof_lsn != 0 && record->proof_lsn < m_dropped_index) return false;
         if (!known || known->over) ++m_waiting;
         Shard& shard = edit(record->idempotency_key);
         if (std::has_single_bit(shard.size()))  // now and then: what ended long ago
@@ -48,6 +50,10 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
     ScheduledRow& row = edit(record->idempotency_key).at(record->idempotency_key);
     row.over = record;
     row.over_hlc = hlc;
+    if (row.queued() && row.end() == ParkedEnd::started) {  // There are too many to keep, and the payment list has them.
+        m_dropped_index = std::max(m_dropped_index, record->proof_lsn);
+        edit(record->idempotency_key).erase(record->idempotency_key);
+    }
     --m_waiting;
     ++m_version;
     return true;

@@ -34,6 +34,7 @@ class ScheduledTable {
     std::vector<std::shared_ptr<Shard>> m_shards = std::vector<std::shared_ptr<Shard>>(shards);
     std::size_t m_waiting = 0;
     std::uint64_t m_version = 0;
+    std::uint64_t m_dropped_index = 0;  // the highest Raft index at which a queued request was paid and its row removed
     std::int64_t m_lost_ns = 0;
 };
 

@@ -25,7 +25,8 @@ void find_begun(const View& view, std::span<ScheduledRow> rows) {
         if (found == unknown.end()) continue;
         ScheduledRow& row = *found->second;
         auto over = std::make_shared<events::Record>(*row.over);
-        over->parking = std::make_shared<const events::Parking>(events::Parking{row.why(), row.due(), events::ParkedEnd::started, payment.xid});
+        over->parking = std::make_shared<const events::Parking>(
+            events::Parking{row.why(), row.due(), events::ParkedEnd::started, payment.xid, row.scheduled->parking->reason});
         over->text.clear();
         over->at_ns = payment.begun_hlc;
         row.over = std::move(over);

@@ -88,7 +88,8 @@ struct ScheduledRow {
     std::int64_t scheduled_hlc = 0, over_hlc = 0;
     const std::string& key() const { return scheduled->idempotency_key; }
     const events::PaymentPtr& payment() const { return scheduled->payment; }
-    const std::string& why() const { return scheduled->parking->why; }  // "dated"
+    const std::string& why() const { return scheduled->parking->why; }  // "dated" or "queued"
+    bool queued() const { return scheduled->parking->reason == events::ParkingReason::queued; }
     const std::string& due() const { return scheduled->parking->due; }  // not before this day, YYYY-MM-DD
     events::ParkedEnd end() const { return over ? over->parking->end : events::ParkedEnd::none; }
     Xid xid() const { return over ? over->parking->xid : Xid{}; }    // started, or refused by a bank: the transaction that it was

@@ -69,7 +69,8 @@ void Tally::add(const view::Transaction& payment) {
     first_begun_hlc = totals.empty() ? payment.begun_hlc : std::min(first_begun_hlc, payment.begun_hlc);
     last_ended_hlc = std::max(last_ended_hlc, end_of(payment));
     figure_in(totals, outcome, outcome == Outcome::abort ? payment.refusal : events::Refusal::none).add(payment);
-    if (const auto& content = payment.payment; content && events::made_by_hand(*content) && content->execution_date.empty()) {
+    if (const auto& content = payment.payment;
+        content && events::made_by_hand(*content) && content->execution_date.empty() && !content->queued) {
         Submitter one{content->by, payment.begun_hlc, events::best_reference(*content)};
         ++(outcome == Outcome::commit ? one.committed : outcome == Outcome::abort ? one.aborted : one.open);
         add_submitter(submitters, one);

@@ -97,11 +97,12 @@ class StandbyTest : public QObject {
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
                                "TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions")
                                .split(' ');
-        const auto forwarded = QString(
-                                   "Submit Pay ListTypes LoadTypes GetFollowUps WithdrawParked OpenAccounts SetAccount DownloadBackup "
-                                   "ReadFeed AckFeed ListSubscriptions SetSubscription "
-                                   "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
-                                   .split(' ');
+        const auto forwarded =
+            QString(
+                "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked OpenAccounts SetAccount DownloadBackup "
+                "ReadFeed AckFeed ListSubscriptions SetSubscription "
+                "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
+                .split(' ');
         GatewayPair pair;
         pair.second.follow({}, "etcd has no majority");
         const auto& service = operators::operator_service_descriptor();

@@ -122,7 +122,7 @@ std::vector<base::Digest128> Mirror::take_indexed_keys(std::size_t delayed_lists
 bool Mirror::is_scheduled(const base::Digest128& key) const {
     const std::lock_guard lock(m_mutex);
     const auto* entry = m_core->scheduled().find(key);
-    return entry && entry->waits();
+    return entry && entry->holds_key();
 }
 
 events::Losses Mirror::losses() const {

@@ -7,7 +7,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 2;
+inline constexpr std::uint32_t host_protocol_version = 3;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {
