@@ -82,6 +82,7 @@ const std::map<std::string, std::string>& examples() {
         {"node stop", "node stop B"},
         {"participant", "participant check grpc://127.0.0.1:50051"},
         {"participant check", "participant check grpc://127.0.0.1:50051 --from alice --to bob --restart-prompt"},
+        {"publish", "publish books --to 'amqps://app@mq.example.com?exchange=payments' --password-file mq.password"},
         {"ready", "ready --participants 5 --ready 0.9"},
         {"report", "report payment INV-2042 --output INV-2042.html"},
         {"report incident", "report incident --since 00:00 --output incident.html"},

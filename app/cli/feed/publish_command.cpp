@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// indoubtctl publish
+#include <unistd.h>
+
+#include <csignal>
+
+#include "cli/feed/broker_options.h"
+#include "cli/feed/feed_commands.h"
+#include "cli/feed/publisher.h"
+
+namespace indoubt::cli {
+namespace {
+
+struct PublishArguments {
+    std::string subscription, address;
+    brokers::CredentialFiles files;
+    bool once = false;
+};
+
+// Escapes the characters that a terminal would obey.
+class TerminalSink final : public brokers::Sink {
+  public:
+    base::Result<> send(std::span<const outbox::Event>& events, const brokers::WhileWaiting&) override {
+        try {
+            for (; !events.empty(); events = events.subspan(1)) say_json(events.front().json);
+        } catch (const std::system_error& error) {
+            return base::failed_precondition(msg("cannot write to standard output: %1", error.code().message()));
+        }
+        return base::Ok{};
+    }
+};
+
+constexpr unsigned publisher_stop_timeout_s = 10;
+std::atomic<int> publisher_stop_signal{0};
+
+// The first signal lets the current batch finish. It is raised again if a library call blocks, and then ends the process.
+void install_publisher_signals() {
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGALRM, [](int) { std::raise(publisher_stop_signal); });
+    for (const int number : {SIGINT, SIGTERM}) {
+        std::signal(number, [](int received) {
+            publisher_stop_signal = received;
+            std::signal(received, SIG_DFL);
+            ::alarm(publisher_stop_timeout_s);
+        });
+    }
+}
+
+void run_publish(Context& context, const PublishArguments& arguments) {
+    if (arguments.subscription.empty()) return context.fail(base::invalid_argument(msg("the name of a subscription is required")));
+    const auto address = brokers::parse_address(arguments.address);
+    if (!context.take(address)) return;
+    const bool to_broker = address->kind != brokers::Kind::json_lines;
+    if (!to_broker) context.json = false;  // Standard output carries only events.
+    if (address->kind == brokers::Kind::amqp && address->exchange.empty() == address->queue.empty())
+        return context.fail(base::invalid_argument(msg("the broker address needs either ?exchange=NAME or ?queue=NAME")));
+    const auto credentials = brokers::load_credentials(*address, arguments.files);
+    if (!context.take(credentials)) return;
+    auto* cluster = context.client();
+    if (!cluster) return;
+
+    const auto open = [&]() -> brokers::OpenedSink {
+        if (!to_broker && is_terminal(stdout)) return {std::make_unique<TerminalSink>()};
+        return brokers::open_sink(*address, *credentials);
+    };
+    const auto log = [](const Text& text) { tell("indoubtctl: {}\n", text); };
+    install_publisher_signals();
+    Publisher publisher(cluster->feed(), {arguments.subscription, arguments.once, to_broker, open, log}, publisher_stop_signal);
+    const auto result = publisher.run();
+    if (arguments.once) context.ended_by = publisher_stop_signal;
+
+    if (!result && publisher.sink_failed()) {  // Context::fail would add advice about the cluster's address or token.
+        log(result.error().message);
+        if (context.json) context.print({{"error", error_json(result.error())}});
+        context.exit_code = to_broker && result.error().code != base::ErrorCode::unavailable ? exit_bad_input : exit_failed;
+    } else if (!result) {
+        context.fail(result.error());
+    } else if (context.json) {
+        context.print({{"subscription", arguments.subscription}, {"published", publisher.published()}});
+    } else if (to_broker) {
+        say("Published {} {}.\n", publisher.published(), publisher.published() == 1 ? "event" : "events");
+    }
+}
+
+}  // namespace
+
+void add_publish_command(CLI::App& app, Context& context) {
+    auto arguments = std::make_shared<PublishArguments>();
+    auto* command = app.add_subcommand("publish", "send a subscription's events to Kafka, RabbitMQ, Redis or standard output");
+    command->add_option("subscription", arguments->subscription, "the name of the subscription")->required()->type_name("NAME");
+    command->add_option("--to", arguments->address, "the broker's address, or - for JSON lines on standard output")
+        ->required()
+        ->type_name("ADDRESS");
+    command->add_flag("--once", arguments->once, "exit after the existing events, or at the first error (default: follow and retry)");
+    add_broker_options(*command, arguments->files);
+    command->footer(
+        "Addresses (kafkas:// and amqps:// use TLS):\n"
+        "  kafka://[USER@]HOST[:PORT][,HOST...]/TOPIC[?sasl=plain|scram-sha-256|scram-sha-512]\n"
+        "  amqp://[USER@]HOST[:PORT][/VHOST]?exchange=NAME, or ?queue=NAME\n"
+        "  redis://[USER@]HOST[:PORT]/STREAM[?db=NUMBER]\n"
+        "An event can be delivered more than once, always with the same id.\n"
+        "Exit codes: 0 finished or stopped, 1 delivery failed, 2 invalid input or credentials.");
+    command->callback([&context, arguments] { run_publish(context, *arguments); });
+}
+
+}  // namespace indoubt::cli

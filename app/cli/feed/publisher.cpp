@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/feed/publisher.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <thread>
+
+#include "base/reason_code.h"
+
+namespace indoubt::cli {
+namespace {
+
+constexpr std::chrono::seconds confirm_warning_time{10}, confirm_timeout_once{60};
+
+// Besides outages, the publisher waits for another reader to leave and for a paused subscription to be resumed.
+bool feed_may_recover(const base::Error& error) {
+    using enum base::ErrorCode;
+    const auto code = error.code;
+    return code == unavailable || code == deadline_exceeded || code == resource_exhausted || code == aborted || code == internal ||
+           code == already_exists || code == failed_precondition;
+}
+
+}  // namespace
+
+base::Result<> Publisher::run() {
+    const client::FeedRequest request{.subscription = m_options.subscription, .follow = !m_options.once};
+    while (m_stop_signal == 0) {
+        auto read = m_feed.read(request, [this](const client::FeedBatch& batch) { return publish(batch); }, {});
+        if (m_stop_signal != 0) break;
+        if (read && m_options.once && !m_unread_nodes.empty())
+            return base::failed_precondition(msg("some events may be missing, because these logs cannot be read to the end now: %1",
+                                                 fmt::format("{}", fmt::join(m_unread_nodes, ", "))));
+        if (m_options.once || m_sink_failed) return read;
+        if (!read) {
+            const bool restarting = m_reader != 0 && read.error().reason == base::ReasonCode::token_unavailable;
+            if (!restarting && !feed_may_recover(read.error())) return read;
+            log_problem(read.error().message);
+        }
+        m_sink.reset();  // Nothing keeps it alive until the feed is back.
+        back_off();
+    }
+    return base::Ok{};
+}
+
+base::Result<> Publisher::publish(const client::FeedBatch& batch) {
+    m_reader = batch.reader;
+    m_unread_nodes = batch.unread_nodes;
+    m_reported = base::Ok{};
+    Events events = batch.events;
+    while (!interrupted()) {
+        auto sent = send(events);
+        if (sent) {
+            auto stored = m_feed.acknowledge({m_options.subscription, m_reader, batch.position});
+            if (!stored) return stored;
+            if (!m_problem.empty()) m_options.log(msg("publishing has resumed"));
+            m_problem.clear();
+            m_delay = first_delay;
+            return stored;
+        }
+        m_sink.reset();
+        if (interrupted()) break;
+        // A wrong password or name ends the command only at its start. Later, the broker's administrator can still undo the change.
+        m_sink_failed = m_options.once || !m_options.retry_sink || (!m_was_connected && sent.error().code != base::ErrorCode::unavailable);
+        report(sent.error().message);
+        if (m_sink_failed) return sent;
+        back_off();
+    }
+    return m_reported ? base::unavailable({}) : m_reported.error();
+}
+
+base::Result<> Publisher::open_sink() {
+    auto opened = m_options.open_sink();
+    if (!opened) return opened.error();
+    m_sink = std::move(*opened);
+    if (!m_was_connected)
+        for (const Text& warning : m_sink->warnings()) m_options.log(msg("warning: %1", warning));
+    m_was_connected = true;
+    return base::Ok{};
+}
+
+// After an error, sending continues with the first unconfirmed event alone, and the window then doubles. A broker with room for less than a
+// batch therefore makes progress, and one that keeps rejecting an event does not receive the later ones again and again.
+base::Result<> Publisher::send(Events& events) {
+    if (auto connected = m_sink ? m_sink->keep_alive() : open_sink(); !connected) return connected;
+    while (!events.empty()) {
+        const std::size_t count = std::min(m_window, events.size());
+        Events unconfirmed = events.first(count);
+        auto sent = m_sink->send(unconfirmed, [this, since = Clock::now()](const Text& cause) { return while_waiting(cause, since); });
+        const std::size_t confirmed = count - unconfirmed.size();
+        events = events.subspan(confirmed);
+        m_published += confirmed;
+        if (confirmed > 0 && !events.empty()) m_delay = first_delay;
+        m_window = sent ? std::min(m_window + confirmed, outbox::batch_events_max) : 1;
+        if (!sent) return sent;
+    }
+    return base::Ok{};
+}
+
+base::Result<> Publisher::while_waiting(const Text& cause, Clock::time_point since) {
+    const auto now = Clock::now();
+    if (now - since < std::chrono::seconds(1)) return base::Ok{};
+    const Text problem = cause.empty() ? msg("the broker has not confirmed the last events") : cause;
+    if ((!cause.empty() || now - since >= confirm_warning_time) && now - m_reported_at >= std::chrono::seconds(1)) report(problem);
+    if (interrupted() || (m_options.once && now - since >= confirm_timeout_once)) return base::unavailable(problem);
+    return base::Ok{};
+}
+
+void Publisher::report(const Text& problem) {
+    if (!m_sink_failed) log_problem(problem);
+    m_reported = m_feed.acknowledge({.subscription = m_options.subscription, .reader = m_reader, .error = problem.english()});
+    m_reported_at = Clock::now();
+}
+
+void Publisher::log_problem(const Text& problem) {
+    if (problem != m_problem) m_options.log(msg("%1 (retrying)", problem));
+    m_problem = problem;
+}
+
+void Publisher::back_off() {
+    for (const auto end = Clock::now() + m_delay; m_stop_signal == 0 && Clock::now() < end;) std::this_thread::sleep_for(first_delay);
+    m_delay = std::min(2 * m_delay, longest_delay);
+}
+
+}  // namespace indoubt::cli
