@@ -23,7 +23,8 @@ PATIENCE_S = 60
 SERVERS = {"indoubtd": ("ready", "{"), "indoubtctl database drill": ("Two temporary servers are running",),
            "/usr/bin/python3 ~/bank/python/service.py": ("listening on",),
            "python3 resources/examples/accounts/python/service.py": ("listening on",),
-           "indoubtctl cluster demo": ("The demo cluster is ready",)}
+           "indoubtctl cluster demo": ("The demo cluster is ready",), "redis-server": ("Ready to accept connections",)}
+REDIS_LOG_PREFIX = re.compile(r"^\d+:M .*? \* ", re.MULTILINE)
 
 # A cluster reaches some states a moment after a command returns. These commands change nothing, so they are repeated until they match.
 READ_ONLY = re.compile(r"^indoubtctl (alerts|audit|events|report|\S+ (list|show|advise|timeline|history|positions|verify|try))\b")
@@ -147,7 +148,7 @@ class Terminal:
         if redirected := re.search(r"> (\S+)", command):
             output = self.checkout / shlex.split(redirected[1])[0]
         deadline = time.monotonic() + 3 * PATIENCE_S
-        while not (output.exists() and any(line.startswith(ready) for line in output.read_text().splitlines())):
+        while not (output.exists() and any(line.startswith(ready) for line in REDIS_LOG_PREFIX.sub("", output.read_text()).splitlines())):
             if process.poll() is not None or time.monotonic() > deadline:
                 return -1
             time.sleep(0.05)
@@ -175,7 +176,7 @@ def run_page(page: Path, build: Path, update: bool) -> bool:
         os.chmod(home, 0o711)  # under root, the practice databases run as another user
         terminal = Terminal(Path(home), build)
         try:
-            if steps and not any(step.command.startswith(tuple(SERVERS)) for step in steps):
+            if steps and not any(step.command.startswith(tuple(SERVERS.keys() - {"redis-server"})) for step in steps):
                 terminal.run("indoubtd")
             for step in steps:
                 code, actual, same = run_step(terminal, step, 3 if update else PATIENCE_S)

@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Publishes from a cluster on three hosts, and kills the primary gateway in the middle of a batch."""
+from destinations import Stream
+from publishing import BATCH, check_delivery, committed_keys, read_feed, wait_until_published
+from servers import Redis
+from harness import Cluster, argument_parser
+from process import equal, eventually
+from workload import DAEMON_OPTIONS, pay
+
+
+def main():
+    programs = argument_parser(__doc__).parse_args().bin
+    with Cluster(programs, daemon_options=DAEMON_OPTIONS) as cluster, Redis(cluster.directory / "redis") as server:
+        cluster.start()
+        cluster.retry("subscription", "add", "books", "--from", "start")
+        stream, primary, client = Stream(server, "books"), cluster.primary(), cluster.standby().client
+        proxy = stream.insert_proxy()
+        publisher = cluster.spawn("publisher", cluster.command("publish", "books", "--to", stream.address, *server.options))
+        wait_until_published(client, "books")
+        proxy.hold_after(10_000)
+        keys = [pay(client, f"before-{number}").key for number in range(20)]
+        eventually(lambda: proxy.holding)
+        primary.kill()
+        proxy.release()
+        cluster.primary()
+        wait_until_published(client, "books")
+        primary.start()
+        cluster.wait_until_healthy()
+        keys += [pay(client, f"after-{number}").key for number in range(20)]
+        eventually(lambda: check_delivery(stream.read(), read_feed(client), BATCH) or equal(committed_keys(stream.read()), sorted(keys)))
+        equal(publisher.stop(), 0)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,316 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs `indoubtctl publish` against one kind of broker. Each case has a new subscription with a backlog of more than two batches."""
+import json
+import os
+import tempfile
+import time
+from contextlib import ExitStack
+from pathlib import Path
+
+import redis
+
+import kafka_mock
+from destinations import Queue, Stream, Topic
+from kafka_mock import Kafka, KafkaProxy
+from publishing import BATCH, Source, check_delivery, committed_keys, read_feed, subscription, wait_until_published
+from servers import PASSWORD, USER, RabbitMq, Redis, make_certificate
+from harness import argument_parser, report
+from process import equal, eventually, matches
+
+DESTINATIONS = {Redis: Stream, RabbitMq: Queue, Kafka: Topic}
+HEARTBEAT_S = 10
+
+
+def held_in_mid_batch(source, server, name):
+    destination = DESTINATIONS[type(server)](server, name)
+    proxy, events = destination.insert_proxy(), read_feed(source.client)
+    proxy.hold_after(sum(map(len, events[:BATCH * 7 // 4])))
+    publisher = source.publish(destination)
+    eventually(lambda: proxy.holding)
+    assert 0 < len(read_feed(source.client, subscription(source.client, name).position)) < len(events)
+    return destination, proxy, publisher
+
+
+def wrong_password(source):
+    (source.directory / "wrong").write_text("s3cret but wrong")
+    return "--password-file", source.directory / "wrong"
+
+
+def killed_publisher(source, server, name):
+    destination, proxy, publisher = held_in_mid_batch(source, server, name)
+    standby = source.publish(destination)
+    eventually(lambda: matches("reader.*retrying", standby.output()))
+    publisher.kill()
+    proxy.release(drop=True)
+    source.verify(destination, standby, duplicates_max=BATCH)
+
+
+def killed_broker(source, server, name):
+    destination, proxy, publisher = held_in_mid_batch(source, server, name)
+    server.kill()
+    proxy.release(drop=True)
+    source.wait_for_error(name, str(proxy.port))
+    source.pay(5)
+    server.start()
+    source.verify(destination, publisher, duplicates_max=BATCH)
+
+
+def killed_daemon(source, server, name):
+    destination, proxy, publisher = held_in_mid_batch(source, server, name)
+    source.daemon.kill()
+    proxy.release()
+    source.start()
+    source.pay(5)
+    source.verify(destination, publisher, duplicates_max=BATCH)
+
+
+def broker_down_at_start(source, server, name):
+    destination = DESTINATIONS[type(server)](server, name)
+    server.kill()
+    matches("Connection refused", source.once(name, destination.address, *server.options, exit_code=1).stderr)
+    publisher = source.publish(destination)
+    eventually(lambda: matches("retrying", publisher.output()))
+    server.start()
+    source.verify(destination, publisher)
+
+
+def stopped_in_mid_batch(source, server, name):
+    """The proxy never answers, so the publisher has to give up by itself."""
+    destination, proxy, publisher = held_in_mid_batch(source, server, name)
+    publisher.stop()
+    proxy.release(drop=True)
+    source.verify(destination, source.publish(destination), duplicates_max=BATCH)
+
+
+def restored_backup(source, server, name):
+    """The original and the copy both restart after the backup, and then log different payments."""
+    destination = DESTINATIONS[type(server)](server, name)
+    publisher = source.publish(destination)
+    wait_until_published(source.client, name)
+    source.ctl("backup", source.directory / "backup")
+    saved_keys = list(source.keys)
+    source.daemon.stop()
+    source.start()
+    source.pay(5, "lost")
+    source.verify(destination, publisher)
+    original = read_feed(source.client)
+
+    source.daemon.stop()
+    source.data, source.keys = source.directory / "restored", saved_keys
+    source.ctl("restore", source.directory / "backup", "--data", source.data)
+    source.start()
+    source.pay(8, "restored")
+    publisher = source.publish(destination)
+    eventually(lambda: matches("paused", publisher.output()))
+    equal(len(destination.read()), len(original))
+    source.ctl("subscription", "resume", name)
+    wait_until_published(source.client, name)
+    equal(publisher.stop(), 0)
+    expected = list(dict.fromkeys(original + read_feed(source.client)))
+    check_delivery(destination.read(), expected, partitioned=destination.partitioned)
+    equal(len({(event["source"], event["id"]) for event in map(json.loads, expected)}), len(expected))
+
+
+def rewound_and_removed(source, server, name):
+    stream = Stream(server, name)
+    publisher = source.publish(stream)
+    source.verify(stream)
+    server.client.delete(name)
+    source.ctl("subscription", "rewind", name, "--to", "start")
+    source.verify(stream)
+    source.ctl("subscription", "remove", name)
+    equal(publisher.wait(), 2)
+
+
+def redis_full(source, server, name):
+    stream = Stream(server, name)
+    server.client.config_set("maxmemory", server.client.info()["used_memory"] + sum(map(len, read_feed(source.client))) // 2)
+    publisher = source.publish(stream)
+    source.wait_for_error(name, "OOM")
+    eventually(lambda: server.client.xlen(name))
+    source.pay(5)
+    server.client.config_set("maxmemory", 0)
+    source.verify(stream, publisher)
+
+
+def redis_credentials(source, server, name):
+    stream = Stream(server, name)
+    matches("NOAUTH", source.ctl("publish", name, "--to", stream.address, exit_code=2).stderr)
+    matches("WRONGPASS", source.ctl("publish", name, "--to", stream.address, *wrong_password(source), exit_code=2).stderr)
+    source.wait_for_error(name, "WRONGPASS")
+    server.client.execute_command("ACL", "SETUSER", "a@b", "on", f">{PASSWORD}", f"~{name}", "+xadd", "+multi", "+exec", "+ping", "+select")
+    (source.directory / "notepad").write_text(PASSWORD + "\r\n", encoding="utf-8-sig")
+    done = source.once(name, stream.address.replace("//", "//a%40b@") + "?db=3", "--password-file", source.directory / "notepad", "--json")
+    matches("cannot read the Redis configuration", done.stderr)
+    count = len(read_feed(source.client))
+    equal(json.loads(done.stdout), {"subscription": name, "published": count})
+    equal(redis.Redis("127.0.0.1", server.port, 3, PASSWORD).xlen(name), count)
+
+
+def redis_settings(source, server, name):
+    stream = Stream(server, name)
+    server.client.set(name, "not a stream")
+    matches("WRONGTYPE", source.once(name, stream.address, *server.options, exit_code=1).stderr)
+    server.client.delete(name)
+    equal(source.once(name, stream.address, *server.options).stderr, "")
+    server.client.config_set("appendfsync", "everysec")
+    matches("warning: .*appendfsync is 'everysec'", source.once(name, stream.address, *server.options).stderr)
+    server.client.config_set("appendfsync", "always")
+    source.verify(stream)
+
+
+def json_lines(source, _, name):
+    reading, writing = os.pipe()
+    os.close(reading)
+    matches("Broken pipe", source.ctl("publish", name, "--to", "-", stdout=writing, exit_code=1).stderr)
+    with open("/dev/full", "w") as full:
+        matches("No space left", source.once(name, "-", stdout=full, exit_code=1).stderr)
+    path = source.directory / "events.jsonl"
+    path.write_text('{"half a line')
+    for _ in range(2):
+        source.pay(1)
+        with path.open("a") as file:
+            equal(source.once(name, "-", "--json", stdout=file).stderr, "")
+    lines = path.read_bytes().splitlines()[1:]
+    check_delivery(lines, read_feed(source.client))
+    equal(committed_keys(lines), sorted(source.keys))
+    for damaged in lines[1:], lines + lines[:1], lines[::-1]:
+        try:
+            check_delivery(damaged, lines)
+        except AssertionError:
+            continue
+        raise AssertionError("the check accepts a lost, repeated or reordered event")
+
+
+def bad_input(source, server, name):
+    host, file = f"127.0.0.1:{server.port}", server.password_file
+    for pattern, *arguments in [
+            ("starts with kafka://", host), ("no host", "redis:///s"), ("TLS is not supported", f"rediss://{host}/s"),
+            ("--password-file", f"amqp://app:s3cret/?@x@{host}?queue=q"), ("--password-file", f"redis://:s3cret@{host}/s"),
+            ("unknown parameter 'password'", f"redis://{host}/s?password=s3cret"), ("repeats", f"redis://{host}/s?db=1&db=2"),
+            ("db=NUMBER", f"redis://{host}/0"), ("database number", f"redis://{host}/s?db=-1"), ("port", f"redis://{host}0/s"),
+            ("hexadecimal", f"redis://{host}/s%4"), ("control characters", f"redis://{host}/s%00"), ("249", f"redis://{host}/{'s' * 250}"),
+            ("4096", f"redis://{host}/{'s' * 5000}"), ("several hosts", f"redis://{host},{host}/s"), ("TOPIC", f"kafka://{host}/a/b"),
+            ("SASL mechanism", f"kafka://app@{host}/t?sasl=x"), ("exchange=NAME", f"amqp://{host}"), ("needs a password", f"kafka://app@{host}/t"),
+            ("needs a user name", f"kafka://{host}/t", "--password-file", file), ("only to amqps", f"amqp://{host}?queue=q", "--ca-file", file),
+            ("together", f"amqps://{host}?queue=q", "--cert-file", file), ("PEM", f"amqps://{host}?queue=q", "--ca-file", file),
+            ("ssl.ca.location", f"kafkas://{host}/t", "--ca-file", file), ("one line", f"redis://{host}/s", "--password-file", "/dev/null"),
+            ("/dev/zero", f"redis://{host}/s", "--password-file", "/dev/zero")]:
+        matches(pattern, source.ctl("publish", name, "--to", *arguments, exit_code=2).stderr)
+    for unknown in "unknown", "":
+        matches("subscription", source.ctl("publish", unknown, "--to", "-", exit_code=2).stderr)
+
+
+def check_tls(source, server, name, address, password_error):
+    stranger, _ = make_certificate(source.directory, "stranger")
+    other_name = address.replace("127.0.0.1", "localhost")
+    for pattern, *arguments in [("certificate", address), ("certificate", address, "--ca-file", stranger),
+                                ("certificate", other_name, "--ca-file", server.ca), (password_error, address, "--ca-file", server.ca)]:
+        matches(pattern, source.ctl("publish", name, "--to", *arguments, *wrong_password(source), *server.client_options, exit_code=2).stderr)
+    source.once(name, address, *server.tls_options)
+
+
+def rabbitmq_tls(source, server, name):
+    queue, address = Queue(server, name, {"x-queue-type": "quorum"}), server.address(f"queue={name}", tls=True)
+    matches("client certificate", source.once(name, address, *server.options, "--ca-file", server.ca, exit_code=1).stderr)
+    check_tls(source, server, name, address, "ACCESS_REFUSED")
+    source.verify(queue)
+
+
+def rabbitmq_unroutable(source, server, name):
+    matches("no exchange", source.ctl("publish", name, "--to", server.address("exchange=none"), *server.options, exit_code=2).stderr)
+    queue = Queue(server, name, binding="nothing")
+    publisher = source.publish(queue)
+    source.wait_for_error(name, "no queue for the routing key indoubt")
+    with queue.channel() as channel:
+        channel.queue_bind(name, name, "#")
+    source.verify(queue, publisher)
+
+
+def rabbitmq_full(source, server, name):
+    """The queue holds less than a batch. While it is being read, it can reject one event and accept the next."""
+    queue = Queue(server, name, {"x-max-length": 200, "x-overflow": "reject-publish"})
+    publisher = source.publish(queue)
+    source.wait_for_error(name, "a queue is full")
+    count = len(read_feed(source.client))
+    eventually(lambda: equal(len(set(queue.read())), count))
+    source.verify(queue, publisher, duplicates_max=count, ordered=False)
+
+
+def rabbitmq_memory_alarm(source, server, name):
+    queue = Queue(server, name)
+    server.control("set_vm_memory_high_watermark", "0")
+    publisher = source.publish(queue)
+    source.wait_for_error(name, "blocks publishers: low on memory")
+    source.pay(5)
+    server.control("set_vm_memory_high_watermark", "0.4")
+    source.verify(queue, publisher)
+
+
+def rabbitmq_idle(source, server, name):
+    queue = Queue(server, name)
+    publisher = source.publish(queue)
+    wait_until_published(source.client, name)
+    time.sleep(4 * HEARTBEAT_S)  # The broker closes a silent connection after three intervals.
+    source.pay(1)
+    source.verify(queue, publisher)
+    assert "failed" not in publisher.output(), publisher.output()
+
+
+def kafka_tls(source, server, name):
+    topic, proxy = Topic(server, name), KafkaProxy(server, secure=True)
+    check_tls(source, server, name, f"kafkas://{USER}@127.0.0.1:{proxy.port}/{name}", "Invalid username or password")
+    source.verify(topic)
+
+
+def kafka_rejection(source, server, name):
+    topic = Topic(server, name)
+    server.mock("topic_set_error", name.encode(), kafka_mock.TOPIC_AUTHORIZATION_FAILED)
+    matches("authorization failed", source.ctl("publish", name, "--to", topic.address, exit_code=2).stderr)
+    server.mock("topic_set_error", name.encode(), 0)
+    server.fail_requests([kafka_mock.MESSAGE_TOO_LARGE])
+    publisher = source.publish(topic)
+    source.verify(topic, publisher, duplicates_max=BATCH)
+    matches("too large", publisher.output())
+
+
+def kafka_full(source, server, name):
+    topic = Topic(server, name)
+    server.fail_requests([kafka_mock.STORAGE_ERROR] * 100_000)
+    publisher = source.publish(topic)
+    source.wait_for_error(name, "not confirmed")
+    server.mock("clear_request_errors", kafka_mock.PRODUCE)
+    source.verify(topic, publisher)
+
+
+# For each broker: its server, the quick cases and the slow ones.
+SUITES = {
+    "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_settings, redis_full, rewound_and_removed, broker_down_at_start,
+                      killed_publisher, killed_broker, killed_daemon, restored_backup], [stopped_in_mid_batch]),
+    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_full, killed_publisher],
+                 [killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
+    "kafka": (Kafka, [kafka_rejection, killed_publisher, killed_broker],
+              [kafka_tls, kafka_full, broker_down_at_start, killed_daemon, stopped_in_mid_batch, restored_backup])}
+
+
+def main():
+    parser = argument_parser(__doc__)
+    parser.add_argument("broker", choices=SUITES)
+    parser.add_argument("--slow", action="store_true", help="run the slow cases instead of the quick ones")
+    parser.add_argument("--only", nargs="+", choices=sorted({case.__name__ for _, quick, slow in SUITES.values() for case in quick + slow}))
+    arguments = parser.parse_args()
+    make_server, quick, slow = SUITES[arguments.broker]
+    with ExitStack() as stack:
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        server = stack.enter_context(make_server(directory / "broker"))
+        source = Source(stack, arguments.bin, directory)
+        source.pay(260)
+        for case in map(globals().get, arguments.only) if arguments.only else slow if arguments.slow else quick:
+            name = case.__name__.replace("_", "-")
+            source.ctl("subscription", "add", name, "--from", "start")
+            case(source, server, name)
+            report(f"passed: {case.__name__}")
+
+
+if __name__ == "__main__":
+    main()
