@@ -13,6 +13,7 @@
 #include "service/convert/users_file.h"
 #include "service/grpc/coverage.h"
 #include "service/grpc/enqueue.h"
+#include "service/grpc/feed_stream.h"
 #include "service/grpc/forwarder.h"
 #include "service/grpc/handlers.h"
 #include "service/history/keyframes.h"
@@ -99,6 +100,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
                                &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control, &m_backups})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
+        m_feed.stop();
         m_following.reset();
     }
 
@@ -190,6 +192,11 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             if (auto node = NodeId::parse(request->node())) cover(m_host, *node, *reply->mutable_coverage());
             return status;
         });
+    }
+    grpc::ServerWriteReactor<v1::ReadFeedReply>* ReadFeed(CallbackServerContext* context, const v1::ReadFeedRequest* request) override {
+        const auto admitted = m_gate.admit(*context, *request);
+        if (!admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ReadFeedReply>>(admitted.status);
+        return m_feed.open(*context, *request, [](const std::string& name) { return base::not_found(base::verbatim(name)); });
     }
     ServerUnaryReactor* CutLogs(CallbackServerContext* context, const v1::CutLogsRequest* request, v1::CutLogsReply* reply) override {
         return on(m_records, context, request, [this, reply] {
@@ -399,6 +406,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_orders{"operator-order", order_threads};  // waits for the answers of nodes
     Worker m_control{"operator-node"};                 // restarts the nodes that the others may be waiting for
     Worker m_backups{"operator-backup"};               // copies all logs, and waits for the client to read them
+    FeedStreams m_feed{m_host};
     std::optional<AlertEvaluator> m_rules;
     std::unique_ptr<channels::MetricsServer> m_metrics;
 };

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "verify/simulation/fault_plan.h"
+#include "verify/simulation/feed_check.h"
 #include "verify/simulation/labels.h"
 #include "verify/simulation/operators.h"
 #include "verify/simulation/scheduler.h"
@@ -23,6 +24,7 @@ constexpr std::int64_t liveness_bound_ns = 60'000 * ms;
 
 struct Run : SeedReport {
     checks::CheckContext context;
+    std::string feed_problem;
 };
 
 WorldSetup setup_of(std::uint64_t seed, base::Prng& prng, const SeedOptions& options) {
@@ -130,7 +132,9 @@ Run run_once(std::uint64_t seed, const SeedOptions& options) {
     base::Prng prng(seed);
     Run run;
     World world(setup_of(seed, prng, options));
+    for (const NodeId node : world.nodes()) world.disk(node).keeps_all = true;
     play(run, world, prng, seed, options);
+    if (options.lost_disks == 0) run.feed_problem = check_feed(world, {seed});  // a lost disk can leave payments in doubt
     run.problem = world.problem().empty() ? compare_accounts(world) : world.problem();
     if (options.at_end) options.at_end(world);
     run.trace = world.take_trace();
@@ -162,6 +166,7 @@ SeedReport run_seed(std::uint64_t seed, const SeedOptions& options) {
     }
     if (report.problem.empty() && report.committed + report.aborted == 0) report.problem = "nothing was decided: no payment was "
                                                                                            "accepted under " + options.protocol;
+    if (report.good()) report.problem = run.feed_problem;  // the feed relies on consistency and liveness
     if (!options.keep_trace && report.good()) report.trace = std::vector<events::Event>();
     return std::move(report);
 }

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/feed/feed_reader.h"
+
+#include "service/feed/host_logs.h"
+#include "view/fold/xa.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr int lag_search_records_max = 50'000;
+
+Result<> require_feed(const Host& host) {
+    if (!view::has_databases(host.facts().shape)) return base::Ok{};
+    return base::failed_precondition(msg("the event feed describes payments, and is not available for XA transactions"));
+}
+
+}  // namespace
+
+Result<outbox::Position> resolve_feed_position(Host& host, std::string_view text) {
+    if (text == "now") return feed_position_at(host, INT64_MAX);
+    if (const auto available = require_feed(host); !available) return available.error();
+    auto position = outbox::parse_position(text);
+    if (!position) return position;
+    HostLogs logs(host);
+    if (const auto checked = outbox::check_position(logs, *position); !checked) return checked.error();
+    return position;
+}
+
+Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns) {
+    if (const auto available = require_feed(host); !available) return available.error();
+    HostLogs logs(host);
+    logs.synchronise();  // If this fails, the position is only earlier than necessary.
+    return outbox::position_at(logs, time_ns);
+}
+
+Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types) {
+    HostLogs logs(host);
+    outbox::Reader reader(logs, position, types);
+    if (const auto refreshed = reader.refresh(); !refreshed) return refreshed.error();
+    const auto* facts = reader.peek();
+    for (int records = 0; facts && facts->empty() && records < lag_search_records_max; ++records) {
+        reader.advance();
+        facts = reader.peek();
+    }
+    if (const auto intact = reader.intact(); !intact) return intact.error();
+    const std::int64_t oldest_ns = facts && !facts->empty() ? facts->front().time_ns : 0;
+    return FeedLag{oldest_ns, reader.records_left(), reader.position(), logs.unread_nodes(reader)};
+}
+
+}  // namespace indoubt::operators
