@@ -24,6 +24,7 @@ indoubt_library(view/summary ARROWS view events base)
 
 # Business events for other systems, derived from the logs.
 indoubt_library(outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
+indoubt_library(outbox/subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
 indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing ARROWS view events base)
@@ -47,7 +48,7 @@ indoubt_library(accounts/factory COMPILE_SOON ARROWS remote sql adapter runtime)
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
 indoubt_library(storage/read_model RUN_FAST ARROWS storage summary view wire)
-indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
+indoubt_library(storage/backup COMPILE_SOON ARROWS rules subscriptions storage runtime security)
 
 # XA transactions across those servers, and the record of their decisions.
 indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
@@ -55,7 +56,7 @@ indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc
-                ARROWS outbox clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
+                ARROWS outbox subscriptions clearing types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 

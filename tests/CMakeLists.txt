@@ -79,6 +79,13 @@ set_tests_properties(lessons.html_export_test PROPERTIES LABELS figure SKIP_RETU
 indoubt_tests(service LINK service client simulation)
 target_sources(test_service PRIVATE view/script.cpp view/script_outcomes.cpp)
 indoubt_tests(service/standby LINK service)
+indoubt_tests(service/subscriptions LINK service)
+foreach(part daemon alert hosts)
+  add_test(NAME subscriptions.${part}
+           COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/service/subscriptions/end_to_end_test.py --bin ${PROJECT_BINARY_DIR}/bin ${part})
+  set_tests_properties(subscriptions.${part} PROPERTIES LABELS subscriptions TIMEOUT 900 SKIP_RETURN_CODE 77)
+endforeach()
+set_tests_properties(subscriptions.alert subscriptions.hosts PROPERTIES LABELS "subscriptions;nightly" RESOURCE_LOCK hosts)
 indoubt_tests(service/gateway LINK service simulation)
 target_sources(test_gateway PRIVATE view/script.cpp view/script_outcomes.cpp)
 indoubt_tests(client/api LINK client cluster)

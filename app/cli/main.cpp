@@ -87,6 +87,7 @@ int main(int argc, char** argv) {
     add_person_commands(app, context);
     add_report_commands(app, context);
     add_event_commands(app, context);
+    add_subscription_commands(app, context);
     add_publish_command(app, context);
     add_log_commands(app, context);
     add_backup_commands(app, context);

@@ -2,6 +2,7 @@
 // The names of the built-in alerts. Logs contain them, so they must not change.
 #pragma once
 #include <string>
+#include <string_view>
 
 #include "base/text.h"
 
@@ -9,5 +10,10 @@ namespace indoubt::events {
 
 inline const std::string schedule_alert_rule = translatable("Scheduled payments failed");  // a scheduled payment has finally failed
 inline const std::string test_alert_rule = translatable("Test of the window");             // a user tests whether notifications arrive
+
+// Each subscription has its own alert for lag. Users cannot give a rule a name with this prefix.
+inline constexpr std::string_view subscription_alert_prefix = "subscription/";
+inline std::string subscription_alert_rule(const std::string& name) { return std::string(subscription_alert_prefix) + name; }
+inline bool is_subscription_alert(std::string_view rule) { return rule.starts_with(subscription_alert_prefix); }
 
 }  // namespace indoubt::events

@@ -69,6 +69,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::held_message:
             return "indoubtctl fault clear";
         case Kind::rule:
+            if (events::is_subscription_alert(cause.rule)) return "indoubtctl subscription list";
             if (cause.rule == events::schedule_alert_rule)
                 return "indoubtctl scheduled list --filter state:rejected,expired, then indoubtctl alerts --acknowledge";
             return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + shell_quoted(cause.filter));

@@ -103,6 +103,7 @@ void restore_backup(Context& context, const std::string& directory, const std::s
     if (std::filesystem::exists(std::filesystem::path(directory) / rules::book_file, code))
         say("Notifications are disabled, because the original cluster may still be running. To enable them: indoubtctl channel set "
             "--enable\n");
+    if (manifest->subscriptions) say("Subscriptions are paused. To resume one: indoubtctl subscription resume NAME\n");
     for (const auto node : manifest->damaged())
         say("{0} will stay down until you accept the data loss: indoubtctl node restart {0} --accept-loss --reason TEXT. It then recovers "
             "what it can from the other nodes' logs.\n",

@@ -25,13 +25,15 @@ constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
 using events::schedule_alert_rule;
 using events::test_alert_rule;
 
-// The built-in alert has no rule that names its channels, so it uses those that are configured.
+// A built-in alert has no rule that names its channels, so it uses those that are configured.
 std::vector<rules::ChannelKind> configured_channels(const rules::ChannelSettings& settings) {
     std::vector<rules::ChannelKind> channels;
     if (!settings.webhook.empty()) channels.push_back(rules::ChannelKind::webhook);
     if (!settings.mail.empty()) channels.push_back(rules::ChannelKind::mail);
     return channels;
 }
+
+bool is_built_in_alert(const std::string& name) { return name == schedule_alert_rule || events::is_subscription_alert(name); }
 
 // For the audit: all that a rule says. It reads the same whatever the limit.
 Text written_rule(const rules::Rule& rule) {
@@ -59,8 +61,9 @@ Text written_change(const rules::ChannelsChange& change) {
 
 }  // namespace
 
-AlertEvaluator::AlertEvaluator(Host& host)
+AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag)
     : m_host(host),
+      m_lag(lag),
       m_path(host.data_file(rules::book_file)),
       m_notified_path(host.data_file(rules::notified_file)),
       m_started_ns(host.now_ns()),
@@ -144,7 +147,10 @@ void AlertEvaluator::run() {
         }
     }
     judge();
-    if (m_schedule) judge_schedule();
+    if (m_schedule) {
+        judge_schedule();
+        judge_subscriptions();
+    }
     notify_transitions();
     write_turns();
 }
@@ -205,6 +211,14 @@ void AlertEvaluator::judge_schedule() {
     // Notifications are sent when it fires. Further failures only update its text.
     if (auto alert = m_schedule->update(view, m_host.clock().now()))
         m_turns.push_back({std::move(*alert), configured_channels(m_book.channels), fired_before});
+}
+
+void AlertEvaluator::judge_subscriptions() {
+    const auto list = m_lag ? m_lag->latest() : std::nullopt;
+    if (!list) return;
+    std::lock_guard lock(m_mutex);
+    for (auto& alert : m_subscription_alerts.update(*list, m_host.now_ns()))
+        m_turns.push_back({std::move(alert), configured_channels(m_book.channels)});
 }
 
 Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
@@ -271,6 +285,8 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
         std::lock_guard lock(m_mutex);
         for (const auto& [name, notified] : last) {
             if (notified.first.firing && !known.contains(name)) again.push_back(notified.second);
+            if (notified.first.firing && events::is_subscription_alert(name) && !m_gauges.contains(name))
+                m_subscription_alerts.resume(notified.first);
             m_last.emplace(name, notified.first);
         }
         m_resumed = true;
@@ -287,7 +303,7 @@ void AlertEvaluator::take_up() {
         const auto kept = m_gauges.find(name);
         if (!alert.firing) {
             notify_via = heard;
-        } else if (kept == m_gauges.end() && name != schedule_alert_rule) {
+        } else if (kept == m_gauges.end() && !is_built_in_alert(name)) {
             end_alert(name, alert.since_ns, msg("the rule no longer exists"));
         } else {
             if (kept != m_gauges.end()) kept->second.gauge.resume(alert.since_ns);
@@ -397,8 +413,7 @@ Result<> AlertEvaluator::record_change(const events::OperatorNote& by, Text acti
 Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::OperatorNote& by) {
     auto rule = rules::valid(std::move(given));
     if (!rule) return rule.error();
-    if (rule->name == schedule_alert_rule)
-        return base::invalid_argument(msg("name: \"%1\" is a built-in alert; choose another", rule->name));
+    if (is_built_in_alert(rule->name)) return base::invalid_argument(msg("name: \"%1\" is a built-in alert; choose another", rule->name));
     if (auto read = list(); !read) return read.error();
     {
         std::lock_guard lock(m_mutex);

@@ -21,6 +21,7 @@
 #include "base/text.h"
 #include "service/actions/approval_expirer.h"
 #include "service/alerts/schedule_alert.h"
+#include "service/alerts/subscription_alerts.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
 
@@ -29,7 +30,7 @@ namespace indoubt::operators {
 class AlertEvaluator {
   public:
     // Rules are read from the host's data directory, and kept there; without one they last as long as this.
-    explicit AlertEvaluator(Host& host);
+    explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr);
     ~AlertEvaluator();
     AlertEvaluator(const AlertEvaluator&) = delete;
     AlertEvaluator& operator=(const AlertEvaluator&) = delete;
@@ -72,6 +73,7 @@ class AlertEvaluator {
     void run();
     void judge();
     void judge_schedule();
+    void judge_subscriptions();
     Result<> acknowledge_schedule(const events::OperatorNote& by);
     void resume_firing(std::chrono::milliseconds patience);  // with the alerts that were firing when the last process ended
     void take_up();                                          // m_mutex; the same, once the rules are known
@@ -88,6 +90,7 @@ class AlertEvaluator {
     Result<> record_change(const events::OperatorNote& by, Text action);  // only if the settings can be saved
 
     Host& m_host;
+    const LagMonitor* const m_lag;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
     bool m_first_run = true, m_resumed = false;  // the task only
@@ -100,6 +103,7 @@ class AlertEvaluator {
     rules::PaymentEnds m_ends;
     ApprovalExpirer m_expirer{m_host};        // beside the rules: only one can ask the hub what has changed
     std::optional<ScheduleAlert> m_schedule;  // empty until the logs have shown whether it was firing
+    SubscriptionAlerts m_subscription_alerts;
     rules::Totals m_totals;
     std::deque<events::Event> m_rejections;          // that tell of payments which were; as long as a rule may ask for them
     std::deque<view::TransactionPtr> m_at_the_door;  // the last of these payments, for a rule for some of them that comes later

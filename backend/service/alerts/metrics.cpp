@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "events/notes.h"
+#include "outbox/subscription_text.h"
 
 namespace indoubt::operators {
 namespace {
@@ -69,9 +70,22 @@ void tell_payments(Page& page, const rules::Totals& totals) {
     page.value({}, up_to, "_count");
 }
 
+void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription>& list) {
+    if (list.empty()) return;
+    page.metric("indoubt_subscription_lag_seconds", "gauge", "Age of the oldest unacknowledged event. NaN if it is unknown.");
+    for (const auto& one : list)
+        page.value(label("subscription", one.name), outbox::lag_unknown(one) ? "NaN" : seconds_text(one.lag_ns / 1'000'000));
+    page.metric("indoubt_subscription_records_behind", "gauge",
+                "Log records from the oldest unacknowledged event on. NaN if it is unknown.");
+    for (const auto& one : list)
+        page.value(label("subscription", one.name), outbox::lag_unknown(one) ? "NaN" : std::to_string(one.records_behind));
+    page.metric("indoubt_subscription_state", "gauge", "1 for the current state of each subscription.");
+    for (const auto& one : list) page.value(label("subscription", one.name) + "," + label("state", outbox::state_name(one.state)), 1U);
+}
+
 }  // namespace
 
-std::string metrics_text(Host& host, const rules::Totals& totals) {
+std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag) {
     Hub& hub = host.hub();
     hub.catch_up();
     const std::int64_t now = hub.watermark();
@@ -109,6 +123,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals) {
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
     page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());
+    if (const auto list = lag ? lag->latest() : std::nullopt; list && list->ok()) add_subscription_metrics(page, **list);
     return page.take() + host.own_metrics();
 }
 

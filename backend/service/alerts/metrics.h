@@ -7,6 +7,6 @@
 
 namespace indoubt::operators {
 
-std::string metrics_text(Host& host, const rules::Totals& totals);
+std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag = nullptr);
 
 }  // namespace indoubt::operators

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "net/transport/channel.h"
+#include "outbox/subscriptions/file.h"
 #include "service/grpc/service.h"
 #include "storage/disk/directory_files.h"
 
@@ -65,6 +66,8 @@ void GatewayServer::follow_settings() {
     auto changed = settings.unloaded();
     if (changed.erase(storage::users_file) != 0)
         if (const auto loaded = m_server->load_users(); !loaded) return report(loaded);
+    // Acknowledgements are frequent, so an unconfirmed one must not restart the service and interrupt payments.
+    if (changed.erase(std::string(subscriptions::file_name)) != 0) m_server->reload_subscriptions();
     // A primary finds other rules or types than its own only after an unconfirmed change, or if it started without the store.
     if (m_role.primary && !changed.empty()) return report(restart());
     settings.mark_loaded();

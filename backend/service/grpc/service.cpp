@@ -23,6 +23,7 @@
 #include "service/actions/once.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
+#include "service/grpc/subscription_calls.h"
 #include "service/host/barrier.h"
 #include "service/host/worker.h"
 
@@ -59,7 +60,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         if (!gateway || gateway->role.primary) {
             m_admission.emplace(host);
             m_settlement.emplace(host, *m_admission);
-            m_rules.emplace(host);
+            m_lag.emplace(host, m_subscriptions);
+            m_rules.emplace(host, &*m_lag);
             return;
         }
         m_forwarder.emplace(m_gate).follow(gateway->role);
@@ -83,20 +85,22 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
 
     Result<std::string> serve_metrics(const std::string& listen) {
-        auto server = channels::MetricsServer::start(listen, m_token, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals()); });
+        auto server = channels::MetricsServer::start(listen, m_token, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals(), m_lag ? &*m_lag : nullptr); });
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return m_metrics->address();
     }
+    void reload_subscriptions() { m_subscriptions.reload(); }
     Text rules_unreadable() { return m_rules ? m_rules->unreadable() : Text(); }
 
     void stop() {
         m_metrics.reset();
         if (m_rules) m_rules->stop();
+        if (m_lag) m_lag->stop();
         if (m_settlement) m_settlement->stop();
         m_queued.stop();
         if (m_admission) m_admission->stop();
-        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials,
+        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials, &m_subscription_calls,
                                &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control, &m_backups})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
@@ -196,7 +200,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     grpc::ServerWriteReactor<v1::ReadFeedReply>* ReadFeed(CallbackServerContext* context, const v1::ReadFeedRequest* request) override {
         const auto admitted = m_gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ReadFeedReply>>(admitted.status);
-        return m_feed.open(*context, *request, [](const std::string& name) { return base::not_found(base::verbatim(name)); });
+        return m_feed.open(*context, *request, [this, user = acting_name(admitted.caller, "owner")](const std::string& name) { return m_subscriptions.open(name, user); });
     }
     ServerUnaryReactor* CutLogs(CallbackServerContext* context, const v1::CutLogsRequest* request, v1::CutLogsReply* reply) override {
         return on(m_records, context, request, [this, reply] {
@@ -306,6 +310,18 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_control, "clear", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return clear_faults(host, asked, answer); });
     }
 
+    // ---- subscriptions ----
+    ServerUnaryReactor* AckFeed(CallbackServerContext* context, const v1::AckFeedRequest* request, v1::AckFeedReply* /*reply*/) override {
+        return on(m_subscription_calls, context, request, [this, request] { return acknowledge_feed(m_subscriptions, *request); });
+    }
+    ServerUnaryReactor* ListSubscriptions(CallbackServerContext* context, const v1::ListSubscriptionsRequest* request, v1::ListSubscriptionsReply* reply) override {
+        return on(m_subscription_calls, context, request, [this, reply] { return list_subscriptions(*m_lag, *reply); });
+    }
+    ServerUnaryReactor* SetSubscription(CallbackServerContext* context, const v1::SetSubscriptionRequest* request, v1::SetSubscriptionReply* reply) override {
+        return once(m_subscription_calls, "subscription", context, request, reply,
+                    [this](Host&, const auto& asked, auto& answer) { return set_subscription(m_subscriptions, *m_lag, asked, answer); });
+    }
+
     // ---- people ----
     ServerUnaryReactor* ListPeople(CallbackServerContext* context, const v1::ListPeopleRequest* request, v1::ListPeopleReply* reply) override {
         return on(m_queries, context, request, [this, reply](const Caller& caller) {
@@ -383,10 +399,12 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     OnceTable m_once;
     std::optional<PaymentHistory::Running> m_following;
     LastFold m_last_fold;  // used only by jobs of m_past
-    // A standby has the forwarder instead of m_admission, m_settlement and m_rules, so it writes nothing in the background.
+    // A standby has the forwarder instead of m_admission, m_settlement, m_lag and m_rules, so it writes nothing in the background.
     std::optional<Forwarder> m_forwarder;
     std::optional<PaymentAdmission> m_admission;
     std::optional<SettlementScheduler> m_settlement;
+    SubscriptionStore m_subscriptions{m_host};
+    std::optional<LagMonitor> m_lag;
     // Each kind of call has its own queue, so that a blocked node or a long scan does not delay unrelated calls.
     Worker m_clock{"operator-clock"};                  // never queues behind another kind of call
     Worker m_queries{"operator-query"};                // answers from memory
@@ -400,6 +418,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_reports{"operator-report", 2};            // reads the history for seconds
     Worker m_trials{"operator-trial"};                 // replays the logs, perhaps for minutes
     Worker m_rule_calls{"operator-rule"};              // waits for a webhook; one job at a time orders the changes
+    Worker m_subscription_calls{"operator-ack", 4};    // waits for the settings file or etcd, and searches the logs
     Worker m_settling{"operator-settle"};              // waits for payments to be decided
     Worker m_audit{"operator-audit"};                  // waits for the index of operator actions
     Worker m_accounts{"operator-open"};                // waits for a node to open a whole file of accounts
@@ -445,6 +464,7 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
 Result<std::string> OperatorServer::serve_metrics(const std::string& listen) { return m_parts->service.serve_metrics(listen); }
 Text OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
 Result<> OperatorServer::load_users() { return m_parts->service.load(); }
+void OperatorServer::reload_subscriptions() { m_parts->service.reload_subscriptions(); }
 
 void OperatorServer::follow(const GatewayRole& role) {
     if (Forwarder* forwarder = m_parts->service.forwarder()) forwarder->follow(role);

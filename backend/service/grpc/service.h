@@ -36,6 +36,7 @@ class OperatorServer {
 
     void follow(const GatewayRole& role);  // tells a standby where the primary is
     Result<> load_users();                 // reads the users file again, and ends the streams of revoked tokens
+    void reload_subscriptions();
 
     // Ends every stream, lets running calls answer for `deadline_ms`, then cuts them off. Callbacks that still arrive are ignored.
     void stop(int deadline_ms = 300);

@@ -7,6 +7,7 @@
 #include "alerts/rules/book.h"
 #include "alerts/rules/notified_channels.h"
 #include "net/security/files.h"
+#include "outbox/subscriptions/file.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
@@ -14,7 +15,8 @@ namespace {
 
 constexpr std::size_t shared_file_bytes_max = 1u << 20;
 // Other names in the store are ignored. The settings of accounts and of settlement are in the nodes' logs.
-constexpr std::array<std::string_view, 4> shared_files{storage::users_file, storage::types_file, rules::book_file, rules::notified_file};
+constexpr std::array<std::string_view, 5> shared_files{storage::users_file, storage::types_file, rules::book_file, rules::notified_file,
+                                                       subscriptions::file_name};
 
 // The list of sent notifications only prevents repeats, and is read when a gateway becomes primary.
 bool needs_loading(std::string_view name) { return name != rules::notified_file; }

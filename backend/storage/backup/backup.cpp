@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
+#include "outbox/subscriptions/file.h"
 #include "storage/disk/directory_files.h"
 #include "storage/history/journal_file.h"
 #include "storage/log/log_copy.h"
@@ -21,8 +22,8 @@ namespace {
 
 constexpr std::size_t beside_bytes_max = 1u << 20;
 
-// Copies a settings file: users, alert rules or payment types. Users' tokens remain valid in the copy. The contents are validated only when
-// a cluster starts with them. Returns nothing if the file does not exist.
+// Copies a settings file, such as the users or the alert rules. Users' tokens remain valid in the copy. The contents are validated only
+// when a cluster starts with them. Returns nothing if the file does not exist.
 base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const std::filesystem::path& from,
                                                  const std::filesystem::path& to) {
     std::error_code code;
@@ -35,13 +36,14 @@ base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const st
     return std::optional(*sum);
 }
 
-// Disables the notification channels, because the copy may run beside the original and must not alert its operators.
-base::Result<> copy_rules(const std::filesystem::path& from, const std::filesystem::path& to) {
+// The restored cluster may run beside the original, so it must neither alert its operators nor publish to its consumers.
+base::Result<> copy_disabled(std::string_view name, std::string (*disabled)(const std::string&), const std::filesystem::path& from,
+                             const std::filesystem::path& to) {
     std::error_code code;
-    if (!std::filesystem::exists(from / rules::book_file, code)) return base::Ok{};
-    const auto content = security::read_private_file(from / rules::book_file, beside_bytes_max, security::Holds::settings);
+    if (!std::filesystem::exists(from / name, code)) return base::Ok{};
+    const auto content = security::read_private_file(from / name, beside_bytes_max, security::Holds::settings);
     if (!content) return content.error();
-    return security::write_private_file(to / rules::book_file, rules::with_channels_off(*content));
+    return security::write_private_file(to / name, disabled(*content));
 }
 
 // A damaged journal does not prevent the logs from being saved. The manifest names the damage.
@@ -101,7 +103,8 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     }
     for (const auto& [name, sum] :
          {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
-          std::pair(std::string_view(storage::types_file), &manifest.types)}) {
+          std::pair(std::string_view(storage::types_file), &manifest.types),
+          std::pair(subscriptions::file_name, &manifest.subscriptions)}) {
         const auto copied = copy_beside(name, source.data_directory, directory);
         if (!copied) return copied.error();
         *sum = *copied;
@@ -141,7 +144,8 @@ base::Result<> put_service_files(const Manifest& manifest, const std::filesystem
         if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
     if (manifest.types)
         if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
-    if (auto copied = copy_rules(directory, data); !copied) return copied;
+    if (auto copied = copy_disabled(rules::book_file, rules::with_channels_off, directory, data); !copied) return copied;
+    if (auto copied = copy_disabled(subscriptions::file_name, subscriptions::with_all_paused, directory, data); !copied) return copied;
     if (!manifest.protocol.empty())
         if (auto kept = security::write_private_file(data / storage::protocol_file, manifest.protocol + "\n"); !kept) return kept;
     return base::Ok{};
@@ -202,7 +206,7 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
-          std::pair(std::string_view(storage::types_file), manifest->types),
+          std::pair(std::string_view(storage::types_file), manifest->types), std::pair(subscriptions::file_name, manifest->subscriptions),
           std::pair(std::string_view(storage::journal_file), manifest->journal)}) {
         if (!written) continue;
         const auto file = directory / name;

@@ -56,8 +56,9 @@ std::string text(const Manifest& manifest) {
             << "\n";
         if (!log.damage.empty()) out << "damaged " << log.written_lsn << " " << on_one_line(log.damage) << "\n";
     }
-    for (const auto& [name, sum] : {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules),
-                                    std::pair("types ", manifest.types), std::pair("journal ", manifest.journal)})
+    for (const auto& [name, sum] :
+         {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types),
+          std::pair("journal ", manifest.journal), std::pair("subscriptions ", manifest.subscriptions)})
         if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
     if (!manifest.journal_damage.empty()) out << "journal-damaged " << on_one_line(manifest.journal_damage) << "\n";
     const std::string lines = out.str();
@@ -92,8 +93,8 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
         else if (word == "people" || word == "rules" || word == "types") {
             FileSum& sum = (word == "people" ? manifest.people : word == "rules" ? manifest.rules : manifest.types).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
-        } else if (word == "journal") {
-            FileSum& sum = manifest.journal.emplace();
+        } else if (word == "journal" || word == "subscriptions") {
+            FileSum& sum = (word == "journal" ? manifest.journal : manifest.subscriptions).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
         } else if (word == "journal-damaged") {
             std::getline(words >> std::ws, manifest.journal_damage);

@@ -44,6 +44,7 @@ struct Manifest {
     std::optional<FileSum> types = {};    // payment types; absent if only the built-in ones exist
     std::optional<FileSum> journal = {};  // absent in older backups, or if it was damaged
     std::string journal_damage = {};      // why the journal could not be saved
+    std::optional<FileSum> subscriptions = {};
     std::vector<base::NodeId> damaged() const;
 };
 

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/feed/subscription_store.h"
+
+#include <atomic>
+#include <filesystem>
+#include <utility>
+
+#include "net/security/files.h"
+#include "net/security/token.h"
+#include "service/host/act_parts.h"
+#include "service/host/operator_notes.h"
+
+namespace indoubt::operators {
+namespace {
+
+using outbox::SubscriptionAction;
+
+base::Error subscription_missing(const std::string& name) {
+    return base::not_found(msg("subscription \"%1\" does not exist; `indoubtctl subscription list` shows all subscriptions", name));
+}
+
+base::Error subscription_paused(const std::string& name) {
+    return base::failed_precondition(
+        msg("subscription \"%1\" was paused by an operator or by a restore; `indoubtctl subscription resume %1` resumes it", name));
+}
+
+base::Error reader_replaced(const std::string& name) {
+    return base::unavailable(msg("subscription \"%1\" was rewound or reopened; read it again from its stored position", name));
+}
+
+bool sets_position(SubscriptionAction action) { return action == SubscriptionAction::add || action == SubscriptionAction::rewind; }
+
+Result<> check_subscription_change(const outbox::SubscriptionChange& change) {
+    if (change.action == SubscriptionAction::unknown) return base::invalid_argument(msg("action: a known action is required"));
+    if (change.action != SubscriptionAction::add && (change.full || !change.types.empty()))
+        return base::invalid_argument(msg("types and full can be set only when a subscription is added"));
+    const int starts = (change.position.empty() ? 0 : 1) + (change.from_ns == 0 ? 0 : 1);
+    if (starts != (sets_position(change.action) ? 1 : 0))
+        return base::invalid_argument(msg("adding and rewinding require either position or from_ns; other actions take neither"));
+    return subscriptions::check_name(change.name);
+}
+
+// Names the previous position, so that a mistaken change can be undone.
+Text subscription_audit_text(const outbox::SubscriptionChange& change, const outbox::Position& before, const subscriptions::Stored& after) {
+    const std::string position = outbox::position_text(after.position);
+    switch (change.action) {
+        case SubscriptionAction::rewind:
+            return msg("rewind subscription \"%1\" from %2 to %3", change.name, outbox::position_text(before), position);
+        case SubscriptionAction::remove:
+            return msg("remove subscription \"%1\" at %2", change.name, position);
+        case SubscriptionAction::pause:
+            return msg("pause subscription \"%1\"", change.name);
+        case SubscriptionAction::resume:
+            return msg("resume subscription \"%1\"", change.name);
+        default:
+            return after.full ? msg("add unmasked subscription \"%1\" at %2", change.name, position)
+                              : msg("add subscription \"%1\" at %2", change.name, position);
+    }
+}
+
+}  // namespace
+
+struct SubscriptionStore::Stream {
+    base::Error why;  // written once, before `ended`
+    std::atomic<bool> ended = false;
+};
+
+Result<> SubscriptionStore::load() {
+    if (m_table) return base::Ok{};
+    const std::string path = m_host.data_file(subscriptions::file_name);
+    Result<subscriptions::Table> table = subscriptions::Table();
+    if (std::error_code code; !path.empty() && (std::filesystem::exists(path, code) || code)) {
+        const auto text = security::read_private_file(path, subscriptions::file_bytes_max, security::Holds::settings);
+        table = text ? subscriptions::parse_file(*text) : text.error();
+    }
+    if (!table)
+        return base::Error{table.error().code,
+                           msg("%1. No subscription can be used until %2 is repaired or removed", table.error().message, path),
+                           table.error().reason};
+    m_table = std::move(*table);
+    return base::Ok{};
+}
+
+void SubscriptionStore::reload() {
+    const std::lock_guard lock(m_mutex);
+    if (!m_table) return;
+    for (const auto& [name, stored] : *m_table) disconnect(name, reader_replaced(name));
+    m_table.reset();
+}
+
+Result<subscriptions::Stored> SubscriptionStore::find(const std::string& name) {
+    if (const auto valid = subscriptions::check_name(name); !valid) return valid.error();
+    if (const auto loaded = load(); !loaded) return loaded.error();
+    const auto found = m_table->find(name);
+    if (found == m_table->end()) return subscription_missing(name);
+    return found->second;
+}
+
+Result<subscriptions::Stored> SubscriptionStore::create(const outbox::SubscriptionChange& change) {
+    if (const auto loaded = load(); !loaded) return loaded.error();
+    if (m_table->contains(change.name))
+        return base::Error{base::ErrorCode::already_exists, msg("subscription \"%1\" already exists", change.name)};
+    if (m_table->size() >= subscriptions::count_max)
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           msg("the limit of %1 subscriptions is reached; remove one first", subscriptions::count_max)};
+    auto types = outbox::parse_types(change.types);
+    if (!types) return types.error();
+    return subscriptions::Stored{.types = std::move(*types), .full = change.full};
+}
+
+Result<> SubscriptionStore::save(const std::string& name, const std::optional<subscriptions::Stored>& stored) {
+    subscriptions::Table table = *m_table;
+    table.erase(name);
+    if (stored) table.emplace(name, *stored);
+    if (table == *m_table) return base::Ok{};
+    auto saved = m_host.save_setting(subscriptions::file_name, subscriptions::file_text(table));
+    if (saved) m_table = std::move(table);
+    return saved;
+}
+
+void SubscriptionStore::disconnect(const std::string& name, const base::Error& why) {
+    if (const auto stream = m_readers[name].stream.lock()) {
+        stream->why = why;
+        stream->ended = true;
+    }
+    m_readers.erase(name);
+}
+
+bool SubscriptionStore::connected(const std::string& name) const {
+    const auto found = m_readers.find(name);
+    return found != m_readers.end() && !found->second.stream.expired();
+}
+
+Result<std::vector<SubscriptionStore::Entry>> SubscriptionStore::entries() {
+    const std::lock_guard lock(m_mutex);
+    if (const auto loaded = load(); !loaded) return loaded.error();
+    std::vector<Entry> all;
+    for (const auto& [name, stored] : *m_table) all.push_back({name, stored, connected(name)});
+    return all;
+}
+
+Result<SubscriptionStore::Entry> SubscriptionStore::change(const outbox::SubscriptionChange& change, events::OperatorNote by) {
+    if (const auto valid = check_subscription_change(change); !valid) return valid.error();
+    const std::string& name = change.name;
+    const SubscriptionAction action = change.action;
+    Result<outbox::Position> start = outbox::Position();
+    if (sets_position(action))
+        start = change.from_ns != 0 ? feed_position_at(m_host, change.from_ns) : resolve_feed_position(m_host, change.position);
+    if (!start) return start.error();
+
+    const std::lock_guard lock(m_mutex);
+    const auto before = action == SubscriptionAction::add ? create(change) : find(name);
+    if (!before) return before.error();
+    subscriptions::Stored after = *before;
+    after.last_error.clear();
+    if (sets_position(action)) after.position = *start;
+    if (action == SubscriptionAction::pause || action == SubscriptionAction::resume) after.paused = action == SubscriptionAction::pause;
+
+    if (const auto possible = m_host.check_settings(); !possible) return possible.error();
+    by.action = subscription_audit_text(change, before->position, after);
+    if (const auto logged = write_down(m_host, {}, nullptr, std::move(by)); !logged) return logged.error();
+    if (const auto saved = save(name, action == SubscriptionAction::remove ? std::nullopt : std::optional(after)); !saved)
+        return saved.error();
+
+    if (action == SubscriptionAction::rewind) disconnect(name, reader_replaced(name));
+    if (action == SubscriptionAction::remove) disconnect(name, subscription_missing(name));
+    if (action == SubscriptionAction::pause) disconnect(name, subscription_paused(name));
+    return Entry{name, after, connected(name)};
+}
+
+Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::string& user) {
+    const std::lock_guard lock(m_mutex);
+    const auto stored = find(name);
+    if (!stored) return stored.error();
+    if (stored->paused) return subscription_paused(name);
+    if (connected(name))
+        return base::Error{base::ErrorCode::already_exists,
+                           msg("subscription \"%1\" already has a reader; stop that one, or add another subscription", name)};
+    // A reader that cannot acknowledge would deliver its first batch again and again.
+    if (const auto possible = m_host.check_settings(); !possible)
+        return base::unavailable(msg("the position of subscription \"%1\" cannot be stored now: %2", name, possible.error().message));
+    // A random id cannot be mistaken for one from before a restart or failover.
+    const auto id = security::make_identity();
+    if (!id) return id.error();
+    Reader& reader = m_readers[name];
+    if (stored->full && !reader.unmasked_for.contains(user)) {
+        const auto note = note_of(Requester{user}, msg("read unmasked subscription \"%1\"", name));
+        if (!note) return note.error();
+        if (const auto logged = write_down(m_host, {}, nullptr, *note); !logged) return logged.error();
+        reader.unmasked_for.insert(user);
+    }
+    const auto stream = std::make_shared<Stream>();
+    reader.id = *id;
+    reader.stream = stream;
+    return FeedLease{stored->position, stored->types, stored->full, *id,
+                     [stream] { return stream->ended ? stream->why : Result<>(base::Ok{}); }};
+}
+
+Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowledgement) {
+    const auto& [name, reader, position_text, error] = acknowledgement;
+    Result<outbox::Position> position = outbox::Position();
+    if (!position_text.empty()) {
+        if (reader == 0) return base::invalid_argument(msg("reader: the value from ReadFeed is required with a position"));
+        position = outbox::parse_position(position_text);
+        if (!position) return position.error();
+        // A log that cannot be read now must not hold back the others. The next reader checks the position again.
+        if (const auto known = resolve_feed_position(m_host, position_text); !known && known.error().code == base::ErrorCode::out_of_range)
+            return known.error();
+    }
+
+    const std::lock_guard lock(m_mutex);
+    auto stored = find(name);
+    if (!stored) return stored.error();
+    if (stored->paused) return subscription_paused(name);
+    if (reader != 0 && reader != m_readers[name].id) return reader_replaced(name);
+    // A delayed acknowledgement does not move the position back.
+    for (const auto& [node, record] : *position)
+        if (const auto known = stored->position.find(node); known == stored->position.end() || known->second.lsn < record.lsn) {
+            stored->position[node] = record;
+            stored->acknowledged_ns = m_host.now_ns();
+        }
+    stored->last_error = base::beginning(error, subscriptions::error_bytes_max);
+    return save(name, *stored);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Stores the subscriptions, and admits one reader to each. Thread-safe. The calls wait for disks, so make them on a worker.
+// They fail while the file is unreadable. Each call reads it again, so repairing it is enough.
+#pragma once
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "outbox/subscription.h"
+#include "outbox/subscriptions/file.h"
+#include "service/feed/feed_reader.h"
+
+namespace indoubt::operators {
+
+class SubscriptionStore {
+  public:
+    struct Entry {
+        std::string name;
+        subscriptions::Stored stored;
+        bool connected = false;
+    };
+
+    explicit SubscriptionStore(Host& host) : m_host(host) {}
+
+    Result<std::vector<Entry>> entries();  // sorted by name
+    // Logs the change and then stores it. Returns the subscription after the change, or before its removal.
+    Result<Entry> change(const outbox::SubscriptionChange& change, events::OperatorNote by);
+    // Errors: NOT_FOUND, FAILED_PRECONDITION if it is paused, ALREADY_EXISTS if it has a reader. The lease may outlive the store.
+    Result<FeedLease> open(const std::string& name, const std::string& user);
+    // The position is durable on return. UNAVAILABLE: the reader has been replaced, and must open the subscription again.
+    Result<> acknowledge(const outbox::Acknowledgement& acknowledgement);
+    // Call this when the file has been replaced. It ends all streams, because their positions may have changed.
+    void reload();
+
+  private:
+    struct Stream;
+    struct Reader {
+        // It stays valid after the stream has ended, because the client may still be delivering the last batches.
+        std::uint64_t id = 0;
+        std::weak_ptr<Stream> stream;
+        std::set<std::string> unmasked_for;  // the users whose access to full data has been logged
+    };
+
+    // These require m_mutex.
+    Result<> load();
+    Result<subscriptions::Stored> find(const std::string& name);
+    Result<subscriptions::Stored> create(const outbox::SubscriptionChange& change);
+    Result<> save(const std::string& name, const std::optional<subscriptions::Stored>& stored);
+    void disconnect(const std::string& name, const base::Error& why);
+    bool connected(const std::string& name) const;
+
+    Host& m_host;
+    std::mutex m_mutex;  // held while saving, so that an acknowledgement cannot undo a change
+    std::optional<subscriptions::Table> m_table;
+    std::map<std::string, Reader> m_readers;
+};
+
+}  // namespace indoubt::operators

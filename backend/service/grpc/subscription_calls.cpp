@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/subscription_calls.h"
+
+#include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
+#include "service/host/act_parts.h"
+
+namespace indoubt::operators {
+namespace {
+
+void fill_subscription(const outbox::Subscription& subscription, v1::Subscription& message) {
+    message.set_name(subscription.name);
+    for (const auto& type : subscription.types) message.add_types(type);
+    message.set_full(subscription.full);
+    message.set_position(subscription.position);
+    message.set_state(static_cast<v1::SubscriptionState>(subscription.state));
+    to_fields(subscription.last_error, message.mutable_last_error(), message.mutable_last_error_ids());
+    message.set_lag_ns(subscription.lag_ns);
+    message.set_records_behind(subscription.records_behind);
+    message.set_acknowledged_ns(subscription.acknowledged_ns);
+    for (const auto& node : subscription.unread_nodes) message.add_unread_nodes(node);
+}
+
+}  // namespace
+
+grpc::Status acknowledge_feed(SubscriptionStore& store, const v1::AckFeedRequest& request) {
+    const auto stored = store.acknowledge({request.subscription(), request.reader(), request.position(), request.error()});
+    return stored ? grpc::Status::OK : to_status(stored.error());
+}
+
+grpc::Status list_subscriptions(LagMonitor& monitor, v1::ListSubscriptionsReply& reply) {
+    const auto list = monitor.measure();
+    if (!list) return to_status(list.error());
+    for (const auto& subscription : *list) fill_subscription(subscription, *reply.add_subscriptions());
+    return grpc::Status::OK;
+}
+
+Result<> set_subscription(SubscriptionStore& store, LagMonitor& monitor, const v1::SetSubscriptionRequest& request,
+                          v1::SetSubscriptionReply& reply) {
+    const auto by = signed_note_of(requester_of(request), {});
+    if (!by) return by.error();
+    const auto action = v1::SubscriptionAction_IsValid(request.action()) ? static_cast<outbox::SubscriptionAction>(request.action())
+                                                                         : outbox::SubscriptionAction::unknown;
+    const auto entry = store.change(
+        {action, request.name(), {request.types().begin(), request.types().end()}, request.full(), request.position(), request.from_ns()},
+        *by);
+    if (!entry) return entry.error();
+    fill_subscription(monitor.measure(*entry), *reply.mutable_subscription());
+    return base::Ok{};
+}
+
+}  // namespace indoubt::operators
