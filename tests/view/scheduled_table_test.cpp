@@ -46,6 +46,17 @@ class ScheduledTableTest : public QObject {
         QVERIFY(rows.size() == 3 && rows[0].key() == "c" && rows[1].key() == "b" && rows[2].key() == "a");
         QCOMPARE(table.waiting(), std::size_t{3});
     }
+    void a_paid_request_from_a_queue_is_dropped_and_a_late_replica_does_not_restore_it() {
+        view::ScheduledTable table;
+        auto stored = std::make_shared<events::Record>(*waits("k", 7, "2027-01-03", 1, 7));
+        stored->parking =
+            std::make_shared<const events::Parking>(events::Parking{"queued", "2027-01-03", {}, {}, events::ParkingReason::queued});
+        auto paid = std::make_shared<events::Record>(*over(stored, ParkedEnd::started, 2));
+        paid->proof_lsn = 9;
+        QVERIFY(table.take(keeper, stored, 1) && table.take(keeper, paid, 2));
+        QVERIFY(!table.take(replica, stored, 3));
+        QVERIFY(table.waiting() == 0 && table.rows().empty());
+    }
     void what_several_replicas_write_down_is_one() {
         view::ScheduledTable table;
         const auto scheduled = waits("k", 7, "2027-01-03", 1, 7), withdrawn = over(scheduled, ParkedEnd::withdrawn, 2);

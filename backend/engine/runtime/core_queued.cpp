@@ -30,7 +30,7 @@ bool Core::answer_queued(const Submit& submit, const base::Digest128& key, std::
         } else {
             answer.outcome = events::Outcome::abort;
             answer.xid = entry->over->parking->xid;
-            answer.refusal = entry->over->order ? events::Refusal::operator_order : entry->over->refusal;
+            answer.refusal = entry->over->refusal;
             answer.text = msg("the queued request with this idempotency key was rejected; use a new key to try again");
         }
         answer_when_durable(entry->lsn, std::move(answer), token, outputs);

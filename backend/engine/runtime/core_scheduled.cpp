@@ -280,6 +280,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     observe_order({}, note, token, outputs);
     events::Record over;
     over.text = note->reason;
+    if (entry->queued()) over.refusal = events::Refusal::operator_order;
     over.order = std::move(note);
     answer.text = msg("cancelled");
     end_scheduled(entry->scheduled, ParkedEnd::withdrawn, std::move(over), std::move(answer), token, outputs);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/queued_requests.h"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <future>
@@ -41,13 +42,15 @@ events::QueuedRequest marker_of(const QueuedPayment& queued) {
     return {runtime::request_digest(queued.request.payment), queued.expires_at_ns};
 }
 
-// The service tracks these payments from the moment they are admitted, so they cannot wait at the coordinator.
+// The service tracks follow-ups, expiring authorisations and rows of files from their admission, so they cannot wait at the coordinator.
 Text why_not_queueable(const QueuedPayment& queued) {
     const events::Payment& payment = queued.request.payment;
     if (!payment.follows.empty()) return msg("payment.follows: a follow-up cannot be queued; submit it directly");
     if (payment.expires_at_ns != 0)
         return msg("payment.expires_at_ns: an authorisation with an expiry cannot be queued; submit it directly");
     if (events::comes_from_file(payment)) return msg("payment.refs.file: a row of a payment file cannot be queued; import the file");
+    if (!payment.legs.empty() && std::ranges::all_of(payment.legs, [](const events::Leg& leg) { return !leg.moves_money(); }))
+        return msg("payment.legs: a payment that moves no money cannot be queued, because no event would report its outcome");
     return {};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // 20. A payment that waits for its day does not begin before it, is said to have been paid only if it was, and is not forgotten.
 // Lack of funds ends it only after its day; until then it may go on waiting.
+// A queued request ends at its first rejection, and is then neither stored again nor paid.
 #include <algorithm>
 #include <map>
 
@@ -45,9 +46,31 @@ bool lacked_funds(const Trace& trace, const Story& attempt) {
     });
 }
 
+void check_rejections_are_final(const Trace& trace, Finding& finding) {
+    std::map<std::string, const events::Record*> rejected;  // by key
+    for (Index i = 0; i < trace.size(); ++i) {
+        const events::Record* record = trace[i].kind == EventKind::append ? trace[i].record() : nullptr;
+        if (!record || !record->parking || record->parking->reason != events::ParkingReason::queued) continue;
+        if (trace.durable_at(i) == never || trace.gone().contains(i)) continue;
+        const auto earlier = rejected.find(record->idempotency_key);
+        if (earlier != rejected.end() && earlier->second->low_water != record->low_water)
+            finding.broken(i, msg("the queued request %1 is stored again after its rejection", record->idempotency_key));
+        if (record->kind == RecordKind::scheduled_over && record->parking->end != ParkedEnd::started)
+            rejected.emplace(record->idempotency_key, record);
+    }
+    for (Index i = 0; !rejected.empty() && i < trace.size(); ++i) {
+        const events::Note* note = trace[i].kind == EventKind::submit ? trace[i].note() : nullptr;
+        if (!note || !note->payment || !rejected.contains(note->payment->idempotency_key)) continue;
+        finding.exercised();
+        if (const Story* story = trace.story(trace[i].xid); story && committed_at(*story) != never)
+            finding.broken(i, msg("the queued request %1 is both rejected and paid", note->payment->idempotency_key));
+    }
+}
+
 }  // namespace
 
 void check_scheduled(const Trace& trace, const CheckContext& context, Finding& finding) {
+    check_rejections_are_final(trace, finding);
     std::map<std::string, std::map<std::uint64_t, Waiting>> all;  // by key, then by the number of its waiting
     std::map<NodeId, Day> today;
     Day last_day = 0;
@@ -64,7 +87,8 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
         if (record && record->kind == RecordKind::scheduled_over && record->parking) {
             Waiting& one = all[record->idempotency_key][record->low_water];
             if (one.over == never) one.over = i;
-            if (record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && last_day != 0) {
+            const bool dated = record->parking->reason == events::ParkingReason::dated;
+            if (dated && record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && last_day != 0) {
                 finding.exercised();
                 if (last_day <= one.due)
                     finding.broken(i, msg("%1 fails for insufficient funds before the end of its execution date", record->idempotency_key));

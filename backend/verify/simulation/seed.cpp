@@ -80,6 +80,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     plan_account_lifecycles(world, run.coverage, seed, trouble);
     if (cards) plan_cards(world, run.coverage, seed, trouble, options.clerks_ignore_numbers ? Numbers::ignored : Numbers::kept);
     if (midnight_ns) plan_dated(world, clients, run.coverage, seed, trouble, *midnight_ns);
+    if (options.plan_more) options.plan_more(world);
     if (options.faults) {
         plan_accounts_faults(world, prng, heal_ns);
         run.faults = static_cast<std::uint64_t>(prng.between(5, 11));

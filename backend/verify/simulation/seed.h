@@ -22,6 +22,7 @@ struct SeedOptions {
     bool keep_trace = false;                          // else only a failing seed keeps it
     std::function<bool(bool shown)> distort_label;    // tests only: a liar that the blocked checker must catch
     bool clerks_ignore_numbers = false;               // tests only: they continue payments under keys of their own, which a checker must catch
+    std::function<void(World&)> plan_more;            // tests only: schedules further inputs before the faults begin
     std::function<void(World&)> at_end;               // looks at the cluster after its last event
 };
 

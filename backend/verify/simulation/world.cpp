@@ -263,7 +263,7 @@ std::uint64_t World::request_for(Answer answer) {
 }
 
 bool World::submit(const events::PaymentPtr& payment, std::optional<events::ProtocolChoice> protocol, Answer answer) {
-    NodeId to = coordinator_for(payment->idempotency_key, !payment->execution_date.empty());
+    NodeId to = coordinator_for(payment->idempotency_key, payment->queued || !payment->execution_date.empty());
     const bool led = !to.empty();
     if (!led && commit::declared_of(this->protocol().name).uses_store) return false;
     if (!led) {  // the client tries a manager that is up: it refuses, and begins to look for a leader
