@@ -91,6 +91,7 @@ int main(int argc, char** argv) {
     add_publish_command(app, context);
     add_log_commands(app, context);
     add_backup_commands(app, context);
+    add_consume_command(app, context);
     add_account_commands(app, context);
     add_settle_commands(app, context);
     add_simulate_command(app, context);

@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3 -B
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the examples of manual pages and compares their output with the page.
 
@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -124,11 +125,21 @@ class Terminal:
         for server in self.servers:
             server.wait()
 
+    def start_rabbitmq(self, stack: ExitStack) -> None:
+        sys.path.append(str(ROOT / "tests/brokers"))
+        from servers import RabbitMq  # Other pages do not need its libraries.
+        server = stack.enter_context(RabbitMq(self.home / "rabbitmq"))
+        self.environment["BROKER"] = server.address("").rstrip("?")
+        (self.checkout / "mq.password").write_text(server.password_file.read_text())
+
     def run(self, command: str) -> tuple[int, list[str]]:
         # The scripts would rebuild the tree under test, and installing needs root.
         command = re.sub(r"^(packaging/\w+\.sh).*", r"\1 --help", command).replace("sudo apt install", "apt-get --simulate install")
         ready = next((ready for start, ready in SERVERS.items() if command.startswith(start)), None)
         with tempfile.NamedTemporaryFile(dir=self.home) as output:
+            if not ready and command.endswith(" &"):
+                self.servers.append(self.start("exec " + command.removesuffix(" &"), output))
+                return 0, []
             if command.startswith("export "):
                 name = command.split()[1].partition("=")[0]
                 self.start(f'{command}\nprintf %s "${name}"', output).wait()
@@ -172,12 +183,14 @@ def run_page(page: Path, build: Path, update: bool) -> bool:
     steps = steps_of(lines)
     changes = []
     passed = True
-    with tempfile.TemporaryDirectory() as home:
+    with tempfile.TemporaryDirectory() as home, ExitStack() as stack:
         os.chmod(home, 0o711)  # under root, the practice databases run as another user
         terminal = Terminal(Path(home), build)
         try:
             if steps and not any(step.command.startswith(tuple(SERVERS.keys() - {"redis-server"})) for step in steps):
                 terminal.run("indoubtd")
+            if any("$BROKER" in step.command for step in steps):
+                terminal.start_rabbitmq(stack)
             for step in steps:
                 code, actual, same = run_step(terminal, step, 3 if update else PATIENCE_S)
                 if update and step.output is not None:

@@ -50,6 +50,7 @@ const std::map<std::string, std::string>& examples() {
         {"cluster init", "cluster init pay --host h1=10.0.0.1 --host h2=10.0.0.2 --host h3=10.0.0.3 --etcd"},
         {"cluster renew", "cluster renew pay --days 90"},
         {"completion", "completion bash"},
+        {"consume", "consume --from 'amqps://app@mq.example.com?queue=requests' --password-file mq.password"},
         {"cost", "cost --protocol paxos-commit --participants 5 --faults 1"},
         {"database", "database add shop postgresql://ops@db1.example.org/shop"},
         {"database add", "database add pg-prod-01 'postgresql://ops@db1.example.org/shop?sslmode=verify-full'"},
