@@ -112,6 +112,23 @@ constexpr void visit_fields(V& v, In<V, QueuedRequest>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, RuleHit>& x) {
+    v.name(1, "rule", x.rule);
+    v.zigzag(2, "points", x.points);
+    v.flag(3, "shadow", x.shadow);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Assessment>& x) {
+    v.zigzag(1, "score", x.score);
+    v.word(2, "verdict", x.verdict, risk_verdicts);
+    v.word(3, "shadow_verdict", x.shadow_verdict, risk_verdicts);
+    v.list(4, "hits", x.hits, causes_most);
+    v.list(5, "unknown", x.unknown, causes_most);
+    v.fixed(6, "at_ns", x.at_ns);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(1, "idempotency_key", x.idempotency_key);
     v.part(2, "refs", x.refs);
@@ -130,6 +147,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.fixed(15, "expires_at_ns", x.expires_at_ns);
     v.ids(16, "remark_ids", x.remark);
     v.shared(17, "queued", x.queued);
+    v.shared(18, "assessment", x.assessment);
 }
 
 template <class V>
@@ -299,6 +317,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.node(14, "target", x.target);
     v.node(15, "unconfirmed_at", x.unconfirmed_at);
     v.ids(16, "informed_ids", x.informed);
+    v.word(17, "label", x.label, fraud_labels);
 }
 
 template <class V>

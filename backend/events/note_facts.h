@@ -26,10 +26,13 @@ enum class NoteKind : std::uint8_t {
     expiry = 9,      // it expired, because its evidence changed
     rejection = 10,  // an operator action was rejected
     alert = 11,      // an alert fires or resolves
+    label = 12,      // the payment is marked as fraud or as good
 };
 
 // Such a note changes nothing at a node, and is written only for a payment that other records have already described.
-constexpr bool only_annotates(NoteKind kind) { return kind == NoteKind::remark || kind == NoteKind::claim || kind == NoteKind::release; }
+constexpr bool only_annotates(NoteKind kind) {
+    return kind == NoteKind::remark || kind == NoteKind::claim || kind == NoteKind::release || kind == NoteKind::label;
+}
 
 // The actions that programs treat differently from others. The numbers are those of v1::NoteFacts::ActionKind.
 enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pay_file = 3 };
@@ -105,6 +108,7 @@ struct NoteFacts {
     ActionKind action_kind = ActionKind::other;  // action
     base::NodeId target = {};          // action, rejection: the node that is started, stopped or paused, or that a fault rule crashes
     base::NodeId unconfirmed_at = {};  // action: this XA server does not remember the outcome, so the actor has stated it
+    FraudLabel label = FraudLabel::none;  // label
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

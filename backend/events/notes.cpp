@@ -77,6 +77,8 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
         case NoteKind::rejection:
             return say(shortened(msg("refused: %1", facts.rejection.action), base::limits::text_bytes_max),
                        shortened(rejection_reason(facts.rejection, facts.comment), base::limits::reason_bytes_max));
+        case NoteKind::label:
+            return say(facts.label == FraudLabel::fraud ? msg("mark as fraud") : msg("mark as good"), facts.comment);
         case NoteKind::alert:
             note.actor = std::string(phrase::rule) + facts.alert.rule;
             note.idempotency_key = std::to_string(facts.alert.since_ns);

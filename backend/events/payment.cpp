@@ -107,6 +107,7 @@ Payment branch_of(const Payment& payment, NodeId node) {
     std::copy_if(payment.legs.begin(), payment.legs.end(), std::back_inserter(branch.elsewhere), foreign);
     branch.by.clear();  // who works here is no business of another bank
     branch.queued.reset();
+    branch.assessment.reset();
     return branch;
 }
 
@@ -133,6 +134,12 @@ std::uint64_t hash_value(const Payment& payment) {
     if (const QueuedRequest* queued = payment.queued.get()) {
         hasher.add("queued").add(queued->digest).add(static_cast<std::uint64_t>(queued->expires_at_ns));
         hasher.add(static_cast<std::uint64_t>(queued->refusal)).add(queued->rejection.english());
+    }
+    if (const Assessment* risk = payment.assessment.get()) {
+        hasher.add("risk").add(static_cast<std::uint64_t>(risk->score)).add(word(risk->verdict)).add(word(risk->shadow_verdict));
+        hasher.add(static_cast<std::uint64_t>(risk->at_ns)).add(risk->hits.size());
+        for (const auto* list : {&risk->hits, &risk->unknown})
+            for (const RuleHit& hit : *list) hasher.add(hit.rule).add(static_cast<std::uint64_t>(hit.points)).add(hit.shadow ? 1u : 0u);
     }
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();

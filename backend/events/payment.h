@@ -11,6 +11,7 @@
 #include "base/ids.h"
 #include "base/money.h"
 #include "base/text.h"
+#include "events/assessment.h"
 
 namespace indoubt::events {
 
@@ -87,6 +88,7 @@ struct Payment {
     std::string by = {};  // the person who made it by hand or handed in its file; empty: a program made it, or an older client
     std::int64_t expires_at_ns = 0;  // of an authorisation: when the service releases what is left of it; 0: never
     std::shared_ptr<const QueuedRequest> queued = nullptr;  // set by the service, and not sent to participants
+    std::shared_ptr<const Assessment> assessment = nullptr;  // likewise; null: no risk rules applied
     friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;

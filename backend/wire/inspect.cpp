@@ -54,6 +54,8 @@ std::string enum_text(const google::protobuf::EnumDescriptor& type, std::uint64_
     else if (name == "Heuristic") word = as(events::Heuristic{}, 4);
     else if (name == "Refusal") word = as(events::Refusal{}, events::refusal_kinds);
     else if (name == "Knowledge") word = as(events::Knowledge{}, events::knowledge_kinds);
+    else if (name == "RiskVerdict") word = as(events::RiskVerdict{}, events::risk_verdicts);
+    else if (name == "FraudLabel") word = as(events::FraudLabel{}, events::fraud_labels);
     return word.empty() ? "unknown value " + std::to_string(value) : word;
 }
 

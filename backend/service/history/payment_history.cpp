@@ -68,7 +68,7 @@ view::TransactionPtr with_trace(const view::View& view, const view::Transaction&
     const bool agrees = seen->state == row.state && seen->refusal == row.refusal && seen->heuristic == row.heuristic &&
                         seen->damage == row.damage && seen->faulted == row.faulted && seen->claimed_by == row.claimed_by &&
                         seen->look_again_ns == row.look_again_ns && seen->informed_hlc == row.informed_hlc &&
-                        seen->last_hlc >= row.order_hlc && !seen->order == !row.order;
+                        seen->last_hlc >= row.order_hlc && !seen->order == !row.order && seen->label == row.label;
     return agrees ? dated(std::move(seen), row.begun_hlc) : nullptr;
 }
 

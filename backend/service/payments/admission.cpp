@@ -22,6 +22,7 @@ bool needs_expansion(const events::Payment& payment) { return payment.legs.empty
 Result<> validate_and_sign(PaymentRequest& request) {
     events::Payment& payment = request.payment;
     payment.queued = request.queued;
+    payment.assessment.reset();
     if (payment.idempotency_key.empty())
         return base::invalid_argument(
             msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));

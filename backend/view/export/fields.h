@@ -162,6 +162,8 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.shared(43, "manager_log", x.manager_log);
     v.ids(44, "reason_ids", x.reason);
     v.node(46, "unconfirmed_at", x.unconfirmed_at);
+    v.word(47, "label", x.label, events::fraud_labels);
+    v.fixed(48, "labelled_hlc", x.labelled_hlc);
 }
 
 template <class V>

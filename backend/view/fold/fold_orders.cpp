@@ -21,12 +21,13 @@ bool is_plain_note(const events::OperatorNote& order) {
     return order.facts.kind == events::NoteKind::remark && order.look_again_ns == 0 && order.facts.informed.empty();
 }
 
-// Sets the payment's owner, its reminder, and when its customer was informed. Returns true if it was released with a hand-over remark and
-// has not been claimed since.
+// Sets the payment's owner, reminder and label, and when its customer was informed. Returns true if it was released with a hand-over
+// remark and has not been claimed since.
 bool follow(Transaction& tx, const std::vector<Said>& all) {
     bool handed_over = false;
     tx.claimed_by.clear();
     tx.look_again_ns = tx.informed_hlc = 0;
+    tx.label = events::FraudLabel::none;
     const auto end = [&] {  // between two people: its customer may wait for a call
         if (handed_over && tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
         handed_over = false;
@@ -48,6 +49,7 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
         else if (said.hlc >= tx.look_again_ns && (releases || kind == events::NoteKind::remark))
             tx.look_again_ns = 0;  // the time had come, and somebody has looked
         if (!order.facts.informed.empty()) tx.informed_hlc = said.hlc;
+        if (kind == events::NoteKind::label && std::exchange(tx.label, order.facts.label) != order.facts.label) tx.labelled_hlc = said.hlc;
     }
     if (!tx.open()) end();
     return handed_over;

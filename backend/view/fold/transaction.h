@@ -125,6 +125,8 @@ struct Transaction {
     NodeId unconfirmed_at;                   // XA: this server does not remember the outcome, so an operator has stated it
     std::vector<Branch> branches;            // in the order of enrolment
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more
+    events::FraudLabel label = events::FraudLabel::none;  // the latest mark by an operator
+    std::int64_t labelled_hlc = 0;           // since when it has that label
 
     const Branch* branch(NodeId node) const;
     void set_manager_log(const events::ManagerLog& log) { manager_log = log.place.empty() ? nullptr : std::make_shared<const events::ManagerLog>(log); }
