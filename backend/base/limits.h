@@ -42,6 +42,13 @@ inline constexpr std::size_t batch_events_max = 2048;          // events in one 
 // Storage
 inline constexpr std::uint64_t snapshot_records = 100000;      // records between two snapshots: a start holds so many of each node in memory
 
+// Standing orders and loans
+inline constexpr std::size_t series_key_bytes_max = 100;  // leaves room for the suffix of later payments
+inline constexpr std::size_t loan_name_bytes_max = 20;
+inline constexpr std::uint32_t loan_months_max = 600;
+inline constexpr std::uint32_t loan_rate_ppm_max = 1'000'000;
+inline constexpr std::int64_t loan_principal_minor_max = 1'000'000'000'000'000;
+
 // Payment requests from a queue
 inline constexpr std::size_t queue_message_bytes_max = 32u << 10;
 inline constexpr std::size_t queue_batch_messages_max = 64;  // in one call, and unacknowledged at one consumer

@@ -34,6 +34,8 @@ struct Assessment {
 
 enum class FraudLabel : std::uint8_t { none = 0, fraud = 1, good = 2 };
 inline constexpr int fraud_labels = 2;  // the highest value
-constexpr std::string_view word(FraudLabel label) { return label == FraudLabel::fraud ? "fraud" : label == FraudLabel::good ? "good" : "none"; }
+constexpr std::string_view word(FraudLabel label) {
+    return label == FraudLabel::fraud ? "fraud" : label == FraudLabel::good ? "good" : "none";
+}
 
 }  // namespace indoubt::events

@@ -103,6 +103,23 @@ constexpr void visit_fields(V& v, In<V, References>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, LoanTerms>& x) {
+    v.zigzag(1, "principal_minor", x.principal_minor);
+    v.number(2, "rate_ppm", x.rate_ppm);
+    v.zigzag(3, "instalment_minor", x.instalment_minor);
+    v.name(4, "interest_account", x.interest_account);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Recurrence>& x) {
+    v.word(1, "every", x.every, period_kinds);
+    v.number(2, "count", x.count);
+    v.number(3, "number", x.number);
+    v.name(4, "first_date", x.first_date);
+    v.part(5, "loan", x.loan);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, QueuedRequest>& x) {
     v.name(1, "digest", x.digest);
     v.fixed(2, "expires_at_ns", x.expires_at_ns);
@@ -148,6 +165,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.ids(16, "remark_ids", x.remark);
     v.shared(17, "queued", x.queued);
     v.shared(18, "assessment", x.assessment);
+    v.shared(19, "recurrence", x.recurrence);
 }
 
 template <class V>
@@ -351,6 +369,7 @@ constexpr void visit_fields(V& v, In<V, Parking>& x) {
     v.word(3, "end", x.end, scheduled_ends);
     v.part(4, "xid", x.xid);
     v.word(5, "reason", x.reason, parking_reasons);
+    v.fixed(6, "held_ns", x.held_ns);
 }
 
 template <class V>

@@ -41,6 +41,7 @@ struct EarlierPayment {
     bool decided = true;                           // false: its payer's bank is prepared, and it may still be paid or not
     bool scheduled = false;                        // it waits for its day, `paid`, and has no XID yet
     std::shared_ptr<const Record> over = nullptr;  // of one that never began: how its waiting ended. `paid` is the day it had waited for
+    bool held = false;                             // scheduled: it is held for review
 };
 inline constexpr Day repeat_days = 5;  // so far apart may two payments be and still be one that was sent twice
 

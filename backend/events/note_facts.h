@@ -35,7 +35,7 @@ constexpr bool only_annotates(NoteKind kind) {
 }
 
 // The actions that programs treat differently from others. The numbers are those of v1::NoteFacts::ActionKind.
-enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pay_file = 3 };
+enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pay_file = 3, release_review = 4, reject_review = 5 };
 
 struct ApprovalRequest {
     OrderKind kind = OrderKind::force_rollback;  // or force_commit
@@ -106,8 +106,8 @@ struct NoteFacts {
     ManagerLog manager_log = {};                 // remark, action
     Evidence evidence = {};                      // request, approval, decline, expiry: the facts at that time
     ActionKind action_kind = ActionKind::other;  // action
-    base::NodeId target = {};          // action, rejection: the node that is started, stopped or paused, or that a fault rule crashes
-    base::NodeId unconfirmed_at = {};  // action: this XA server does not remember the outcome, so the actor has stated it
+    base::NodeId target = {};             // action, rejection: the node that is started, stopped or paused, or that a fault rule crashes
+    base::NodeId unconfirmed_at = {};     // action: this XA server does not remember the outcome, so the actor has stated it
     FraudLabel label = FraudLabel::none;  // label
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its

@@ -21,9 +21,10 @@ inline bool made_by_hand(const Payment& payment) { return !payment.by.empty() &&
 
 // Many accounts that are opened at once take several records, of which the last is forced: it stands for all.
 inline bool records_action(const Record& record) {
-    if (record.kind == RecordKind::scheduled) return record.payment && made_by_hand(*record.payment);
-    if (record.kind == RecordKind::begin)  // a dated or queued one was recorded when it was accepted, and begins by itself
-        return record.payment && made_by_hand(*record.payment) && record.payment->execution_date.empty() && !record.payment->queued;
+    if (record.kind == RecordKind::scheduled) return record.order || (record.payment && made_by_hand(*record.payment));
+    if (record.kind == RecordKind::begin)  // a stored one was recorded when it was accepted, and begins by itself
+        return record.payment && made_by_hand(*record.payment) && record.payment->execution_date.empty() &&
+               !is_stored_first(*record.payment);
     return record.order && may_record_action(record.kind) && (record.kind != RecordKind::account || record.forced);
 }
 

@@ -141,6 +141,11 @@ std::uint64_t hash_value(const Payment& payment) {
         for (const auto* list : {&risk->hits, &risk->unknown})
             for (const RuleHit& hit : *list) hasher.add(hit.rule).add(static_cast<std::uint64_t>(hit.points)).add(hit.shadow ? 1u : 0u);
     }
+    if (const Recurrence* series = payment.recurrence.get()) {
+        hasher.add("recurrence").add(static_cast<std::uint64_t>(series->every)).add(series->count).add(series->number).add(series->first_date);
+        hasher.add(static_cast<std::uint64_t>(series->loan.principal_minor)).add(series->loan.rate_ppm);
+        hasher.add(static_cast<std::uint64_t>(series->loan.instalment_minor)).add(series->loan.interest_account);
+    }
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();
 }

@@ -71,6 +71,29 @@ struct QueuedRequest {
     friend bool operator==(const QueuedRequest&, const QueuedRequest&) = default;
 };
 
+// The terms of an annuity loan (events/loan.h), in the currency of its payments.
+struct LoanTerms {
+    std::int64_t principal_minor = 0;
+    std::uint32_t rate_ppm = 0;         // the nominal annual rate in millionths
+    std::int64_t instalment_minor = 0;  // set by the service, like the account
+    std::string interest_account = {};
+    friend bool operator==(const LoanTerms&, const LoanTerms&) = default;
+};
+
+enum class Period : std::uint8_t { none = 0, day = 1, week = 2, month = 3, quarter = 4, year = 5 };
+inline constexpr int period_kinds = 5;  // the highest value
+
+// Makes a payment one of a series: a standing order or a loan (events/series.h).
+struct Recurrence {
+    Period every = Period::none;
+    std::uint32_t count = 0;      // the number of the last payment; 0: until it is cancelled
+    std::uint32_t number = 0;     // of this payment, from 1; a loan's payout is 0. Set by the service, like the date
+    std::string first_date = {};  // the execution date of the first payment, from which all others are counted
+    LoanTerms loan = {};
+    bool is_loan() const { return loan.principal_minor != 0; }
+    friend bool operator==(const Recurrence&, const Recurrence&) = default;
+};
+
 struct Payment {
     std::string idempotency_key;  // never empty once accepted
     References refs;
@@ -89,9 +112,15 @@ struct Payment {
     std::int64_t expires_at_ns = 0;  // of an authorisation: when the service releases what is left of it; 0: never
     std::shared_ptr<const QueuedRequest> queued = nullptr;  // set by the service, and not sent to participants
     std::shared_ptr<const Assessment> assessment = nullptr;  // likewise; null: no risk rules applied
+    std::shared_ptr<const Recurrence> recurrence = nullptr;
     friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;
+
+// The coordinator stores such a payment even if it is due, and only the stored copy starts attempts.
+inline bool is_stored_first(const Payment& payment) {
+    return payment.queued || payment.recurrence || (payment.assessment && payment.assessment->verdict != RiskVerdict::accept);
+}
 
 // A payment that could be submitted: at least one leg, amounts positive, legs sum to zero, the amount is what the legs debit,
 // texts within limits. Asked at submission only: logs of payments accepted under older rules stay readable.

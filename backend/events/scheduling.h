@@ -18,8 +18,9 @@ inline constexpr int scheduled_ends = 4;
 std::string_view word(ParkedEnd end);  // "waiting", "started", ...
 
 // dated: its execution date is ahead. queued: it came from a message queue (QueuedRequest).
-enum class ParkingReason : std::uint8_t { dated = 0, queued = 1 };
-inline constexpr int parking_reasons = 1;  // the highest value
+// review: the risk rules hold it. A release replaces its record with a dated or queued one. risk: they rejected it, so it never starts.
+enum class ParkingReason : std::uint8_t { dated = 0, queued = 1, review = 2, risk = 3 };
+inline constexpr int parking_reasons = 3;  // the highest value
 std::string_view word(ParkingReason reason);
 
 struct Parking {
@@ -28,9 +29,11 @@ struct Parking {
     ParkedEnd end = ParkedEnd::none;
     base::Xid xid;  // started, refused: the transaction that it was
     ParkingReason reason = ParkingReason::dated;
+    std::int64_t held_ns = 0;  // since when it is or was held for review; 0: never
     friend bool operator==(const Parking&, const Parking&) = default;
 };
 
+inline constexpr int review_days = 1;            // a held payment expires at the end of this many days after it was due
 inline constexpr int scheduled_late_days = 10;   // so long after its day it is still begun; then it expires, and a person decides
 inline constexpr int scheduled_shown_days = 30;  // so long after its day one that never began is still listed
 // The end of that time, UTC. It counts from the payment's day, not from its withdrawal: a file is imported again around its day, and the

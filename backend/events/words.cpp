@@ -165,6 +165,7 @@ constexpr Kind about(Refusal refusal) {
         case Refusal::beyond_rest: return {translatable("beyond what is left")};
         case Refusal::accounts_error: return {translatable("external accounts error")};
         case Refusal::declined: return {translatable("declined by the bank")};
+        case Refusal::risk_control: return {translatable("not permitted")};
     }
     return {"unknown"};
 }
@@ -198,6 +199,8 @@ constexpr Kind about(ParkingReason reason) {
     switch (reason) {
         case ParkingReason::dated: return {"dated"};
         case ParkingReason::queued: return {"queued"};
+        case ParkingReason::review: return {"review"};
+        case ParkingReason::risk: return {"risk"};
     }
     return {"unknown"};
 }

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "base/utf8.h"
+#include "events/series.h"
 #include "indoubt/v1/event.pb.h"
 #include "wire/decoder.h"
 
@@ -48,6 +49,7 @@ std::string enum_text(const google::protobuf::EnumDescriptor& type, std::uint64_
     else if (name == "AccountKind") word = as(events::AccountKind{}, events::account_kinds);
     else if (name == "AccountState") word = as(events::AccountState{}, events::account_states);
     else if (name == "ParkedEnd") word = as(events::ParkedEnd{}, events::scheduled_ends);
+    else if (name == "Period") word = as(events::Period{}, events::period_kinds);
     else if (name == "ParkingReason") word = as(events::ParkingReason{}, events::parking_reasons);
     else if (name == "Vote") word = as(events::Vote{}, 3);
     else if (name == "Outcome") word = as(events::Outcome{}, 2);

@@ -145,6 +145,7 @@ Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
     info.coverage = from_message(message.coverage());
     info.compares_files = message.compares_files();
     info.keeps_dated = message.keeps_dated();
+    info.repeats_payments = message.repeats_payments();
     info.reminds = message.reminds();
     return info;
 }
@@ -165,6 +166,7 @@ SubmitReply from_message(const v1::SubmitReply& message) {
     reply.duplicate = message.duplicate();
     reply.applied = message.applied();
     reply.parked_until = message.parked_until();
+    reply.held = message.held();
     if (!reply.parked_until.empty()) reply.applied = false;  // it only says that nothing more will come
     reply.decided_us = message.decided_us();
     reply.applied_us = message.applied_us();

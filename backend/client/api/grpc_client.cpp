@@ -64,6 +64,15 @@ class GrpcClient final : public OperatorClient {
     Result<std::vector<EnqueueResult>> enqueue(const std::vector<QueueMessage>& messages, const std::stop_token& stop) override {
         return enqueue_messages(*m_target, messages, stop);
     }
+    Result<ParkedPayment> decide_review(const WithdrawOrder& order, bool release) override {
+        v1::DecideReviewRequest request;
+        request.set_payment(order.payment);
+        request.set_release(release);
+        sign(request, order, "review-");
+        const auto reply = m_target->ask(&Stub::DecideReview, request, act);
+        if (!reply) return reply.error();
+        return from_message(reply->payment());
+    }
     Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
         v1::WithdrawParkedRequest request;
         request.set_payment(order.payment);

@@ -56,6 +56,9 @@ class MergedClient final : public OperatorClient {
     Result<std::vector<EnqueueResult>> enqueue(const std::vector<QueueMessage>& messages, const std::stop_token& stop) override {
         return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.enqueue(messages, stop); });
     }
+    Result<ParkedPayment> decide_review(const WithdrawOrder& order, bool release) override {
+        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.decide_review(order, release); });
+    }
     Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
         return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.withdraw_scheduled(order, coverage); });
     }

@@ -51,6 +51,7 @@ struct ClusterInfo : view::ClusterFacts {
     Coverages coverage;
     bool compares_files = false;        // its sessions answer compare(); older services cannot tell what other files have paid
     bool keeps_dated = false;           // a payment with a date ahead waits for its day; older services pay it at once
+    bool repeats_payments = false;      // it supports standing orders and loans
     bool reminds = false;               // a note may say when to look at a payment again; to older services order() sends no such time
     std::vector<view::HostFacts> hosts = {};  // empty if the cluster runs in one process
 };
@@ -77,6 +78,7 @@ struct SubmitReply {
     std::int64_t decided_us = 0, applied_us = 0;  // measured at the service
     std::optional<EarlierPayment> earlier = {};   // of a row that was paid before, or refused as a suspected duplicate
     std::string parked_until = {};      // its execution date is ahead: it is kept, and paid on this day, "2027-01-03". No XID, no outcome as yet
+    bool held = false;                  // with parked_until: it is held for review, and is paid only if it is released
 };
 
 // A payment request as a broker delivered it, and what to do with it (queue.proto).
@@ -264,6 +266,10 @@ class OperatorClient {
     // Payments that wait for their day. submit() takes them like any other, with an execution date that is ahead.
     virtual Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) = 0;
     virtual Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage = nullptr) = 0;  // the payment after it
+    // Releases or rejects a payment that is held for review, and returns its new state.
+    virtual Result<ParkedPayment> decide_review(const WithdrawOrder& /*order*/, bool /*release*/) {
+        return base::Error{base::ErrorCode::unimplemented, msg("this source cannot review payments")};
+    }
     // Stores requests from a message queue, and returns one result for each. After an error, it is safe to send them again.
     virtual Result<std::vector<EnqueueResult>> enqueue(const std::vector<QueueMessage>& /*messages*/, const std::stop_token& /*stop*/) {
         return base::Error{base::ErrorCode::unimplemented, msg("this source cannot take payment requests from a queue")};

@@ -295,6 +295,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
             if (!reply->parked_until.empty()) {
                 result.outcome = OrderOutcome::scheduled;
                 result.parked_until = reply->parked_until;
+                result.held = reply->held;
                 result.duplicate = reply->duplicate;
                 result.reason = reply->text;
                 break;

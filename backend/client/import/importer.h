@@ -48,6 +48,7 @@ struct OrderResult {
     bool not_begun = false;  // rejected, for the import was stopped before its turn came
     std::int64_t decided_ns = 0;  // committed: when, UTC; 0: not known. It is asked for with `booked`
     std::string parked_until = {};  // parked: the day on which it will be paid, YYYY-MM-DD. With `duplicate` it waited before this import
+    bool held = false;              // parked: it is paid only if a reviewer releases it
 };
 
 enum class ImportStage : std::uint8_t { accounts, comparing, paying, booking };

@@ -151,6 +151,7 @@ struct Summary {
 
 std::string in_words(const OrderResult& result) {
     if (result.outcome == OrderOutcome::committed && !result.booked) return "committed; not yet posted at every participant";
+    if (result.held) return "pending further checks";
     if (!result.parked_until.empty()) return "accepted, scheduled for " + result.parked_until;
     return (result.reason.empty() ? result.remark : result.reason).english();
 }

@@ -128,7 +128,7 @@ bool KeyAdmission::bypasses_group(const std::optional<events::ProtocolChoice>& p
 base::Result<> KeyAdmission::submit(Submission submission) {
     const auto day = events::day_of(submission.payment->execution_date);
     const base::Digest128 key = runtime::key_digest(submission.payment->idempotency_key);
-    const bool scheduled = submission.payment->queued || (day && *day > m_clock.today());
+    const bool scheduled = events::is_stored_first(*submission.payment) || (day && *day > m_clock.today());
     Request request{std::move(submission), key, scheduled};
     auto& protocol = request.submission.protocol;
 
@@ -216,11 +216,11 @@ void KeyAdmission::check_queued() {
                 request.submission.paid = *paid;
                 request.submission.is_scheduled =
                     std::ranges::any_of(answers[i], [](const auto& answer) { return answer.second.scheduled != nullptr; });
-                // Only the group is sure to know whether a queued request was rejected.
-                const auto is_queued = [](const auto& answer) {
-                    return answer.second.scheduled && answer.second.scheduled->payment->queued;
+                // Only the group is sure to know whether a stored payment is held or was rejected.
+                const auto is_stored = [](const auto& answer) {
+                    return answer.second.scheduled && events::is_stored_first(*answer.second.scheduled->payment);
                 };
-                if (bypasses_group(request.submission.protocol) && std::ranges::any_of(answers[i], is_queued))
+                if (bypasses_group(request.submission.protocol) && std::ranges::any_of(answers[i], is_stored))
                     request.submission.protocol.reset();
                 begun = pass_on(request);
             } else {
@@ -266,7 +266,8 @@ base::Result<std::optional<ports::Paid>> KeyAdmission::judge(const Request& requ
     // A redelivery starts no attempt, so an open branch or a silent bank does not matter.
     const events::Payment& payment = *request.submission.payment;
     for (const auto& [node, use] : answers)
-        if (payment.queued && use.scheduled && use.scheduled->payment->queued && runtime::repeats_stored(*use.scheduled->payment, payment))
+        if (request.scheduled && use.scheduled && events::is_stored_first(*use.scheduled->payment) &&
+            runtime::repeats_stored(*use.scheduled->payment, payment))
             return paid;
     if (auto free = check_open_payments(request, answers); !free) return free.error();
     if (auto certain = check_other_hosts(request, answers); !certain) return certain.error();

@@ -38,7 +38,8 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
                                    operators::ProgressCallback progress) {
     // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
     const auto day = events::day_of(payment->execution_date);
-    if ((payment->queued || (day && *day > today())) && m_roster.replicated(m_roster.shape().protocol.name)) protocol.reset();
+    if ((events::is_stored_first(*payment) || (day && *day > today())) && m_roster.replicated(m_roster.shape().protocol.name))
+        protocol.reset();
     Submission submission{std::move(payment), std::move(protocol), std::move(progress)};
     return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
 }
@@ -82,7 +83,7 @@ base::Result<> RoutingHost::begin(Submission submission) {
         if (m_roster.all_coordinate()) place = m_roster.place_for(payment->idempotency_key);
         // A scheduled payment is in one coordinator's log only, where a retry or a cancellation must find it.
         if (const auto day = events::day_of(payment->execution_date);
-            place && (submission.is_scheduled || payment->queued || (day && *day > today()))) {
+            place && (submission.is_scheduled || events::is_stored_first(*payment) || (day && *day > today()))) {
             const auto keeper = m_roster.managers()[*place]->reach();
             return keeper ? (*keeper)->submit(std::move(payment), {}, std::move(counted), submission.paid) : keeper.error();
         }

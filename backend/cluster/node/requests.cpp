@@ -64,6 +64,7 @@ void Requests::deliver(const Pending& pending, const runtime::OutAnswer& answer)
     progress.text = answer.text;
     progress.duplicate = answer.duplicate;
     progress.parked_until = answer.parked_until;
+    progress.held = answer.held;
     pending.progress(progress);
 }
 

@@ -153,7 +153,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     if (auto accepted = accepts(submit, protocol); !accepted) {
         // While etcd is unavailable, the retry of a payment that has begun here must not be rejected as if it were new.
         if (m_uses_store && accepted.error().code == base::ErrorCode::unavailable) {
-            if (answer_queued(submit, digest, token, outputs)) return;
+            if (answer_stored(submit, digest, token, outputs)) return;
             const KeyState earlier = look_up(submit, digest, answer);
             if (earlier == KeyState::answered) return tell(std::move(answer));
             if (earlier == KeyState::under_way) return;
@@ -165,7 +165,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         if (wonders) run({Xid{}, true}, commit::Told{commit::ToldKind::asked, {}}, token, outputs);
         return;
     }
-    if (answer_queued(submit, digest, token, outputs)) return;
+    if (answer_stored(submit, digest, token, outputs)) return;
     const KeyState state = look_up(submit, digest, answer);
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;

@@ -87,7 +87,7 @@ struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream han
 struct PeerDown { NodeId node; Xid xid = {}; };             // a failure detector's report; with an XID, only that payment hears it
 struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // with `branch`, the ledger checks it and may overrule a YES; vote none: as the ledger says
 struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait
-// The payment that waits under this key is not to begin any more.
+// The payment that waits under this key is not to begin any more. If the note's action kind is a review, it is released or rejected.
 struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
 // The settings of an account have changed, so scheduled payments that it could not cover may succeed now.
 struct AccountChanged { NodeId node; std::string account; };
@@ -112,6 +112,7 @@ struct OutAnswer {  // to a client or operator
     bool duplicate = false;  // the idempotency key was known: first outcome
     bool applied = false;    // false: decided and durable; true: the last ACK is in
     std::string parked_until = {};  // it is kept, and begins on this day
+    bool held = false;              // with parked_until: it begins only if a reviewer releases it
     void reject(const base::Error& error) {
         code = error.code;
         text = error.message;
@@ -298,8 +299,10 @@ class Core {
     std::uint64_t keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
     void agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs);
     void not_agreed(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
-    // ---- requests from a queue: core_queued.cpp ----
-    bool answer_queued(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    // ---- payments that are stored before their first attempt: core_stored.cpp ----
+    static OutAnswer stored_answer(const events::Record& scheduled, std::uint64_t request);
+    base::Result<> decide_review(const WithdrawParked& decision, std::uint64_t token, Outputs& outputs);
+    bool answer_stored(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     bool is_unpayable(const ScheduledPayments::Entry& entry) const;
     bool end_unpayable(const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     void make_group();

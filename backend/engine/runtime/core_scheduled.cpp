@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
+#include "events/series.h"
 
 namespace indoubt::runtime {
 
@@ -23,19 +24,31 @@ namespace {
 constexpr std::size_t begun_at_once = 64;  // of those whose day has come: a payroll leaves room for others
 constexpr std::int64_t again_first_ms = 1000, again_most_ms = 600'000;
 
-OutAnswer kept_until(const events::Record& scheduled, std::uint64_t request) {
-    OutAnswer answer;
-    answer.request = request;
-    answer.applied = true;  // there is nothing more to wait for
-    answer.parked_until = scheduled.parking->due;
-    answer.text = msg("scheduled for %1", answer.parked_until);
-    return answer;
+// Lack of funds is final only once the execution date is over, and at once for a queued or undated payment. An instalment of a loan is
+// owed whatever the bank objects to, so it is retried until it is paid.
+bool retries_for_funds(const ScheduledPayments::Entry& entry, const OutAnswer& answer, Day today) {
+    const events::Payment& payment = *entry.scheduled->payment;
+    if (answer.outcome != Outcome::abort) return false;
+    if (events::is_instalment(payment)) return !passes(answer.refusal) && answer.refusal != events::Refusal::account_closed;
+    return !payment.queued && !payment.execution_date.empty() && answer.refusal == events::Refusal::insufficient_funds &&
+           today <= entry.due;
 }
 
-// Lack of funds is final only once the payment's day is over. For a queued request it is final at once.
-bool retries_for_funds(const ScheduledPayments::Entry& entry, const OutAnswer& answer, Day today) {
-    return !entry.queued() && answer.outcome == Outcome::abort && answer.refusal == events::Refusal::insufficient_funds &&
-           today <= entry.due;
+events::ParkingReason parking_reason(const events::Payment& payment) {
+    using enum events::ParkingReason;
+    if (payment.queued && !payment.queued->rejection.empty()) return queued;
+    if (payment.assessment && payment.assessment->verdict == events::RiskVerdict::reject) return risk;
+    if (payment.assessment && payment.assessment->verdict == events::RiskVerdict::review) return review;
+    return payment.queued ? queued : dated;
+}
+
+// A standing order skips a payment that fails, unless the next would fail too. A loan skips none.
+bool series_continues(const events::Payment& payment, const events::Record& over) {
+    using enum events::Refusal;
+    if (!payment.recurrence || over.parking->reason != events::ParkingReason::dated) return false;
+    if (over.parking->end == ParkedEnd::started) return true;
+    if (over.parking->end == ParkedEnd::withdrawn || payment.recurrence->is_loan()) return false;
+    return over.refusal != account_closed && over.refusal != unknown_account && over.refusal != wrong_currency;
 }
 
 }  // namespace
@@ -61,7 +74,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
             return true;
         }
         if (waits && known->due <= m_today) return false;  // its day has come, and whoever asks may begin it
-        OutAnswer again = kept_until(*before, submit.request);
+        OutAnswer again = stored_answer(*before, submit.request);
         again.duplicate = true;
         if (!waits)
             m_scheduled_asks.push_back({before, std::move(again), token});
@@ -71,8 +84,16 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     }
     const auto due = events::day_of(submit.payment->execution_date);
     const events::QueuedRequest* queued = submit.payment->queued.get();
-    const bool dated = due && *due > m_today && (!queued || queued->rejection.empty());
-    if (!dated && !queued) return false;
+    if (submit.payment->recurrence && (!due || *due < m_today)) {
+        OutAnswer late;
+        late.request = submit.request;
+        late.reject(base::invalid_argument(msg("payment.execution_date: a standing order or a loan cannot start in the past")));
+        outputs.push_back({std::move(late), 0, token});
+        return true;
+    }
+    const auto reason = parking_reason(*submit.payment);
+    const bool dated = due && *due > m_today && reason != events::ParkingReason::risk && (!queued || queued->rejection.empty());
+    if (!dated && !events::is_stored_first(*submit.payment)) return false;
     auto record = std::make_shared<events::Record>();
     record->kind = RecordKind::scheduled;
     record->forced = true;
@@ -80,16 +101,16 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     record->payment = submit.payment;
     // A group begins it with whoever leads then, and only the cluster's own protocol can be led by any.
     record->protocol = submit.protocol && !m_instances.contains({Xid{}, true}) ? *submit.protocol : events::ProtocolChoice{"", false};
-    const auto reason = queued ? events::ParkingReason::queued : events::ParkingReason::dated;
     record->parking =
         std::make_shared<const events::Parking>(events::Parking{std::string(events::word(reason)),
                                                                 dated ? submit.payment->execution_date : events::date_text(m_today),
                                                                 ParkedEnd::none,
                                                                 {},
-                                                                reason});
-    OutAnswer kept = kept_until(*record, submit.request);
+                                                                reason,
+                                                                reason == events::ParkingReason::review ? m_now_ns : 0});
+    OutAnswer kept = stored_answer(*record, submit.request);
     write_scheduled(std::move(record), std::move(kept), token, outputs);
-    if (queued) begin_scheduled(token, outputs);
+    if (!dated) begin_scheduled(token, outputs);
     return true;
 }
 
@@ -132,7 +153,7 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
             outputs.push_back({OutBegin{scheduled}, 0, token});
             continue;
         }
-        if (!next->queued() && next->due + events::scheduled_late_days < m_today) {
+        if (!events::is_stored_first(*scheduled->payment) && next->due + events::scheduled_late_days < m_today) {
             events::Record over;
             over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
                             events::scheduled_late_days);
@@ -181,7 +202,7 @@ void Core::arm_due_timer(Outputs& outputs) {
 bool Core::answer_retried(const base::Digest128& key, OutAnswer& out) const {
     const auto* entry = m_scheduled.find(key);
     if (!entry || !entry->waits() || entry->step != Step::begins || !retries_for_funds(*entry, out, m_today)) return false;
-    out = kept_until(*entry->scheduled, 0);
+    out = stored_answer(*entry->scheduled, 0);
     out.text = msg("insufficient funds; the payment stays scheduled and is retried until the end of %1", out.parked_until);
     return true;
 }
@@ -249,6 +270,11 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
         return turn_away(
             base::unavailable(msg("node %1 is not the leader and does not manage scheduled payments; try again", m_config.self.name())));
     }
+    if (const auto kind = withdraw.note ? withdraw.note->facts.action_kind : events::ActionKind::other;
+        kind == events::ActionKind::release_review || kind == events::ActionKind::reject_review) {
+        if (const auto decided = decide_review(withdraw, token, outputs); !decided) turn_away(decided.error());
+        return;
+    }
     const auto key = key_digest(withdraw.idempotency_key);
     const auto* entry = m_scheduled.find(key);
     if (!entry) return turn_away(base::not_found(msg("no scheduled payment has the key \"%1\"", withdraw.idempotency_key)));
@@ -301,6 +327,11 @@ void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Reco
     record->idempotency_key = scheduled->idempotency_key;
     record->low_water = scheduled->low_water;
     record->parking = std::move(parking);
+    if (series_continues(*scheduled->payment, *record)) {
+        record->payment = events::next_in_series(*scheduled->payment);
+        record->protocol = scheduled->protocol;
+        record->forced = true;
+    }
     write_scheduled(std::move(record), std::move(answer), token, outputs);
 }
 

@@ -79,6 +79,8 @@ base::Digest128 dated_digest(const events::Payment& payment, std::string_view ex
     std::sort(legs.begin(), legs.end(), [&](const events::Leg* a, const events::Leg* b) { return order(a) < order(b); });
     DigestInput text = without_legs(payment);
     for (const events::Leg* leg : legs) add_leg(text, *leg);
+    if (const events::Recurrence* series = payment.recurrence.get())
+        text.add(static_cast<std::uint64_t>(series->every)).add(series->count).add(series->loan.rate_ppm);
     return sha256(text.add(execution_date).text());  // An empty date adds its length, so this never equals legacy_digest().
 }
 
@@ -107,7 +109,7 @@ bool is_payment(const base::Digest128& paid, const events::Payment& payment, std
     if (paid == base::Digest128{}) return !later;
     const auto matches = [&](const events::Payment& asked) {
         if (paid == payment_digest(asked)) return true;
-        return !later && (paid == legacy_digest(asked) || (day && paid == dated_digest(asked, {})));
+        return !later && !asked.recurrence && (paid == legacy_digest(asked) || (day && paid == dated_digest(asked, {})));
     };
     if (matches(payment)) return true;
     events::Payment bare = payment;

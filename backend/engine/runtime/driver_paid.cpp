@@ -7,7 +7,7 @@
 namespace indoubt::runtime {
 
 bool Driver::submit(Submit&& submit) {
-    if ((submit.payment->queued || !submit.payment->execution_date.empty()) && !tell_day()) return false;
+    if ((events::is_stored_first(*submit.payment) || !submit.payment->execution_date.empty()) && !tell_day()) return false;
     if (submit.paid || !m_paid_lookup.must_ask(m_core.keys(), submit.payment->idempotency_key)) return step(submit, {});
     m_paid_lookup.ask(std::move(submit));
     return true;

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "engine/runtime/digest.h"
 #include "events/pointees.h"
+#include "events/series.h"
 
 namespace indoubt::runtime {
 
@@ -29,6 +30,15 @@ std::int64_t retry_expiry_ns(const ScheduledPayments::Entry& entry) {
 }
 
 }  // namespace
+
+bool ScheduledPayments::Entry::holds_key() const {
+    if (waits()) return true;
+    if (events::is_end_after_loss(*over)) return false;  // There was no answer, so it may be sent again.
+    if (queued()) return true;
+    if (stopped_by_rules()) return over->order && over->parking->end == events::ParkedEnd::refused;  // A reviewer's rejection is final.
+    const auto& series = scheduled->payment->recurrence;
+    return series && !series->is_loan();  // A standing order continues after a failed payment.
+}
 
 void ScheduledPayments::leave(const Key& key, const Entry& entry) {
     if (!entry.waits()) {
@@ -63,8 +73,14 @@ bool ScheduledPayments::put(const RecordPtr& record, std::uint64_t lsn) {
         if (!due || !record->payment) return false;
         if (record->parking->reason == events::ParkingReason::queued && !record->payment->queued) return false;
         if (known != m_entries.end()) leave(key, known->second);
-        enter(key, m_entries.insert_or_assign(key, Entry{record, nullptr, *due, lsn, Step::rests}).first->second);
+        const Day day = record->parking->reason == events::ParkingReason::review ? *due + events::review_days + 1 : *due;
+        enter(key, m_entries.insert_or_assign(key, Entry{record, nullptr, day, lsn, Step::rests}).first->second);
         return true;
+    }
+    // A replica that has caught up by pages may have the end of this payment and still lack the next.
+    if (record->payment) {
+        const auto [over, next] = events::split_series_step(*record);
+        return put(over, lsn) && (find(key_digest(next->idempotency_key)) || put(next, lsn));
     }
     if (known == m_entries.end() || !known->second.waits() || known->second.scheduled->low_water != record->low_water) return true;
     leave(key, known->second);
@@ -231,6 +247,7 @@ bool passes(Refusal refusal) {
         case Refusal::over_cap:
         case Refusal::beyond_rest:
         case Refusal::declined:
+        case Refusal::risk_control:
             return false;
         case Refusal::none:
         case Refusal::lock_timeout:

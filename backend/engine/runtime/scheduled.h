@@ -25,13 +25,14 @@ class ScheduledPayments {
     enum class Step : std::uint8_t { rests, begins, ends, later, held };
     struct Entry {
         events::RecordPtr scheduled, over;  // over: null while it waits
-        Day due = 0;
-        std::uint64_t lsn = 0;  // of the newer of the two, here; 0: from a snapshot
+        Day due = 0;                        // when it starts or, if it is held for review, expires
+        std::uint64_t lsn = 0;              // of the newer of the two, here; 0: from a snapshot
         Step step = Step::rests;
         bool waits() const { return !over; }
-        bool queued() const { return scheduled->parking->reason == events::ParkingReason::queued; }
-        // A queued request keeps its key after a rejection. Lost records end it without an answer, so then it may be sent again.
-        bool holds_key() const { return waits() || (queued() && !events::is_end_after_loss(*over)); }
+        bool queued() const { return scheduled->payment->queued != nullptr; }
+        bool in_review() const { return scheduled->parking->reason == events::ParkingReason::review; }
+        bool stopped_by_rules() const { return in_review() || scheduled->parking->reason == events::ParkingReason::risk; }
+        bool holds_key() const;  // Whether a new submission of its key gets this entry's answer instead of a new attempt.
     };
     using Place = std::tuple<Day, std::uint64_t, Key>;  // by day, then as they came
     static Place place(const Key& key, const Entry& entry) { return {entry.due, entry.scheduled->low_water, key}; }

@@ -34,6 +34,8 @@ unsigned right_for(const Attempt& attempt) {
     switch (attempt.operation) {
         case Operation::read:
             return Right::look;
+        case Operation::decide_review:
+            return Right::approve;
         case Operation::unknown:
         case Operation::change_users:
         case Operation::load_types:
@@ -96,6 +98,8 @@ Text audit_name(const Attempt& attempt) {
             return object.empty() ? msg("set account") : msg("set account: %1", object);
         case Operation::withdraw_scheduled:
             return object.empty() ? msg("withdraw parked") : msg("withdraw parked: %1", object);
+        case Operation::decide_review:
+            return msg("review payment: %1", object);
         case Operation::add_fault:
             return object.empty() ? msg("add fault") : msg("add fault: %1", base::fault_rule(object));
         case Operation::remove_rule:

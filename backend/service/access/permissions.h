@@ -17,6 +17,7 @@ enum class Operation : std::uint8_t {
     pay,
     payment_action,
     withdraw_scheduled,
+    decide_review,
     open_accounts,
     set_account,
     control_node,

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "events/references.h"
+#include "events/series.h"
 #include "service/host/barrier.h"
 
 namespace indoubt::operators {
@@ -13,13 +14,18 @@ namespace {
 
 constexpr auto leader_pause = std::chrono::milliseconds(50);
 
-// Prefers a payment that is still scheduled, and otherwise the one that left the schedule last.
+// Prefers a payment that is still scheduled, and otherwise the one that left the schedule last. The key of a series names all its payments.
 Result<view::ScheduledRow> scheduled_named(const view::View& view, const std::string& name) {
     if (name.empty()) return base::invalid_argument(msg("payment: specify an idempotency key or a reference"));
-    if (auto row = view.scheduled(name)) return *row;
+    const auto keyed = view.scheduled(name);
+    if (keyed && (!keyed->over || !keyed->payment()->recurrence)) return *keyed;
     std::vector<view::ScheduledRow> waiting, over;
-    for (auto& row : view.scheduled())
-        if (events::is_named(row.payment()->refs, name)) (row.over ? over : waiting).push_back(std::move(row));
+    for (auto& row : view.scheduled()) {
+        const bool of_series = events::series_key(row.key()) == name;
+        if (of_series && !row.over) return std::move(row);
+        if (of_series || row.key() == name || (!keyed && events::is_named(row.payment()->refs, name)))
+            (row.over ? over : waiting).push_back(std::move(row));
+    }
     if (waiting.size() > 1) {
         std::vector<Text> keys;
         for (std::size_t i = 0; i < std::min<std::size_t>(waiting.size(), 4); ++i) keys.push_back(base::verbatim(waiting[i].key()));
@@ -48,29 +54,21 @@ base::Error paid_already(const Xid& xid) {
         msg("the scheduled payment was already executed as %1; only a reverse payment can return the money", xid.short_text()));
 }
 
-}  // namespace
-
-Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name) {
-    if (by.actor.empty()) return actor_missing();
-    if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
-    const auto note = note_of(by, msg("withdraw parked"));
-    if (!note) return note.error();
+Result<view::ScheduledRow> find_unpaid(Host& host, const std::string& name) {
     if (const auto current = await_barrier(host); !current) return current.error();
     auto row = host.hub().with_view([&](const view::View& view) { return scheduled_named(view, name); });
     if (!row)  // An unreachable coordinator may have it.
         if (const auto heard = require_reachable(host, &view::NodeRow::coordinator); !heard) return heard.error();
     if (!row) return row.error();
     if (row->end() == events::ParkedEnd::started) return paid_already(row->xid());
-    const view::View payments = host.hub().snapshot();
-    if (const auto begun = begun_as(payments, row->key())) {
-        if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)
-            return paid_already(begun->xid);
-        return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
-    }
+    return row;
+}
+
+Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, const events::OperatorNote& note) {
     const auto until = host.clock().now() + order_answer_most;
     for (;;) {
         auto first = first_answer();
-        if (auto sent = host.withdraw_scheduled(row->key(), *note, std::move(first.callback)); !sent) return sent.error();
+        if (auto sent = host.withdraw_scheduled(row.key(), note, std::move(first.callback)); !sent) return sent.error();
         if (first.future.wait_for(until - host.clock().now()) != std::future_status::ready)
             return base::Error{base::ErrorCode::deadline_exceeded,
                                msg("the action was accepted but has not completed yet; check the result before retrying")};
@@ -80,10 +78,54 @@ Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, con
         if (!no_leader || host.clock().now() + leader_pause > until) return base::Error{answer.code, answer.text};
         host.clock().sleep_for(leader_pause);
     }
-    const std::string key = row->key();
+    const std::string& key = row.key();
     host.hub().catch_up();
     const auto now = host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
-    return WithdrawnPayment{now ? *now : *row, row->node};
+    return DecidedPayment{now ? *now : row, row.node};
+}
+
+// The owner's token can give any name. It counts as one person as soon as a user exists who could review instead.
+Result<> check_reviewer(const Users& users, const Caller& caller, const std::string& reviewer, const std::string& submitter) {
+    if (same_person(reviewer, submitter))
+        return base::Error{base::ErrorCode::permission_denied, msg("a payment cannot be reviewed by its submitter")};
+    const Text approvers = users.who_may(Right::approve);
+    const auto is_submitter = [&](const view::Person& user) { return user.name == submitter; };
+    if (!caller.owner || users.practises() || approvers.empty() || std::ranges::any_of(users.seen_by(caller).people, is_submitter))
+        return base::Ok{};
+    return base::Error{base::ErrorCode::permission_denied,
+                       msg("the owner cannot review a payment that was submitted with the owner's token; ask %1", approvers)};
+}
+
+}  // namespace
+
+Result<DecidedPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name) {
+    if (by.actor.empty()) return actor_missing();
+    if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
+    const auto note = note_of(by, msg("withdraw parked"));
+    if (!note) return note.error();
+    const auto row = find_unpaid(host, name);
+    if (!row) return row.error();
+    const view::View payments = host.hub().snapshot();
+    if (const auto begun = begun_as(payments, row->key())) {
+        if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)
+            return paid_already(begun->xid);
+        return base::failed_precondition(msg("the scheduled payment is being executed now; `indoubtctl tx abort` may still stop it"));
+    }
+    return send_decision(host, *row, *note);
+}
+
+Result<DecidedPayment> decide_review(Host& host, const Users& users, const Caller& caller, const Requester& by, const std::string& name,
+                                     bool release) {
+    auto note = signed_note_of(by, release ? msg("release held payment") : msg("reject held payment"));
+    if (!note) return note.error();
+    if (by.reason.empty()) return base::invalid_argument(msg("reason: required to release or reject a held payment"));
+    note->facts.action_kind = release ? events::ActionKind::release_review : events::ActionKind::reject_review;
+    note->owner = caller.owner;
+    const auto row = find_unpaid(host, name);
+    if (!row) return row.error();
+    if (row->in_review())
+        if (auto allowed = check_reviewer(users, caller, by.actor, row->payment()->by); !allowed) return allowed.error();
+    return send_decision(host, *row, *note);
 }
 
 }  // namespace indoubt::operators

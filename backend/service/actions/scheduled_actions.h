@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Withdraws a scheduled payment before its execution date. It blocks until the withdrawal is durable.
+// Cancels, releases or rejects a payment that has not started. Each call blocks until the decision is durable.
 #pragma once
 #include <string>
 
+#include "service/access/users.h"
 #include "service/host/act_parts.h"
 
 namespace indoubt::operators {
 
-struct WithdrawnPayment {
-    view::ScheduledRow row;  // after the withdrawal
+struct DecidedPayment {
+    view::ScheduledRow row;  // after the decision
     NodeId node;             // the node that held the payment
 };
 
 // `name` is the payment's idempotency key or one of its references.
-Result<WithdrawnPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name);
+Result<DecidedPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name);
+Result<DecidedPayment> decide_review(Host& host, const Users& users, const Caller& caller, const Requester& by, const std::string& name,
+                                     bool release);
 
 }  // namespace indoubt::operators

@@ -37,6 +37,7 @@ OperationTable make_operation_table() {
     map_requests<v1::SubmitRequest, v1::PayRequest, v1::EnqueueRequest>(table, Operation::pay);
     map_requests<v1::OrderRequest>(table, Operation::payment_action);
     map_requests<v1::WithdrawParkedRequest>(table, Operation::withdraw_scheduled);
+    map_requests<v1::DecideReviewRequest>(table, Operation::decide_review);
     map_requests<v1::OpenAccountsRequest>(table, Operation::open_accounts);
     map_requests<v1::SetAccountRequest>(table, Operation::set_account);
     map_requests<v1::ControlNodeRequest>(table, Operation::control_node);
@@ -79,6 +80,8 @@ Attempt attempt_of(const google::protobuf::Message& request) {
             return {operation, static_cast<const v1::SetAccountRequest&>(request).account()};
         case Operation::withdraw_scheduled:
             return {operation, static_cast<const v1::WithdrawParkedRequest&>(request).payment()};
+        case Operation::decide_review:
+            return {operation, static_cast<const v1::DecideReviewRequest&>(request).payment()};
         case Operation::add_fault:
             return {operation, static_cast<const v1::AddFaultRequest&>(request).rule()};
         case Operation::remove_rule:

@@ -46,6 +46,7 @@ void fill(const Progress& progress, v1::SubmitReply& reply) {
     reply.set_duplicate(progress.duplicate);
     reply.set_applied(progress.stage == Progress::Stage::applied);
     reply.set_parked_until(progress.parked_until);
+    reply.set_held(progress.held);
     if (!progress.earlier) return;
     v1::EarlierPayment& earlier = *reply.mutable_earlier();
     fill(*progress.earlier, earlier);

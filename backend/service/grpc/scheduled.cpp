@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The handlers that list and withdraw scheduled payments.
+// The handlers that list, withdraw and review scheduled payments.
 
 #include "base/text.h"
 #include "service/actions/scheduled_actions.h"
@@ -68,6 +68,16 @@ Result<> withdraw_scheduled(Host& host, const v1::WithdrawParkedRequest& request
     if (!withdrawn) return withdrawn.error();
     tell(withdrawn->row, *reply.mutable_payment());
     cover(host, withdrawn->node, *reply.mutable_coverage());
+    return base::Ok{};
+}
+
+Result<> decide_review(Host& host, const Users& users, const Caller& caller, const v1::DecideReviewRequest& request,
+                       v1::DecideReviewReply& reply) {
+    if (!request.has_release()) return base::invalid_argument(msg("release: specify true to release the payment, or false to reject it"));
+    const auto decided = decide_review(host, users, caller, requester_of(request), request.payment(), request.release());
+    if (!decided) return decided.error();
+    tell(decided->row, *reply.mutable_payment());
+    cover(host, decided->node, *reply.mutable_coverage());
     return base::Ok{};
 }
 

@@ -145,6 +145,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             to_message(m_host.facts(), *reply);
             reply->set_compares_files(true);
             reply->set_keeps_dated(true);
+            reply->set_repeats_payments(true);
             reply->set_reminds(true);
             const events::ClusterShape shape = m_host.facts().shape;
             for (auto& node : m_host.nodes()) {
@@ -299,6 +300,9 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
     ServerUnaryReactor* WithdrawParked(CallbackServerContext* context, const v1::WithdrawParkedRequest* request, v1::WithdrawParkedReply* reply) override {
         return once(m_orders, "withdraw", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return withdraw_scheduled(host, asked, answer); });
+    }
+    ServerUnaryReactor* DecideReview(CallbackServerContext* context, const v1::DecideReviewRequest* request, v1::DecideReviewReply* reply) override {
+        return once(m_orders, "review", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) { return decide_review(host, m_users, caller, asked, answer); });
     }
     ServerUnaryReactor* ControlNode(CallbackServerContext* context, const v1::ControlNodeRequest* request, v1::ControlNodeReply* reply) override {
         return once(m_control, "control", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return control_node(host, asked, answer); });

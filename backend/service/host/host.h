@@ -44,6 +44,7 @@ struct Progress {
     std::string parked_until = {};  // applied, without an outcome: it is kept, and begins on this day
     base::ReasonCode reason = {};   // failed
     Text suspicion = {};            // of a suspected duplicate: why it is suspected
+    bool held = false;              // with parked_until: it begins only if a reviewer releases it
     base::Error error() const { return {code, text, reason}; }
 };
 using ProgressCallback = std::function<void(const Progress&)>;
@@ -94,6 +95,7 @@ class Host {
     virtual Result<> check_order(const Xid& /*xid*/, events::OrderKind /*kind*/, const std::vector<NodeId>& /*nodes*/) { return base::Ok{}; }
 
     // Quick. The payment that waits under this key is not to begin any more. The answer comes once that is on disk; `duplicate`: it was withdrawn before.
+    // It also carries the decision on a held payment: see runtime::WithdrawParked.
     virtual Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note, AnswerCallback answer) = 0;
 
     // The banks that payments have named for an account that was opened without one (storage/tables/account_banks.h). Waits for the indexes.

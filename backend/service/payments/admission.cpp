@@ -11,6 +11,7 @@
 #include "service/accounts/aliases.h"
 #include "service/accounts/client_legs.h"
 #include "service/payments/account_resolver.h"
+#include "service/payments/series_admission.h"
 #include "view/fold/reachability.h"
 
 namespace indoubt::operators {
@@ -43,7 +44,7 @@ Result<> validate_and_sign(PaymentRequest& request) {
     if (const std::string& date = payment.execution_date; !date.empty() && !events::day_of(date))
         return base::invalid_argument(msg("payment.execution_date: \"%1\" is not a valid date; use YYYY-MM-DD, such as 2026-12-31", date));
     if (request.user) payment.by = std::move(*request.user);
-    return base::Ok{};
+    return start_series(payment);
 }
 
 events::PaymentPtr take_payment(PaymentRequest& request) { return std::make_shared<const events::Payment>(std::move(request.payment)); }
@@ -112,6 +113,8 @@ Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCal
         m_rows.push_back(file_row(take_payment(request), std::move(request.protocol), request.allow_duplicate, std::move(progress)));
     else if (const auto withdrawn = withdrawn_before(m_admission.m_host, request.payment))
         progress(*withdrawn);
+    else if (request.payment.recurrence && request.payment.recurrence->is_loan())
+        return m_admission.open_loan(std::move(request), std::move(progress));
     else if (needs_expansion(request.payment))
         m_admission.m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
     else
@@ -145,6 +148,15 @@ Result<> PaymentAdmission::submit_internal(events::PaymentPtr payment, std::opti
     return resolve(std::move(payment), std::move(protocol), std::move(progress), LegsBy::service);
 }
 
+Result<> PaymentAdmission::open_loan(PaymentRequest&& request, ProgressCallback progress) {
+    const bool queued = m_worker.run([this, request = std::move(request), progress = std::move(progress)] {
+        const auto payout = prepare_payout(m_host, request.payment);
+        const Result<> sent = payout ? submit_internal(*payout, request.protocol, progress) : payout.error();
+        if (!sent) progress(failed_with(sent.error()));
+    });
+    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+}
+
 NextStep PaymentAdmission::from_step_4(LegsBy by) {
     return [this, by](events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
         return resolve(std::move(payment), std::move(protocol), std::move(progress), by);
@@ -175,7 +187,8 @@ Result<> PaymentAdmission::submit(events::PaymentPtr payment, std::optional<even
     if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
         return base::invalid_argument(msg("payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2",
                                           payment->legs.size(), base::limits::legs_max));
-    if (const auto day = events::day_of(payment->execution_date); day && *day > m_host.today()) {
+    if (const auto day = events::day_of(payment->execution_date);
+        day && (*day > m_host.today() || (payment->recurrence && *day == m_host.today()))) {
         const auto verdict =
             m_host.hub().with_view([&](const view::View& view) { return predict_vote(view, m_host.facts().shape, *payment); });
         if (!verdict) return verdict.error();

@@ -51,6 +51,8 @@ class PaymentAdmission {
   private:
     enum class LegsBy : std::uint8_t { client, service };
 
+    // Step 3 for a loan.
+    Result<> open_loan(PaymentRequest&& request, ProgressCallback progress);
     NextStep from_step_4(LegsBy by);
     // Steps 4 and 5.
     Result<> resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);

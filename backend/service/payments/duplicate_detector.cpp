@@ -247,8 +247,8 @@ void DuplicateDetector::ended(Flight& flight, const Progress& progress) {
         for (const auto& other : m_imports)
             if (const auto alive = other.lock(); alive && alive != flight.import) {
                 alive->alone = false;
-                alive->inbox.push_back(
-                    {progress.xid, flight.like, flight.file, parked_until.value_or(m_host.today()), true, parked_until.has_value()});
+                alive->inbox.push_back({progress.xid, flight.like, flight.file, parked_until.value_or(m_host.today()), true,
+                                        parked_until.has_value(), nullptr, progress.held});
             }
     leave_group(*flight.import, flight.like.money);
     // What it knew of a large file takes a while to go, and this is a node's thread.

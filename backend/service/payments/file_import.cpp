@@ -36,7 +36,8 @@ Progress answer_of_scheduled(const Judged& judged) {
         Progress progress = applied_answer(judged);
         progress.parked_until = day;
         progress.duplicate = true;
-        progress.text = msg("already accepted: scheduled for %1", day);
+        progress.held = earlier.held;
+        progress.text = earlier.held ? msg("held for review") : msg("already accepted: scheduled for %1", day);
         return progress;
     }
     const Text why = base::term(judged.why);

@@ -80,6 +80,7 @@ events::PaymentPtr with_rejection(const QueuedPayment& queued, const Progress& a
     marker.rejection = answer.text.empty() ? base::term(events::word(marker.refusal)) : cut_to(answer.text, base::limits::reason_bytes_max);
     auto payment = std::make_shared<events::Payment>(queued.request.payment);
     payment->by = queued.request.user.value_or(payment->by);
+    payment->recurrence.reset();
     payment->assessment.reset();
     payment->queued = std::make_shared<const events::QueuedRequest>(std::move(marker));
     return payment;

@@ -20,6 +20,7 @@ std::vector<events::EarlierPayment> ScheduledLookalikes::like(const Hub& hub, st
             waits.file = row.payment()->refs.file;
             waits.paid = *due;
             waits.scheduled = !row.over;
+            waits.held = row.held();
             waits.over = row.over;
             m_by_money[waits.like.money].push_back(std::move(waits));
         }

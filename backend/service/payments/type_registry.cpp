@@ -255,6 +255,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
         if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns())) {
             auto again = std::make_shared<events::Payment>(made);
             again->queued = payment.queued;
+            again->recurrence = payment.recurrence;
             return m_next(std::move(again), std::move(protocol), progress);
         }
         return key_was_used(payment.idempotency_key, (*known)->xid);
@@ -321,6 +322,9 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
     if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
+    if (const auto& original = (*before)->payment; original && original->recurrence && original->recurrence->is_loan())
+        return base::failed_precondition(
+            msg("a payment of a loan cannot have a follow-up, because the schedule would no longer repay the loan"));
     // The banks reject a second follow-up with the same number. Without a number, an unreachable coordinator may be running one.
     const auto concerned = [&](const view::NodeRow& row) { return (*before)->branch(row.node) || (row.coordinator && !number); };
     if (auto heard = require_reachable(m_host, concerned); !heard) return heard;

@@ -110,7 +110,7 @@ class Stream {
         if (record.kind == events::RecordKind::lost && record.order) m_verdict.lost = record.text;
         // Account changes are part of the chain of operator actions too (Core::chain).
         const bool chained = record.kind == events::RecordKind::order || record.kind == events::RecordKind::account_set ||
-                             record.kind == events::RecordKind::scheduled_over;
+                             record.kind == events::RecordKind::scheduled || record.kind == events::RecordKind::scheduled_over;
         if (!chained || !record.order) return;
         if (record.order->previous != m_last_order)
             m_verdict.problems.push_back("the hash chain of operator actions is broken at record " + std::to_string(event.lsn) +

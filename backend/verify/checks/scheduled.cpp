@@ -2,11 +2,13 @@
 // 20. A payment that waits for its day does not begin before it, is said to have been paid only if it was, and is not forgotten.
 // Lack of funds ends it only after its day; until then it may go on waiting.
 // A queued request ends at its first rejection, and is then neither stored again nor paid.
+// A payment that the risk rules stop does not begin unless it is released.
 #include <algorithm>
 #include <map>
 
 #include "base/text.h"
 #include "events/likeness.h"
+#include "events/series.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/standing.h"
 
@@ -28,7 +30,20 @@ struct Waiting {
     Day due = 0;
     NodeId node;
     Xid begun = {};  // as which payment it began last
+    bool stopped = false, waits_for_funds = true, instalment = false;
 };
+
+Waiting waiting_of(const events::Record& stored, Index at, NodeId node) {
+    Waiting one{at, never, events::day_of(stored.parking->due).value_or(0), node};
+    const bool held = stored.parking->reason == events::ParkingReason::review;
+    if (held) one.due += events::review_days + 1;
+    one.stopped = held || stored.parking->reason == events::ParkingReason::risk;
+    if (const auto& payment = stored.payment) {
+        one.waits_for_funds = !payment->queued && !(stored.order && payment->execution_date.empty());
+        one.instalment = events::is_instalment(*payment);
+    }
+    return one;
+}
 
 bool commit_may_be_missing(const Story& story) { return !story.told && !story.decided(Outcome::abort); }
 
@@ -79,16 +94,16 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
         if (event.kind == EventKind::restart) today.erase(event.node);  // each life names its day anew, if something waits in it
         if (const auto day = reported_day(event)) last_day = today[event.node] = *day;
         const events::Record* record = event.kind == EventKind::append ? event.record() : nullptr;
-        if (record && record->kind == RecordKind::scheduled && record->parking) {
-            Waiting& one = all[record->idempotency_key][record->low_water];
-            if (one.scheduled != never) continue;  // of several replicas each writes it down
-            one = {i, never, events::day_of(record->parking->due).value_or(0), event.node};
+        const bool continues = record && record->kind == RecordKind::scheduled_over && record->payment;
+        const events::RecordPtr next = continues ? events::split_series_step(*record).next : nullptr;
+        if (const auto* stored = next ? next.get() : record; stored && stored->kind == RecordKind::scheduled && stored->parking) {
+            Waiting& one = all[stored->idempotency_key][stored->low_water];
+            if (one.scheduled == never) one = waiting_of(*stored, i, event.node);  // of several replicas each writes it down
         }
         if (record && record->kind == RecordKind::scheduled_over && record->parking) {
             Waiting& one = all[record->idempotency_key][record->low_water];
             if (one.over == never) one.over = i;
-            const bool dated = record->parking->reason == events::ParkingReason::dated;
-            if (dated && record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && last_day != 0) {
+            if (record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && one.waits_for_funds && last_day != 0) {
                 finding.exercised();
                 if (last_day <= one.due)
                     finding.broken(i, msg("%1 fails for insufficient funds before the end of its execution date", record->idempotency_key));
@@ -110,7 +125,9 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
         one.begun = event.xid;
         if (one.over != never || !trace.before(one.scheduled, i) || !today.contains(event.node)) continue;
         finding.exercised();
-        if (today[event.node] < one.due)
+        if (one.stopped)
+            finding.broken(i, msg("%1 starts although it has not been released", known->first));
+        else if (today[event.node] < one.due)
             finding.broken(i, msg("%1 starts on %2, before its execution date %3", known->first, events::date_text(today[event.node]),
                                   events::date_text(one.due)));
     }
@@ -121,7 +138,7 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
             if (trace.gone().contains(one.scheduled)) continue;  // the disk had lied
             const Story* begun = trace.story(one.begun);
             if (begun && tied(trace, *begun)) continue;  // it began, and its protocol leaves it blocked
-            if (begun && one.due == last_day && lacked_funds(trace, *begun)) continue;
+            if (begun && (one.due == last_day || one.instalment) && lacked_funds(trace, *begun)) continue;
             finding.exercised();
             if (number == waitings.rbegin()->first)
                 finding.broken(one.scheduled,

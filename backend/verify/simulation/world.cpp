@@ -263,7 +263,7 @@ std::uint64_t World::request_for(Answer answer) {
 }
 
 bool World::submit(const events::PaymentPtr& payment, std::optional<events::ProtocolChoice> protocol, Answer answer) {
-    NodeId to = coordinator_for(payment->idempotency_key, payment->queued || !payment->execution_date.empty());
+    NodeId to = coordinator_for(payment->idempotency_key, !payment->execution_date.empty() || events::is_stored_first(*payment));
     const bool led = !to.empty();
     if (!led && commit::declared_of(this->protocol().name).uses_store) return false;
     if (!led) {  // the client tries a manager that is up: it refuses, and begins to look for a leader
@@ -304,6 +304,16 @@ bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";
     note->reason = base::verbatim("cancelled at the customer's request");
+    return deliver(at(keeper), runtime::WithdrawParked{request_for(std::move(answer)), idempotency_key, std::move(note)});
+}
+
+bool World::review(const std::string& idempotency_key, bool release, Answer answer) {
+    const NodeId keeper = coordinator_for(idempotency_key, true);
+    if (keeper.empty() || !running(keeper)) return false;
+    auto note = std::make_shared<events::OperatorNote>();
+    note->actor = "ben";
+    note->facts.kind = events::NoteKind::action;
+    note->facts.action_kind = release ? events::ActionKind::release_review : events::ActionKind::reject_review;
     return deliver(at(keeper), runtime::WithdrawParked{request_for(std::move(answer)), idempotency_key, std::move(note)});
 }
 

@@ -82,6 +82,7 @@ class World {
     bool open_accounts(NodeId node, std::vector<events::AccountLine> lines);
     bool set_account(NodeId node, const std::string& account, const events::AccountSettings& settings);
     bool withdraw_scheduled(const std::string& idempotency_key, Answer answer);  // at whoever keeps it
+    bool review(const std::string& idempotency_key, bool release, Answer answer);
     void set_midnight(std::int64_t at_ns);                                     // when the second day begins, for all nodes
     void release_held(std::optional<std::uint64_t> rule);  // to their recipients, those that are up
     void notice(NodeId node, const runtime::FaultNotice& notice);

@@ -44,6 +44,8 @@ GivenOrder given_payment(const events::Event& event, const events::Record& recor
     order.facts = {.kind = events::NoteKind::action, .action_kind = events::ActionKind::pay};
     order.payment = events::best_reference(*record.payment);
     if (record.parking) order.outcome = msg("kept until %1", record.parking->due);
+    if (record.parking && record.parking->reason == events::ParkingReason::review) order.outcome = msg("held for review");
+    if (record.parking && record.parking->reason == events::ParkingReason::risk) order.outcome = msg("rejected by the risk rules");
     return order;
 }
 
@@ -140,9 +142,13 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
             order.account = record->text.english();
             if (!record->accounts.empty()) order.outcome = settings_words(record->accounts.front());
             break;
+        case events::RecordKind::scheduled:
+            if (record->payment) order.payment = events::best_reference(*record->payment);
+            order.outcome = msg("payment released");
+            break;
         case events::RecordKind::scheduled_over:
             order.payment = record->idempotency_key;
-            order.outcome = msg("withdrawn");
+            order.outcome = note.facts.action_kind == events::ActionKind::reject_review ? msg("payment rejected") : msg("withdrawn");
             break;
         case events::RecordKind::lost:
             order.outcome = record->text;

@@ -18,6 +18,7 @@ class ScheduledFilter {
 
   private:
     std::vector<events::ParkedEnd> m_states;  // none: all
+    bool m_held = false;
     Filter m_rest;
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "events/likeness.h"
+#include "events/series.h"
 
 namespace indoubt::view {
 
@@ -30,6 +31,11 @@ ScheduledTable::Shard& ScheduledTable::edit(std::string_view key) {
 
 bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int64_t hlc) {
     if (!record->parking || record->idempotency_key.empty()) return false;
+    if (record->kind == RecordKind::scheduled_over && record->payment) {
+        const auto [over, next] = events::split_series_step(*record);
+        const bool ended = take(node, over, hlc);
+        return take(node, next, hlc) || ended;
+    }
     const auto known = find(record->idempotency_key);
     const bool same = known && known->scheduled->low_water == record->low_water;
     if (record->kind == RecordKind::scheduled) {
@@ -37,7 +43,7 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
         // A replica that comes late tells of a waiting that others have seen end.
         if (known && record->proof_lsn != 0 && known->scheduled->proof_lsn > record->proof_lsn) return false;
         const bool queued = record->parking->reason == events::ParkingReason::queued;
-        if (queued && record->proof_lsn != 0 && record->proof_lsn < m_dropped_index) return false;
+        if (queued && !record->order && record->proof_lsn != 0 && record->proof_lsn < m_dropped_index) return false;
         if (!known || known->over) ++m_waiting;
         Shard& shard = edit(record->idempotency_key);
         if (std::has_single_bit(shard.size()))  // now and then: what ended long ago
@@ -50,7 +56,7 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
     ScheduledRow& row = edit(record->idempotency_key).at(record->idempotency_key);
     row.over = record;
     row.over_hlc = hlc;
-    if (row.queued() && row.end() == ParkedEnd::started) {  // There are too many to keep, and the payment list has them.
+    if (row.queued() && !row.released() && row.end() == ParkedEnd::started) {  // There are too many to keep, and the payment list has them.
         m_dropped_index = std::max(m_dropped_index, record->proof_lsn);
         edit(record->idempotency_key).erase(record->idempotency_key);
     }

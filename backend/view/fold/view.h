@@ -88,13 +88,16 @@ struct ScheduledRow {
     std::int64_t scheduled_hlc = 0, over_hlc = 0;
     const std::string& key() const { return scheduled->idempotency_key; }
     const events::PaymentPtr& payment() const { return scheduled->payment; }
-    const std::string& why() const { return scheduled->parking->why; }  // "dated" or "queued"
+    const std::string& why() const { return scheduled->parking->why; }  // "dated", "queued", "review" or "risk"
     bool queued() const { return scheduled->parking->reason == events::ParkingReason::queued; }
     const std::string& due() const { return scheduled->parking->due; }  // not before this day, YYYY-MM-DD
     events::ParkedEnd end() const { return over ? over->parking->end : events::ParkedEnd::none; }
     Xid xid() const { return over ? over->parking->xid : Xid{}; }    // started, or refused by a bank: the transaction that it was
-    Text reason() const { return over ? over->text : Text(); }  // why it was refused or withdrawn
-    std::string actor() const { return over && over->order ? over->order->actor : std::string(); }  // who withdrew it
+    bool in_review() const { return scheduled->parking->reason == events::ParkingReason::review; }  // held and not released; it may have ended
+    bool held() const { return in_review() && !over; }
+    bool released() const { return scheduled->order != nullptr; }
+    Text reason() const { return !over ? Text() : over->order && in_review() ? over->order->reason : over->text; }  // why it was refused or withdrawn
+    std::string actor() const { return over && over->order ? over->order->actor : std::string(); }  // who withdrew or rejected it
 };
 
 // A rule that rings, as the last record says that told of it.

@@ -99,7 +99,7 @@ class StandbyTest : public QObject {
                                .split(' ');
         const auto forwarded =
             QString(
-                "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked OpenAccounts SetAccount DownloadBackup "
+                "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts SetAccount DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
                 .split(' ');

@@ -151,6 +151,7 @@ void visit_fields(V& v, In<V, runtime::OutAnswer>& x) {
     v.flag(7, "duplicate", x.duplicate);
     v.flag(8, "applied", x.applied);
     v.bytes(9, "parked_until", x.parked_until);
+    v.flag(10, "held", x.held);
 }
 
 template <class V>
@@ -164,6 +165,7 @@ void visit_fields(V& v, In<V, operators::Progress>& x) {
     v.ids(7, "text_ids", x.text);
     v.flag(8, "duplicate", x.duplicate);
     v.bytes(9, "parked_until", x.parked_until);
+    v.flag(10, "held", x.held);
 }
 
 template <class V>

@@ -12,7 +12,7 @@ void Coordinator::step(const Input& input, Effects& effects) {
     const auto* begin = m_phase == Phase::none ? std::get_if<Begin>(&input) : nullptr;
     if (begin) notify(commit::ToldKind::undecided, effects);
     Base::step(input, effects);
-    if (!begin || (begin->payment->execution_date.empty() && !begin->payment->queued)) return;
+    if (!begin || (begin->payment->execution_date.empty() && !events::is_stored_first(*begin->payment))) return;
     // Only BEGIN connects a scheduled payment with its XID. If a crash lost it, a payment that has committed could still be cancelled.
     for (Effect& effect : effects)
         if (auto* append = std::get_if<Append>(&effect)) append->record.forced = true;
