@@ -16,6 +16,7 @@
 
 #include "base/utf8.h"
 #include "cli/common/context.h"
+#include "cli/payments/business_commands.h"
 #include "client/api/running.h"
 #include "cli/help/examples.h"
 #include "cli/common/output.h"
@@ -77,6 +78,8 @@ int main(int argc, char** argv) {
     add_payment_commands(app, context);
     add_type_commands(app, context);
     add_scheduled_commands(app, context);
+    add_review_commands(app, context);
+    add_loan_commands(app, context);
     add_transaction_commands(app, context);
     add_node_commands(app, context);
     add_cluster_commands(app, context);

@@ -8,6 +8,7 @@
 #include "engine/commit/declared.h"
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
+#include "events/series.h"
 #include "view/fold/account_choice.h"
 #include "view/fold/damage.h"
 #include "view/export/fields.h"
@@ -70,6 +71,8 @@ Json to_json(const client::ParkedPayment& scheduled) {
               {"over_at", nullable(scheduled.over_ns)},
               {"actor", scheduled.actor},
               {"reason", scheduled.reason}};
+    if (const auto& series = payment.recurrence)
+        json["series"] = {{"key", events::series_key(payment.idempotency_key)}, {"every", events::word(series->every)}, {"number", series->number}, {"count", series->count}};
     if (!payment.by.empty()) json["by"] = payment.by;
     add_fields(json, scheduled, false, {"payment", "parked_ns", "over_ns"});
     return json;

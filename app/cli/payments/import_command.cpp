@@ -109,13 +109,14 @@ Json result_json(const workload::PaymentOrder& order, const workload::OrderResul
     json["currency"] = order.amount.currency.code();
     json["suspected"] = result.suspected;
     json["parked_until"] = result.parked_until;
+    json["held"] = result.held;
     json["earlier"] = earlier_json(result.earlier);
     return json;
 }
 
 void print_line(const workload::PaymentOrder& order, const workload::OrderResult& result) {
     const bool paid_before = result.duplicate && result.outcome != workload::OrderOutcome::scheduled;
-    const std::string outcome = paid_before ? "already paid" : result.suspected ? "suspected duplicate"
+    const std::string outcome = result.held ? "held" : paid_before ? "already paid" : result.suspected ? "suspected duplicate"
                                 : result.outcome == workload::OrderOutcome::scheduled ? "scheduled" : std::string(workload::word(result.outcome));
     std::string why = events::display_text(result.reason.empty() || paid_before ? result.remark : result.reason);
     if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
@@ -168,6 +169,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
                       {"unknown", report.unknown},
                       {"not_begun", not_begun},
                       {"parked", report.scheduled},
+                      {"held", std::ranges::count_if(report.results, &workload::OrderResult::held)},
                       {"accounts_opened", report.accounts_opened},
                       {"remarks", file.remarks},
                       {"results", results}};
@@ -180,7 +182,9 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (not_begun > 0) say("{} not started, because the import was stopped. Import the file again; nothing is paid twice\n", not_begun);
     if (report.suspected > 0)
         say("{} rejected as suspected duplicates. Check the earlier payment shown for each; --allow-duplicates pays them anyway\n", report.suspected);
-    if (report.scheduled > 0) say("{} scheduled for a later execution date; see `indoubtctl scheduled list`\n", report.scheduled);
+    const auto held = static_cast<std::uint64_t>(std::ranges::count_if(report.results, &workload::OrderResult::held));
+    if (held > 0) say("{} held for review; see `indoubtctl review list`\n", held);
+    if (report.scheduled > held) say("{} scheduled for a later execution date; see `indoubtctl scheduled list`\n", report.scheduled - held);
     if (report.accounts_opened > 0) say("{} opened with {} each\n", counted(report.accounts_opened, "account"), words.open_accounts);
     const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
     if (strangers > 0 && words.open_accounts.empty())
@@ -211,7 +215,7 @@ void import(Context& context, const ImportWords& words) {
         progress.begin(stage, payments);
     };
     how.progress = [&](const workload::PaymentOrder& order, const workload::OrderResult& result) {
-        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::scheduled && result.remark.empty());
+        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::scheduled && !result.held && result.remark.empty());
         if (!context.json && !result.not_begun && (all_lines || !ordinary)) {
             progress.clear();
             print_line(order, result);

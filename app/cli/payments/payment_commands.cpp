@@ -11,7 +11,9 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "cli/common/render.h"
+#include "cli/payments/business_commands.h"
 #include "cli/payments/typed_payment.h"
+#include "events/series.h"
 #include "payments/types/external_accounts.h"
 #include "events/clearing_leg.h"
 #include "view/filter/written_due.h"
@@ -25,7 +27,8 @@ namespace {
 
 struct SubmitOptions {
     events::Payment payment;
-    std::string amount, currency, fee, protocol, wait = "decided", on, of, expires;
+    std::string amount, currency, fee, protocol, wait = "decided", on, of, expires, every;
+    std::uint32_t count = 0;
     std::optional<client::ChainedPayment> continued;  // what --of names
     std::string from_node, to_node, fee_account, fee_node;
     bool cooperative = false, first = false;
@@ -128,6 +131,14 @@ base::Result<> set_day(client::OperatorClient& client, const std::string& on, ev
 }
 
 base::Result<> complete(const Context& context, client::OperatorClient& client, SubmitOptions& options) {
+    if (!options.every.empty()) {
+        if (auto supported = require_series(client); !supported) return supported;
+        events::Recurrence series{.count = options.count};
+        for (int i = 1; i <= events::period_kinds; ++i)
+            if (events::word(static_cast<events::Period>(i)) == options.every) series.every = static_cast<events::Period>(i);
+        options.payment.recurrence = std::make_shared<const events::Recurrence>(std::move(series));
+        if (options.on.empty()) options.on = workload::date_of_ns(now_ns());
+    }
     if (!options.on.empty())
         if (auto dated = set_day(client, options.on, options.payment); !dated) return dated;
     if (!options.expires.empty()) {
@@ -231,11 +242,14 @@ void submit(Context& context, SubmitOptions options) {
                               {"decided_us", reply->decided_us},
                               {"applied_us", reply->applied_us},
                               {"parked_until", reply->parked_until},
+                              {"held", reply->held},
                               {"type", options.payment.type},
                               {"follows", options.payment.follows},
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (scheduled) {
-        say("{}  {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour("scheduled"), reply->text);
+        say("{}  {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(reply->held ? "held" : "scheduled"), reply->text);
+        if (reply->held) say("It is paid only if another user releases it; see `indoubtctl review list`.\n");
+        if (!options.every.empty()) say("It repeats every {}{}.\n", options.every, options.count == 0 ? " until you cancel it" : ", " + counted(options.count, "payment") + " in all");
         say("To cancel it: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
         return;
     }
@@ -284,6 +298,9 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--uetr", payment.refs.uetr, "the unique end-to-end transaction reference");
     command->add_option("--key", payment.idempotency_key, "the idempotency key; a repeated key never pays twice (default: a new key)");
     command->add_option("--execution-date", options->on, "schedule the payment for this date, such as 2027-01-03 (default: pay now)")->type_name("DATE");
+    auto* every = command->add_option("--every", options->every, "make it a standing order that starts on the execution date")
+                      ->type_name("PERIOD")->transform(CLI::IsMember({"day", "week", "month", "quarter", "year"}, CLI::ignore_case));
+    command->add_option("--count", options->count, "the number of payments of the standing order (default: until it is cancelled)")->check(CLI::Range(1U, 100'000U))->needs(every);
     command->add_option("--protocol", options->protocol, "the commit protocol (default: the cluster's)")->type_name("NAME");
     command->add_flag("--cooperative", options->cooperative, "enable cooperative termination: in-doubt branches query each other");
     command->add_option("--wait", options->wait, "the stage to wait for: none, decided or applied")->capture_default_str();
@@ -292,7 +309,7 @@ void add_submit(CLI::App& app, Context& context) {
     auto* of = command->add_option("--of", options->of, "the original payment of a follow-up: its XID, or its full key or reference")->type_name("XID")->needs(type);
     command->add_option("--code", payment.reason_code, "the ISO 20022 reason code of a return, such as AC04")->needs(type);
     command->add_option("--expires", options->expires, "when an authorisation is released if it has not been captured: 7d, 'tomorrow 9:00', 2027-01-03T09:00 (default: never)")->type_name("TIME")->needs(type);
-    for (const char* given : {"--from-name", "--to-name"}) of->excludes(command->get_option(given));
+    for (const char* given : {"--from-name", "--to-name", "--every"}) of->excludes(command->get_option(given));
     for (const char* given : {"--amount", "--currency", "--of", "--expires", "--execution-date", "--type", "--key"})  // an unset shell variable must not mean the default
         command->get_option(given)->check([](const std::string& value) { return value.empty() ? std::string("the value is empty") : std::string(); });
     for (const char* given : {"--fee", "--fee-account", "--from-node", "--to-node", "--fee-node"}) type->excludes(command->get_option(given));

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scheduled commands: payments with a future execution date.
+#include <algorithm>
+#include <chrono>
 #include <limits>
+#include <thread>
 
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/payments/business_commands.h"
+#include "events/likeness.h"
 #include "events/references.h"
+#include "events/series.h"
 
 namespace indoubt::cli {
 
@@ -17,12 +23,21 @@ struct ScheduledOptions {
     std::size_t limit = 100;
 };
 
-const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
-
 // JSON keeps the stored names of the states. The filter accepts both.
 std::string state_label(const std::string& state) { return state == "withdrawn" ? "cancelled" : state == "refused" ? "rejected" : state; }
 
+bool is_held(const client::ParkedPayment& scheduled) {
+    return scheduled.state == "waiting" && scheduled.why == events::word(events::ParkingReason::review);
+}
+
+std::string series_text(const events::Recurrence& series) {
+    if (series.is_loan()) return series.number == 0 ? "loan payout" : fmt::format("instalment {} of {}", series.number, series.count);
+    return fmt::format("every {}, payment {}{}", events::word(series.every), series.number,
+                       series.count == 0 ? "" : fmt::format(" of {}", series.count));
+}
+
 std::string end_of(const client::ParkedPayment& scheduled) {
+    if (scheduled.state == "waiting" && scheduled.payment->recurrence) return series_text(*scheduled.payment->recurrence);
     if (scheduled.state == "started") return scheduled.xid.short_text();
     return (scheduled.actor.empty() ? "" : scheduled.actor + ": ") + events::display_text(scheduled.reason);
 }
@@ -48,7 +63,8 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
     for (const auto& scheduled : found->payments) {
         const events::Payment& payment = *scheduled.payment;
         table.row({scheduled.due, money(payment.amount.minor, payment.amount.currency), party_name(payment.debtor),
-                   party_name(payment.creditor), events::best_reference(payment), state_label(scheduled.state), end_of(scheduled)});
+                   party_name(payment.creditor), events::best_reference(payment),
+                   is_held(scheduled) ? "held" : state_label(scheduled.state), end_of(scheduled)});
     }
     table.print();
     if (found->matched > found->payments.size())
@@ -59,6 +75,8 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
 base::Result<client::ParkedPayment> find_scheduled(client::OperatorClient& client, const std::string& name) {
     auto found = client.scheduled("", std::numeric_limits<std::size_t>::max());
     if (!found) return found.error();
+    for (const auto& scheduled : found->payments)
+        if (scheduled.state == "waiting" && events::series_key(scheduled.payment->idempotency_key) == name) return scheduled;
     const client::ParkedPayment* best = nullptr;
     int waiting = 0;
     for (const auto& scheduled : found->payments) {
@@ -74,19 +92,6 @@ base::Result<client::ParkedPayment> find_scheduled(client::OperatorClient& clien
         return base::failed_precondition("\"" + name + "\" matches " + std::to_string(waiting) +
                                          " scheduled payments; select one by its key, shown by `indoubtctl scheduled list --json`");
     return *best;
-}
-
-void print_scheduled(const client::ParkedPayment& scheduled) {
-    const events::Payment& payment = *scheduled.payment;
-    say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
-        party_name(payment.debtor), party_name(payment.creditor));
-    if (scheduled.state == "waiting")
-        say("{} for its execution date, {}\n", state_colour(scheduled.state), scheduled.due);
-    else
-        say("{} ({}){}\n", state_colour(state_label(scheduled.state)), local_time(scheduled.over_ns),
-            end_of(scheduled).empty() ? "" : ": " + end_of(scheduled));
-    say("key {}, submitted {}{}\n", payment.idempotency_key, local_time(scheduled.parked_ns),
-        payment.by.empty() ? "" : " by " + payment.by);
 }
 
 void show_scheduled(Context& context, client::OperatorClient& client, const ScheduledOptions& options) {
@@ -106,13 +111,49 @@ void withdraw(Context& context, client::OperatorClient& client, const ScheduledO
 
 }  // namespace
 
+void print_scheduled(const client::ParkedPayment& scheduled) {
+    const events::Payment& payment = *scheduled.payment;
+    say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
+        party_name(payment.debtor), party_name(payment.creditor));
+    if (payment.recurrence) say("{}\n", series_text(*payment.recurrence));
+    if (is_held(scheduled))
+        say("held for review; see `indoubtctl review list`\n");
+    else if (scheduled.state == "waiting")
+        say("{} for its execution date, {}\n", state_colour(scheduled.state), scheduled.due);
+    else
+        say("{} ({}){}\n", state_colour(state_label(scheduled.state)), local_time(scheduled.over_ns),
+            end_of(scheduled).empty() ? "" : ": " + end_of(scheduled));
+    say("key {}, submitted {}{}\n", payment.idempotency_key, local_time(scheduled.parked_ns),
+        payment.by.empty() ? "" : " by " + payment.by);
+}
+
+base::Result<> require_series(client::OperatorClient& client) {
+    const auto info = client.info();
+    if (!info) return info.error();
+    if (!info->repeats_payments) return base::failed_precondition("this cluster does not support standing orders or loans; upgrade it");
+    return base::Ok{};
+}
+
+client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored) {
+    using namespace std::chrono_literals;
+    const std::string today = events::date_text(events::day_of_ns(now_ns()));
+    for (auto pause = 10ms; pause < 3s && stored.state == "waiting" && stored.due <= today; pause *= 2) {
+        std::this_thread::sleep_for(pause);
+        const auto found = client.scheduled("", std::numeric_limits<std::size_t>::max());
+        if (!found) break;
+        for (const auto& row : found->payments)
+            if (row.payment->idempotency_key == stored.payment->idempotency_key && row.parked_ns >= stored.parked_ns) stored = row;
+    }
+    return stored;
+}
+
 void add_scheduled_commands(CLI::App& app, Context& context) {
     auto* scheduled = add_group(app, "scheduled", "list and cancel payments with a future execution date");
     auto options = std::make_shared<ScheduledOptions>();
 
     auto* all = scheduled->add_subcommand("list", "list scheduled payments by date, including those that ended in the last 30 days");
     all->add_option("--filter", options->filter,
-                    "a filter such as 'due<1d'; state: accepts waiting, started, rejected, cancelled and expired")
+                    "a filter such as 'due<1d'; state: accepts waiting, held, started, rejected, cancelled and expired")
         ->type_name("EXPR");
     all->add_option("--limit", options->limit, "the maximum number of rows")
         ->capture_default_str()
@@ -123,7 +164,7 @@ void add_scheduled_commands(CLI::App& app, Context& context) {
     one->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
     one->callback([&context, options] { context.connected(show_scheduled, *options); });
 
-    auto* end = scheduled->add_subcommand("cancel", "cancel a scheduled payment that has not started");
+    auto* end = scheduled->add_subcommand("cancel", "cancel a scheduled payment that has not started, and the rest of its standing order");
     end->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
     end->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();
     end->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The commands that build on scheduled payments.
+#pragma once
+#include "cli/common/context.h"
+
+namespace indoubt::cli {
+
+void add_review_commands(CLI::App& app, Context& context);
+void add_loan_commands(CLI::App& app, Context& context);
+
+// Fails if the daemon would ignore a payment's recurrence.
+base::Result<> require_series(client::OperatorClient& client);
+// Waits briefly for the outcome of a stored payment that is due, and returns its last known state.
+client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored);
+void print_scheduled(const client::ParkedPayment& scheduled);
+
+inline const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
+
+}  // namespace indoubt::cli
