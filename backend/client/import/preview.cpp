@@ -34,7 +34,9 @@ PreviewRow row_of(OrderResult result) {
             {},
             std::move(result.parked_until),
             std::move(result.earlier),
-            waits};
+            waits,
+            false,
+            result.held};
 }
 
 PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, const std::string& today, const Forecast& forecast) {

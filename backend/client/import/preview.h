@@ -39,6 +39,7 @@ struct PreviewRow {
     std::optional<client::EarlierPayment> earlier = {};  // paid_before, suspected: the payment that it repeats
     bool waits = false;                                  // ahead: an earlier import has brought it, and it waits for its day
     bool attempted = false;                              // unknown: the import submits it, so it may be paid
+    bool held = false;                                   // waits: it is held for review
 };
 
 // An account for whose lack of funds rows are, or may be, rejected. `available`: before the import.

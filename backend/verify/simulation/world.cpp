@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "events/series.h"
 #include "verify/simulation/shape.h"
 
 namespace indoubt::simulation {
@@ -249,7 +250,7 @@ NodeId World::leader() const {
 // In etcd-2pc, a scheduled payment is kept by one coordinator only. Other payments go to the next one that is ready.
 NodeId World::coordinator_for(const std::string& idempotency_key, bool scheduled) const {
     if (!commit::declared_of(protocol().name).uses_store) return leader();
-    const std::size_t first = m_spreads_payments ? base::Hasher().add(idempotency_key).value() % m_managers.size() : 0;
+    const std::size_t first = m_spreads_payments ? base::Hasher().add(events::series_key(idempotency_key)).value() % m_managers.size() : 0;
     for (std::size_t i = 0; i < (scheduled ? 1 : m_managers.size()); ++i) {
         const NodeId manager = m_managers[(first + i) % m_managers.size()];
         if (running(manager) && core(manager)->leadership().established) return manager;
