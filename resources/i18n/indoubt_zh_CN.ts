@@ -1896,6 +1896,14 @@
 <context>
     <name>PaymentFile</name>
     <message>
+        <source>in review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>Held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
         <source>paid</source>
         <translation>已支付</translation>
     </message>
@@ -2134,6 +2142,10 @@
 <context>
     <name>Scheduled</name>
     <message>
+        <source>in review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
         <source>scheduled</source>
         <translation>已预约</translation>
     </message>
@@ -2153,6 +2165,45 @@
     <message>
         <source>expired</source>
         <translation>已过期</translation>
+    </message>
+</context>
+<context>
+    <name>SeriesWords</name>
+    <message>
+        <source>loan payout</source>
+        <translation>贷款发放</translation>
+    </message>
+    <message>
+        <source>instalment %1 of %2</source>
+        <translation>第 %1 期还款，共 %2 期</translation>
+    </message>
+    <message>
+        <source>daily</source>
+        <translation>每天</translation>
+    </message>
+    <message>
+        <source>weekly</source>
+        <translation>每周</translation>
+    </message>
+    <message>
+        <source>monthly</source>
+        <translation>每月</translation>
+    </message>
+    <message>
+        <source>quarterly</source>
+        <translation>每季度</translation>
+    </message>
+    <message>
+        <source>yearly</source>
+        <translation>每年</translation>
+    </message>
+    <message>
+        <source>%1, payment %2</source>
+        <translation>%1，第 %2 笔</translation>
+    </message>
+    <message>
+        <source>%1, payment %2 of %3</source>
+        <translation>%1，第 %2 笔，共 %3 笔</translation>
     </message>
 </context>
 <context>
@@ -4895,6 +4946,10 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::desk::DeskPlace</name>
     <message>
+        <source>Desk: %1</source>
+        <translation>处置台：%1</translation>
+    </message>
+    <message>
         <source>Desk</source>
         <translation>处置台</translation>
     </message>
@@ -5944,6 +5999,157 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ticket: %1</source>
         <translation>工单：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::ReviewList</name>
+    <message>
+        <source>shadow mode</source>
+        <translation>影子模式</translation>
+    </message>
+    <message>
+        <source>history unavailable</source>
+        <translation>历史不可用</translation>
+    </message>
+    <message>
+        <source>held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>Held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>Reject...</source>
+        <translation>拒绝...</translation>
+    </message>
+    <message>
+        <source>Release...</source>
+        <translation>放行...</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>debtor → creditor</source>
+        <translation>付款方 → 收款方</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>score</source>
+        <translation>评分</translation>
+    </message>
+    <message>
+        <source>submitted by</source>
+        <translation>提交人</translation>
+    </message>
+    <message>
+        <source>held since</source>
+        <translation>暂扣时间</translation>
+    </message>
+    <message>
+        <source>rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>points</source>
+        <translation>分值</translation>
+    </message>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>counterparty</source>
+        <translation>对方</translation>
+    </message>
+    <message>
+        <source>Why it is held</source>
+        <translation>暂扣原因</translation>
+    </message>
+    <message>
+        <source>Debtor&apos;s recent payments</source>
+        <translation>付款方近期的支付</translation>
+    </message>
+    <message>
+        <source>the first %1 of %2</source>
+        <translation>共 %2 笔，显示前 %1 笔</translation>
+    </message>
+    <message>
+        <source>Select a payment that is still held.</source>
+        <translation>请选择一笔待审核的支付。</translation>
+    </message>
+    <message>
+        <source>You submitted this payment, so another user must review it.</source>
+        <translation>这笔支付由你提交，须由其他用户审核。</translation>
+    </message>
+    <message>
+        <source>No payments are held for review.</source>
+        <translation>没有待审核的支付。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3.</source>
+        <translation>%2 向 %3 支付 %1。</translation>
+    </message>
+    <message>
+        <source>Your decision applies to the whole standing order (%1).</source>
+        <translation>你的决定适用于整个定期支付（%1）。</translation>
+    </message>
+    <message>
+        <source>It is due on %1, and expires unless it is released by the end of %2.</source>
+        <translation>执行日期为 %1；若在 %2 结束前未放行，将会过期。</translation>
+    </message>
+    <message>
+        <source>Release %1</source>
+        <translation>放行 %1</translation>
+    </message>
+    <message>
+        <source>Reject %1</source>
+        <translation>拒绝 %1</translation>
+    </message>
+    <message>
+        <source>The payment starts as soon as it is due. The banks still check the funds and limits.</source>
+        <translation>支付到期即开始执行。银行仍会检查资金和限额。</translation>
+    </message>
+    <message>
+        <source>A rejection is final, and the risk rules count the payment as fraud.</source>
+        <translation>拒绝后不可更改，风控规则会将这笔支付计为欺诈。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Decide later</source>
+        <translation>稍后决定</translation>
+    </message>
+    <message>
+        <source>Release payment</source>
+        <translation>放行支付</translation>
+    </message>
+    <message>
+        <source>Reject payment</source>
+        <translation>拒绝支付</translation>
+    </message>
+    <message>
+        <source>review the payment</source>
+        <translation>审核支付</translation>
+    </message>
+    <message>
+        <source>%1 was released.</source>
+        <translation>%1 已放行。</translation>
+    </message>
+    <message>
+        <source>%1 was rejected.</source>
+        <translation>%1 已被拒绝。</translation>
     </message>
 </context>
 <context>
@@ -9330,6 +9536,10 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::money::ScheduledPage</name>
     <message>
+        <source>All later payments of this standing order or loan are cancelled too.</source>
+        <translation>该定期支付或贷款的所有后续支付也将一并取消。</translation>
+    </message>
+    <message>
         <source>New payment</source>
         <translation>新建支付</translation>
     </message>
@@ -11142,6 +11352,10 @@ All views will show that point in time. The history starts at %1.</source>
 </context>
 <context>
     <name>indoubt::console::shell::PaymentEntry</name>
+    <message>
+        <source>%1 is held for review.</source>
+        <translation>%1 已暂扣，等待审核。</translation>
+    </message>
     <message>
         <source>%1 is scheduled for %2.</source>
         <translation>%1 已预约，将于 %2 执行。</translation>

@@ -16,6 +16,7 @@
 #include "places/desk/case_pane.h"
 #include "places/desk/many_pane.h"
 #include "places/desk/queues_pane.h"
+#include "places/desk/review_list.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
@@ -151,9 +152,27 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     const auto showWatching = [this] { m_advice->setWatching(this->context().session->watches(selection().xid())); };
     connect(context.selection, &feed::Selection::paymentChanged, this, showWatching);
     connect(context.session, &feed::Session::watchedChanged, this, showWatching);
+    connect(m_queues, &QueuesPane::listChosen, this, [this] {
+        QWidget* list = m_queues->chosenList();
+        if (m_shown->isAncestorOf(window()->focusWidget())) m_queues->table()->setFocus(Qt::OtherFocusReason);
+        m_shown->setCurrentWidget(list ? list : m_right);
+        if (list) list->setFocus(Qt::OtherFocusReason);
+    });
+    addList(new ReviewList(context, this));
+}
+
+void DeskPlace::addList(WorkList* list) {
+    m_workLists << list;
+    m_shown->addWidget(list);
+    m_queues->addList(list);
+    context().commands->add(this, {QStringLiteral("desk.") + list->id(), tr("Desk: %1").arg(list->title()), {}, {}, list->glyph(), [this, list] {
+                                       context().navigator->open(id());
+                                       m_queues->chooseList(list);
+                                   }, {}});
 }
 
 void DeskPlace::refresh() {
+    for (WorkList* list : m_workLists) list->refresh();
     m_queues->refresh();
     if (selection().xid().empty()) selectSomething();
     m_case->refresh();
@@ -215,6 +234,7 @@ void DeskPlace::setFilter(const QString& filter) { m_queues->setFilter(filter); 
 
 // From the list the next step is one key away.
 QList<QWidget*> DeskPlace::regions() const {
+    if (WorkList* list = m_queues->chosenList()) return {m_queues->table(), list};
     if (showsMany()) return QList<QWidget*>{m_queues->table()} + m_many->regions();
     return {m_queues->table(), m_advice, m_case->tabs(), m_case->page()};
 }
@@ -226,6 +246,7 @@ bool DeskPlace::focusNextPrevChild(bool next) {
 }
 
 QWidget* DeskPlace::nextStep() const {
+    if (m_queues->chosenList()) return nullptr;
     if (showsMany()) return m_many->nextStep();
     return m_advice->nextStep() ? m_advice : nullptr;
 }

@@ -17,6 +17,7 @@ class AdvicePane;
 class CasePane;
 class ManyPane;
 class QueuesPane;
+class WorkList;
 
 class DeskPlace : public feed::Place {
     Q_OBJECT
@@ -40,6 +41,7 @@ class DeskPlace : public feed::Place {
 
   private:
     void refresh();
+    void addList(WorkList* list);
     void tellWhoWaits();
     void tellWhoAnswers(const feed::Watched& watched);
     void showWayBack();
@@ -50,6 +52,7 @@ class DeskPlace : public feed::Place {
     CasePane* m_case;
     AdvicePane* m_advice;
     ManyPane* m_many;
+    QList<WorkList*> m_workLists;
     QPushButton* m_back;  // to the selection out of which one payment was opened
     QString m_backSearch;  // the search that the selection was made in
     QStackedWidget* m_shown;  // one payment, or many

@@ -20,6 +20,7 @@
 #include "feed/filter/cause_filter.h"
 #include "places/desk/causes_box.h"
 #include "places/desk/result_delegates.h"
+#include "places/desk/work_list.h"
 #include "feed/text/cause_words.h"
 #include "feed/filter/filter_hint.h"
 #include "feed/filter/filter_language.h"
@@ -103,6 +104,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         if (on && (m_model->ofCause() || m_model->queue() != Queue(id))) open(Queue(id));
     });
     connect(m_group, &QButtonGroup::idClicked, this, [this](int id) {
+        chooseList(nullptr);
         m_byHand = true;
         if (!m_filter->text().isEmpty()) open(Queue(id));  // the queue is asked for, and not what was looked for in it
         // Its number counts all: it never leads to an empty list, nor to those of other queues.
@@ -142,6 +144,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_table->setMinimumHeight(theme::grid::tableHead + theme::grid::row);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueuesPane::followRows);
+    connect(m_table, &QTableView::pressed, this, [this] { chooseList(nullptr); });
     connect(m_table, &QTableView::clicked, this, &QueuesPane::followRows);  // the last one of many that is still listed is marked already
     connect(m_table, &widgets::DataTable::rowsCopied, this, [this](int rows) {
         const auto copied = static_cast<std::size_t>(rows);
@@ -155,6 +158,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         const auto xid = m_model->xidAt(index.row());
         if (xid.empty() || m_following) return;
+        if (m_table->hasFocus()) chooseList(nullptr);
         m_context.selection->selectPayment(xid);
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
@@ -210,7 +214,7 @@ void QueuesPane::addWhose() {
 
 // Which queue is listed. None is while the list has all that somebody has claimed, or the payments of a cause.
 void QueuesPane::markQueue() {
-    const bool none = m_model->whose() == Whose::Mine || m_model->ofCause();
+    const bool none = m_chosenList || m_model->whose() == Whose::Mine || m_model->ofCause();
     m_group->setExclusive(false);  // else one always stays marked
     for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setChecked(!none && Queue(it.key()) == m_model->queue());
     m_group->setExclusive(true);
@@ -228,6 +232,38 @@ void QueuesPane::showWhose() {
 void QueuesPane::setWhose(Whose whose) {
     if (looksFor()) open(m_model->queue());
     m_whose->setCurrentIndex(int(whose));
+}
+
+void QueuesPane::addList(WorkList* list) {
+    auto* row = new widgets::CountRow(list->glyph(), list->title(), m_lists);
+    row->setObjectName(QStringLiteral("queue.") + list->id());
+    row->setCheckable(true);
+    row->hide();
+    auto* rows = static_cast<QVBoxLayout*>(m_lists->layout());
+    rows->insertWidget(rows->indexOf(m_rows[int(Queue::ToApprove)]), row);
+    m_listRows[list] = row;
+    connect(row, &QAbstractButton::clicked, this, [this, list] { chooseList(list); });
+    connect(list, &WorkList::countChanged, this, &QueuesPane::showLists);
+}
+
+void QueuesPane::chooseList(WorkList* list) {
+    if (!list && !m_chosenList) return;
+    if (list) showOne();
+    m_chosenList = list;
+    showLists();
+    markQueue();
+    emit listChosen();
+}
+
+void QueuesPane::showLists() {
+    for (auto it = m_listRows.begin(); it != m_listRows.end(); ++it) {
+        const bool chosen = it.key() == m_chosenList, shown = chosen || it.key()->count() > 0;
+        if (!shown) widgets::restFocus(it.value());
+        it.value()->setCount(it.key()->count());
+        it.value()->setChecked(chosen);
+        it.value()->setVisible(shown);
+    }
+    arrange();
 }
 
 void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words) {
@@ -250,8 +286,9 @@ void QueuesPane::arrange() {
     const int shared = std::clamp(available, CausesBox::least + queues_least * queue, CausesBox::usual + queues_most * queue);
     const auto visible = [](const QWidget* row) { return !row->isHidden(); };
     const auto seldomRows = static_cast<int>(std::ranges::count_if(seldom, [&](Queue one) { return visible(m_rows[int(one)]); }));
-    showQueues(std::max(1, (shared - CausesBox::least) / queue - seldomRows - 1));
-    const int queues = (static_cast<int>(std::ranges::count_if(m_rows, visible)) + (visible(m_otherQueues) ? 1 : 0)) * queue;
+    const auto listRows = static_cast<int>(std::ranges::count_if(m_listRows, visible));
+    showQueues(std::max(1, (shared - CausesBox::least) / queue - seldomRows - listRows - 1));
+    const int queues = (listRows + static_cast<int>(std::ranges::count_if(m_rows, visible)) + (visible(m_otherQueues) ? 1 : 0)) * queue;
     m_causes->setRoom(std::min(m_causes->wantedRoom(), shared - queues));
     m_lists->setFixedHeight(std::max(shared, CausesBox::least + queues) + below);
 }
@@ -382,6 +419,7 @@ bool QueuesPane::forgetMany() {
 }
 
 void QueuesPane::showOne() {
+    chooseList(nullptr);
     if (!forgetMany()) return;
     m_following = true;
     m_table->selectionModel()->clear();
@@ -414,6 +452,7 @@ void QueuesPane::showFound() {
 
 // None are an answer, too: whatever was chosen before is over, and what comes later is not meant.
 void QueuesPane::chooseMany(std::vector<base::Xid> payments) {
+    chooseList(nullptr);
     m_model->stopSelecting();
     if (payments.empty()) return showOne();
     m_togetherOf.clear();

@@ -20,6 +20,7 @@ class FilterHint;
 namespace indoubt::console::desk {
 
 class CausesBox;
+class WorkList;
 
 class QueuesPane : public QWidget {
     Q_OBJECT
@@ -43,12 +44,16 @@ class QueuesPane : public QWidget {
     void showTogether(std::vector<base::Xid> payments) { chooseMany(std::move(payments)); }  // one of them stays the selected one
     bool searches() const { return !m_lookedFor.isEmpty(); }
     void showOne();                      // the selected payment alone, also when it is one of many that were chosen
+    void addList(WorkList* list);
+    void chooseList(WorkList* list);     // null: the selected payment is shown again
+    WorkList* chosenList() const { return m_chosenList; }
     widgets::DataTable* table() const { return m_table; }
     QueueModel* model() const { return m_model; }
 
   signals:
     // Several are selected, and are meant together; empty: one is, or none.
     void manyChosen(const std::vector<indoubt::base::Xid>& payments);
+    void listChosen();
 
   protected:
     void resizeEvent(QResizeEvent*) override;
@@ -73,6 +78,7 @@ class QueuesPane : public QWidget {
     int usualQueues() const;
     void arrange();
     void markQueue();
+    void showLists();
     void addWhose();
     void showWhose();
     QString whyEmpty() const;
@@ -96,6 +102,8 @@ class QueuesPane : public QWidget {
     widgets::TextLabel *m_empty, *m_foundWords;
     QButtonGroup* m_group;
     QHash<int, widgets::CountRow*> m_rows;
+    QHash<WorkList*, widgets::CountRow*> m_listRows;
+    WorkList* m_chosenList = nullptr;
     QHash<int, theme::Glyph> m_glyphs;
     widgets::CountRow* m_otherQueues;
     std::unique_ptr<widgets::FilterLanguage> m_language;

@@ -30,6 +30,8 @@ StandingLook lookOf(Standing standing) {
             return {Glyph::Copy, PaymentFile::tr("duplicate?"), PaymentFile::tr("Suspected duplicates: paid only if you tick them")};
         case Standing::NotBegun:
             return {Glyph::Pause, PaymentFile::tr("not submitted"), PaymentFile::tr("Not submitted: the import was stopped")};
+        case Standing::Held:
+            return {Glyph::Pause, PaymentFile::tr("in review"), PaymentFile::tr("Held for review")};
         case Standing::PaidBefore:
             return {Glyph::Check, PaymentFile::tr("already paid"), PaymentFile::tr("Already paid: skipped")};
         case Standing::Ahead:
@@ -56,7 +58,7 @@ Standing standingOf(const workload::PreviewRow& row) {
         case workload::Fate::paid_before:
             return Standing::PaidBefore;
         case workload::Fate::ahead:
-            return row.waits ? Standing::Kept : Standing::Ahead;
+            return row.held ? Standing::Held : row.waits ? Standing::Kept : Standing::Ahead;
         case workload::Fate::now:
             return Standing::Now;
     }
@@ -70,7 +72,7 @@ Standing standingOf(const workload::OrderResult& result) {
         case workload::OrderOutcome::rejected:
             return result.not_begun ? Standing::NotBegun : result.suspected ? Standing::Suspected : Standing::Refused;
         case workload::OrderOutcome::scheduled:
-            return Standing::Kept;
+            return result.held ? Standing::Held : Standing::Kept;
         case workload::OrderOutcome::unknown:
             break;
     }

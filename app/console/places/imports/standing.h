@@ -10,8 +10,8 @@
 
 namespace indoubt::console::imports {
 
-enum class Standing : std::uint8_t { Refused, Unclear, Suspected, NotBegun, PaidBefore, Ahead, Kept, Now, Paid };
-inline constexpr std::size_t standings = 9;
+enum class Standing : std::uint8_t { Refused, Unclear, Suspected, NotBegun, Held, PaidBefore, Ahead, Kept, Now, Paid };
+inline constexpr std::size_t standings = 10;
 
 Standing standingOf(const workload::PreviewRow& row);
 Standing standingOf(const workload::OrderResult& result);

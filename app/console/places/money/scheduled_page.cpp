@@ -152,6 +152,7 @@ void ScheduledPage::withdraw() {
         tr("The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.")
             .arg(feed::amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor),
                  feed::dayText(row->due())));
+    if (payment.recurrence) dialog->addWords(tr("All later payments of this standing order or loan are cancelled too."));
     dialog->beginRow();
     auto* reason = dialog->addField(tr("Reason"));
     auto* ticket = dialog->addField(tr("Ticket"), false);

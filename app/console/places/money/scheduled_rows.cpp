@@ -7,6 +7,7 @@
 
 #include "feed/text/days.h"
 #include "feed/text/localized.h"
+#include "feed/text/series_words.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
@@ -29,8 +30,9 @@ struct ScheduledLook {
     QString word = {};
 };
 
-ScheduledLook lookOf(events::ParkedEnd end) {
-    switch (end) {
+ScheduledLook lookOf(const view::ScheduledRow& row) {
+    if (row.held()) return {theme::Glyph::Pause, Scheduled::tr("in review")};
+    switch (row.end()) {
         case events::ParkedEnd::none:
             return {theme::Glyph::Clock, Scheduled::tr("scheduled")};
         case events::ParkedEnd::started:
@@ -223,12 +225,12 @@ ScheduledRows::Columns ScheduledRows::describe() const {
         return feed::timeText(row.scheduled_hlc, m_context.session->zone(), feed::Precision::Minutes);
     };
     const auto remark = [](const Row& row) {
-        if (!row.over) return qs(row.payment()->refs.file);
+        if (!row.over) return row.payment()->recurrence ? feed::seriesText(*row.payment()->recurrence) : qs(row.payment()->refs.file);
         if (row.end() == events::ParkedEnd::started) return tr("started on %1").arg(feed::dayText(row.due()));
         const QString who = qs(row.actor()), why = feed::localized(row.reason());
         return who.isEmpty() ? why : why.isEmpty() ? who : tr("%1: %2", "a person, and their reason").arg(who, why);
     };
-    return {{{"state", tr("state"), 116}, [](const Row& row) { return lookOf(row.end()).word; }},
+    return {{{"state", tr("state"), 116}, [](const Row& row) { return lookOf(row).word; }},
             {{"reference", tr("reference"), 148, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor account"), 190, left, Tone::MonoMuted}, account},
@@ -271,7 +273,7 @@ QVariant ScheduledRows::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return widgets::alignment(m_columns[column]);
         case widgets::GlyphRole:
-            return column == State ? QVariant(int(lookOf(row->end()).sign)) : QVariant();
+            return column == State ? QVariant(int(lookOf(*row).sign)) : QVariant();
         case widgets::ToneRole:
             return int(row->over && m_columns[column].tone == Tone::Text ? Tone::Muted : m_columns[column].tone);
         case widgets::AmountRole:

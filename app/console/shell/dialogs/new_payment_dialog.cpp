@@ -512,7 +512,14 @@ void NewPaymentDialog::submit() {
                                     m_problem->setText(feed::errorText(answer.error()));
                                     return;
                                 }
-                                if (answer->parked_until.empty()) {
+                                if (answer->xid.empty() && answer->outcome == events::Outcome::abort) {
+                                    review();
+                                    m_problem->setText(feed::errorText(base::failed_precondition(answer->text)));
+                                    return;
+                                }
+                                if (answer->held) {
+                                    emit heldForReview(qs(events::best_reference(*payment)));
+                                } else if (answer->parked_until.empty()) {
                                     m_context.selection->selectPayment(answer->xid);
                                     emit submitted(answer->xid);
                                 } else {

@@ -48,6 +48,7 @@ class NewPaymentDialog : public QDialog {
   signals:
     void submitted(const base::Xid& xid);  // taken, not yet decided
     void scheduled(const QString& reference, const QString& day);  // kept until then
+    void heldForReview(const QString& reference);
     void fileWanted();                     // many at once: the dialog has closed
 
   private:

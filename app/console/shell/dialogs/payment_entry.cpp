@@ -25,6 +25,10 @@ void PaymentEntry::open(const events::ProtocolChoice& usual) {
         m_notice->offer(tr("%1 is scheduled for %2.").arg(reference, day), theme::Glyph::Clock, tr("Show"),
                         [this] { m_context.navigator->run(QStringLiteral("money.parked")); });
     });
+    connect(dialog, &NewPaymentDialog::heldForReview, this, [this](const QString& reference) {
+        m_notice->offer(tr("%1 is held for review.").arg(reference), theme::Glyph::Pause, tr("Show"),
+                        [this] { m_context.navigator->run(QStringLiteral("desk.review")); });
+    });
     dialog->open();
 }
 
