@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reviews and series on three hosts, through a standby gateway and after the primary was killed."""
+from bank import RULES
+from harness import Cluster, argument_parser
+from process import equal, eventually
+from workload import DAEMON_OPTIONS
+
+
+def main():
+    with Cluster(argument_parser(__doc__).parse_args().bin, daemon_options=DAEMON_OPTIONS) as cluster:
+        def ctl(*arguments):
+            return cluster.retry(*arguments, via=cluster.standby().name).json
+
+        def waiting():
+            return sorted((row["series"]["key"], row["series"]["number"]) for row in ctl("scheduled", "list", "--filter", "state:waiting")["parked"])
+
+        cluster.start()
+        ctl("account", "open", "PAYER", "--node", "A", "--holder", "Payer")
+        ctl("account", "open", "PAYEE", "--node", "B", "--holder", "Payee")
+        (cluster.directory / "rules").write_text(RULES)
+        ctl("risk", "load", "rules")
+        ctl("loan", "open", "CAR", "--account", "PAYER", "--amount", "5000", "--rate", "5", "--months", "12")
+        keys = [f"rent-{number}" for number in range(6)]  # They are spread over the coordinators.
+        for key in keys:
+            assert ctl("submit", "--from", "PAYER", "--to", "PAYEE", "--amount", "100", "--key", key, "--every", "month")["held"]
+        primary = cluster.primary()
+        primary.kill()
+        cluster.primary()
+        primary.start()
+        cluster.wait_until_healthy()
+        for key in keys:
+            ctl("review", "release", key, "--reason", "checked", "--as", "reviewer")
+        eventually(lambda: equal(waiting(), [("loan/CAR", 1)] + [(key, 2) for key in keys]))
+        for key in keys:
+            ctl("scheduled", "cancel", key, "--reason", "moved out")
+        eventually(lambda: equal(waiting(), [("loan/CAR", 1)]))
+        eventually(lambda: equal([row["posted_minor"] for row in ctl("account", "list", "--filter", "PAYEE")["accounts"]], [60000]))
+        equal(ctl("loan", "show", "CAR")["state"], "active")
+        assert ctl("log", "verify")["whole"]
+
+
+if __name__ == "__main__":
+    main()
