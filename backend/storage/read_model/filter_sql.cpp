@@ -115,6 +115,7 @@ std::int64_t flags_for(FilterIs fact) {
         case FilterIs::finished:
         case FilterIs::refused:
         case FilterIs::faulted:
+        case FilterIs::clearing:
         case FilterIs::drill:
         case FilterIs::watched:
             break;
@@ -171,6 +172,11 @@ class FilterCompiler {
         switch (node.field) {
             case FilterField::state:
             case FilterField::node:
+            case FilterField::payer_node:
+            case FilterField::payee_node:
+            case FilterField::refusal:
+            case FilterField::verdict:
+            case FilterField::label:
             case FilterField::vote:
             case FilterField::branch_vote:
             case FilterField::currency:
@@ -180,6 +186,9 @@ class FilterCompiler {
             case FilterField::message:
             case FilterField::record:
                 return by_route(node, exactly("0"));
+            case FilterField::rule:
+            case FilterField::score:
+                return by_route(node, flagged(flag::rule_hit));
             case FilterField::held:
                 return by_route(node, flagged(flag::locks));
             case FilterField::reason:

@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "view/export/fields.h"
+#include "view/queries/party_nodes.h"
 #include "wire/checksum.h"
 #include "wire/decoder.h"
 #include "wire/encoder.h"
@@ -51,6 +52,8 @@ std::int64_t flags_of(const view::Transaction& payment) {
     set(flag::to_tell, payment.to_tell());
     set(flag::reminder, payment.look_again_ns != 0);
     set(flag::due, payment.next_due_ns() != 0);
+    if (payment.payment && payment.payment->assessment)
+        set(flag::rule_hit, !payment.payment->assessment->hits.empty() || payment.payment->assessment->score != 0);
     set(flag::no_legs, !payment.payment || payment.payment->legs.empty());
     set(flag::no_content, !payment.payment);
     return flags;
@@ -91,6 +94,7 @@ view::Transaction route_of(const view::Transaction& payment) {
     route.state = payment.state;
     route.protocol.name = payment.protocol.name;
     route.refusal = payment.refusal;
+    route.label = payment.label;
     route.faulted = payment.faulted;
     for (const view::Branch& branch : payment.branches) {
         view::Branch& shared = route.branches.emplace_back();
@@ -102,6 +106,12 @@ view::Transaction route_of(const view::Transaction& payment) {
         auto content = std::make_shared<events::Payment>();
         content->type = payment.payment->type;
         content->amount.currency = payment.payment->amount.currency;
+        if (const NodeId payer = view::payer_node(*payment.payment); !payer.empty())
+            content->legs.push_back({payer, events::LegKind::debit, {}, content->amount});
+        if (const NodeId payee = view::payee_node(*payment.payment); !payee.empty())
+            content->legs.push_back({payee, events::LegKind::credit, {}, content->amount});
+        if (const auto& assessment = payment.payment->assessment)
+            content->assessment = std::make_shared<const events::Assessment>(events::Assessment{.verdict = assessment->verdict});
         route.payment = std::move(content);
     }
     return route;

@@ -20,7 +20,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 2 * 1000 + base::spelling_version;
+inline constexpr int file_version = 3 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The condition that skips the excluded payments in a query on `payment`.
@@ -30,18 +30,19 @@ inline constexpr const char* not_excluded = "payment.id NOT IN temp.excluded";
 // Rare flags have high bits, so that "flags >= bit" skips most of that index.
 namespace flag {
 inline constexpr std::int64_t due = 1 << 0;
-inline constexpr std::int64_t refusal = 1 << 1;  // it is aborted, or it or a branch has a reason or a refusal
-inline constexpr std::int64_t faulted = 1 << 2;
-inline constexpr std::int64_t slow = 1 << 3;        // it is finished, and its age is above base::limits::stuck_after_ms
-inline constexpr std::int64_t no_legs = 1 << 4;     // an XA transaction, or its content is unknown
-inline constexpr std::int64_t no_content = 1 << 5;  // Transaction::payment is null
-inline constexpr std::int64_t acted_on = 1 << 6;    // an operator action concerned it
-inline constexpr std::int64_t claimed = 1 << 7;
-inline constexpr std::int64_t forced = 1 << 8;  // it has a heuristic outcome, damage, or a request for a forced outcome
-inline constexpr std::int64_t reminder = 1 << 9;
-inline constexpr std::int64_t to_tell = 1 << 10;
-inline constexpr std::int64_t locks = 1 << 11;  // it is in doubt, or a branch holds money or waits for a lock
-inline constexpr std::int64_t open = 1 << 12;
+inline constexpr std::int64_t rule_hit = 1 << 1;  // a risk rule matched it
+inline constexpr std::int64_t refusal = 1 << 2;   // it is aborted, or it or a branch has a reason or a refusal
+inline constexpr std::int64_t faulted = 1 << 3;
+inline constexpr std::int64_t slow = 1 << 4;        // it is finished, and its age is above base::limits::stuck_after_ms
+inline constexpr std::int64_t no_legs = 1 << 5;     // an XA transaction, or its content is unknown
+inline constexpr std::int64_t no_content = 1 << 6;  // Transaction::payment is null
+inline constexpr std::int64_t acted_on = 1 << 7;    // an operator action concerned it
+inline constexpr std::int64_t claimed = 1 << 8;
+inline constexpr std::int64_t forced = 1 << 9;  // it has a heuristic outcome, damage, or a request for a forced outcome
+inline constexpr std::int64_t reminder = 1 << 10;
+inline constexpr std::int64_t to_tell = 1 << 11;
+inline constexpr std::int64_t locks = 1 << 12;  // it is in doubt, or a branch holds money or waits for a lock
+inline constexpr std::int64_t open = 1 << 13;
 }  // namespace flag
 
 struct PaymentColumns {
@@ -54,8 +55,9 @@ struct PaymentColumns {
 };
 PaymentColumns columns_of(const view::Transaction& payment);
 
-// The facts that many payments have in common: state, coordinator, cluster, protocol, type, currency, and each branch's node, vote and
-// refusal. A filter term on these facts is evaluated once per route, not once per payment.
+// The facts that many payments have in common: state, coordinator, cluster, protocol, type, currency, the payer's and payee's nodes,
+// risk verdict, label, and each branch's node, vote and refusal. A filter term on these facts is evaluated once per route, not once per
+// payment.
 view::Transaction route_of(const view::Transaction& payment);
 
 // The value of payment.xid. Keys sort as their XIDs do.

@@ -43,6 +43,13 @@ const std::vector<FilterFieldInfo>& filter_fields() {
         {F::took, "took", T::duration, "took>", translatable("duration until finished at every branch")},
         {F::message, "message", T::choice, "message:", translatable("events with this message type")},
         {F::record, "record", T::choice, "record:", translatable("events with this record type")},
+        {F::payer_node, "payer-node", T::node, "payer-node:", translatable("node of the account that is debited")},
+        {F::payee_node, "payee-node", T::node, "payee-node:", translatable("node of the account that is credited")},
+        {F::refusal, "refusal", T::text, "refusal:", translatable("kind of abort reason, written in full: timeout")},
+        {F::rule, "rule", T::text, "rule:", translatable("name of a risk rule that matched; * for any")},
+        {F::verdict, "verdict", T::choice, "verdict:", translatable("verdict of the risk rules")},
+        {F::score, "score", T::number, "score>", translatable("risk score")},
+        {F::label, "label", T::choice, "label:", translatable("whether it was marked as fraud or as good")},
         {F::protocol, "protocol", T::text, "protocol:", translatable("commit protocol")},
         {F::manager, "manager", T::text, "manager:", translatable("coordinator, or XA transaction manager such as narayana")},
         {F::type, "type", T::text, "type:", translatable("payment type, such as transfer or refund")},
@@ -133,13 +140,19 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         {"reminder", translatable("has a reminder, due or not")},
         {"reminder-due", translatable("has a reminder that is due")},
         {"refused", translatable("aborted; in the audit, a rejected action")},
-        {"faulted", translatable("affected by an injected fault")}, {"drill", translatable("part of a practice exercise")}, {"watched", translatable("watched by you")}, {"mine", translatable("you acted on it")}};
+        {"faulted", translatable("affected by an injected fault")}, {"clearing", translatable("closes or settles a clearing window")},
+        {"drill", translatable("part of a practice exercise")}, {"watched", translatable("watched by you")}, {"mine", translatable("you acted on it")}};
+    // A payment that the rules reject never starts, so no list has it.
+    static const std::vector<FilterChoice> verdicts = {{"accept", translatable("accepted without a review")}, {"review", translatable("released after a review")}};
+    static const std::vector<FilterChoice> labels = {{"none", translatable("not marked")}, {"fraud", translatable("marked as fraud")}, {"good", translatable("marked as good")}};
     static const std::vector<FilterChoice> none;
     switch (field) {
         case FilterField::state: return states;
         case FilterField::vote:
         case FilterField::branch_vote: return votes;
         case FilterField::is: return facts;
+        case FilterField::verdict: return verdicts;
+        case FilterField::label: return labels;
         case FilterField::kind: return choices_of<events::EventKind, events::event_kinds>();
         case FilterField::message: return choices_of<events::MessageKind, events::message_kinds>();
         case FilterField::record: return choices_of<events::RecordKind, events::record_kinds>();

@@ -2,11 +2,13 @@
 // A parsed filter against a payment.
 #include <algorithm>
 
+#include "events/clearing_leg.h"
 #include "events/display_text.h"
 #include "events/references.h"
 #include "view/fold/damage.h"
 #include "view/filter/filter_node.h"
 #include "view/queries/iso_status.h"
+#include "view/queries/party_nodes.h"
 #include "view/fold/why.h"
 
 namespace indoubt::view {
@@ -41,6 +43,15 @@ bool any_text(const FilterNode& term, const Texts&... texts) {
 bool names_displayed_refusal(const FilterNode& term, Refusal refusal) {
     const auto shown = events::display_pattern(base::message_id(events::word(refusal)));
     return shown && std::ranges::any_of(term.values, [&](const FilterValue& value) { return value.needle.equals(*shown); });
+}
+
+// A name without a star must match in full, because one rule's name is often part of another's.
+bool names_rule_hit(const FilterNode& term, const events::Assessment& assessment) {
+    return std::ranges::any_of(assessment.hits, [&](const events::RuleHit& hit) {
+        return std::ranges::any_of(term.values, [&](const FilterValue& value) {
+            return value.text.find('*') == std::string::npos ? value.needle.equals(hit.rule) : filter_text_matches(value, hit.rule);
+        });
+    });
 }
 
 bool account_matches(const FilterValue& value, const Transaction& tx) {
@@ -111,6 +122,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::reminder_due: return tx.to_tell() || is_matches(FilterIs::look_again, tx, context);
         case FilterIs::refused: return tx.state == PaymentState::aborted && !tx.duplicates_another();
         case FilterIs::faulted: return tx.faulted;
+        case FilterIs::clearing: return tx.payment && events::is_of_clearing(*tx.payment);
         case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
         case FilterIs::watched: return context.watched && context.watched->contains(tx.xid);
         case FilterIs::mine: return tx.order && !context.actor.empty() && tx.order->actor == context.actor;
@@ -153,6 +165,15 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::took: return !tx.open() && within(term, tx.age_ns(context.now_hlc));
         case FilterField::node:
             return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return tx.xid.coordinator == value.node || tx.branch(value.node) != nullptr; });
+        case FilterField::payer_node: return payment && std::ranges::count(term.values, payer_node(*payment), &FilterValue::node) > 0;
+        case FilterField::payee_node: return payment && std::ranges::count(term.values, payee_node(*payment), &FilterValue::node) > 0;
+        case FilterField::refusal:
+            return names_displayed_refusal(term, tx.refusal) ||
+                   std::ranges::any_of(term.values, [&](const FilterValue& value) { return value.needle.equals(events::word(tx.refusal)); });
+        case FilterField::rule: return payment && payment->assessment && names_rule_hit(term, *payment->assessment);
+        case FilterField::verdict: return payment && payment->assessment && names_choice(term, payment->assessment->verdict);
+        case FilterField::score: return payment && payment->assessment && within(term, payment->assessment->score);
+        case FilterField::label: return names_choice(term, tx.label);
         case FilterField::vote:
             return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return names_choice(term, branch.vote); });
         case FilterField::branch_vote: {

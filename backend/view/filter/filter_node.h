@@ -24,6 +24,7 @@ enum class FilterField : std::uint8_t {
     state, age, took, node, kind, message, record, vote, amount, currency, held, due, ref, e2e, uetr, file, account, party, bic, reason, is, waiting, by, claimed, at, since, ended, cause, xid,
     protocol, manager, type, follows,
     branch_vote,  // B.vote
+    payer_node, payee_node, refusal, rule, verdict, score, label,
     words,        // "free text"
 };
 
@@ -46,7 +47,7 @@ std::string near_filter_field(std::string_view name);
 struct FilterChoice { std::string_view text, description; };
 const std::vector<FilterChoice>& filter_choices(FilterField field);  // empty unless type is choice
 
-enum class FilterIs : std::uint8_t { stuck, blocked, heuristic, damaged, compensated, waiting, open, finished, overdue, undelivered, unheard, uncompared, uncorrected, to_approve, to_tell, look_again, reminder, reminder_due, refused, faulted, drill, watched, mine };
+enum class FilterIs : std::uint8_t { stuck, blocked, heuristic, damaged, compensated, waiting, open, finished, overdue, undelivered, unheard, uncompared, uncorrected, to_approve, to_tell, look_again, reminder, reminder_due, refused, faulted, clearing, drill, watched, mine };
 
 enum class Compare : std::uint8_t { has, less, most, more, least };
 std::string_view word(Compare compare);

@@ -41,10 +41,17 @@ Holds holds(const FilterNode& term) {
         case FilterField::branch_vote:
         case FilterField::held:
         case FilterField::reason:
+        case FilterField::refusal:
+        case FilterField::label:
         case FilterField::by:
         case FilterField::words:
             return Holds::until_it_gets_on;
         case FilterField::node:
+        case FilterField::payer_node:
+        case FilterField::payee_node:
+        case FilterField::rule:
+        case FilterField::verdict:
+        case FilterField::score:
         case FilterField::kind:
         case FilterField::message:
         case FilterField::record:

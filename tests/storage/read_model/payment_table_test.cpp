@@ -83,6 +83,7 @@ class Generator {
         if (one_in(12)) tx.informed_hlc = tx.begun_hlc + below(2) * 100 * second_ns;
         if (one_in(12)) tx.look_again_ns = now_ns + (below(5) - 2) * 600 * second_ns;
         if (one_in(12)) tx.order = std::make_shared<const events::OperatorNote>(events::OperatorNote{word(operator_names), {}, {}, {}, {}});
+        if (one_in(12)) tx.label = events::FraudLabel::fraud;
         if (one_in(40)) tx.request = std::make_shared<const view::ForceRequest>();
         return std::make_shared<const view::Transaction>(std::move(tx));
     }
@@ -135,7 +136,13 @@ class Generator {
         if (one_in(8)) made.due_at_ns = now_ns + (below(9) - 4) * 1'800 * second_ns;
         if (one_in(8)) made.remark = base::verbatim("paid today");
         if (one_in(8)) made.follows = "key-" + std::to_string(below(200));
-        made.type = word({"", "", "refund"});
+        made.type = word({"", "", "refund", "settlement"});
+        if (!made.legs.empty() && one_in(2))
+            made.legs.push_back({NodeId::of(word({"B", "C"})), events::LegKind::credit, made.creditor.account, made.amount});
+        events::Assessment assessment{.score = below(3) * 30};
+        if (assessment.score > 0) assessment.hits.push_back({word({"large", "large-at-night"}), assessment.score});
+        if (assessment.score > 50) assessment.verdict = events::RiskVerdict::review;
+        if (one_in(2)) made.assessment = std::make_shared<const events::Assessment>(assessment);
         return std::make_shared<const events::Payment>(std::move(made));
     }
 
@@ -169,36 +176,39 @@ class Generator {
                                        like.creditor.account, like.debtor.bic, like.remark.english(), tx.reason.english(),
                                        tx.last_event.english(), "muller", "strasse", "o'brien", "gesperrt", "1017@hafedehh"});
         const std::string since = std::to_string(start_ns + 1'000 * second_ns), until = std::to_string(start_ns + 3'000 * second_ns);
-        return word({"state:" + choice(F::state),
-                     "is:" + choice(F::is),
-                     "is:" + choice(F::is),
-                     "is:" + choice(F::is),
-                     word({"vote:", "B.vote:"}) + choice(F::vote),
-                     "node:" + word({"A", "C,T2", "D"}),
-                     word({"age", "took", "due", "since"}) + compare + word({"0s", "300ms", "2s", "30s", "30m", "1h"}),
-                     word({"amount", "amount", "held"}) + compare + amount,
-                     "amount:" + word({"100..200", "0.05..120EUR", "1.20,120JPY"}),
-                     "currency:" + word({"EUR", "JPY,KWD", "USD"}),
-                     word({"at", "ended"}) + compare + time,
-                     word({"at:", "ended:"}) + word({"02:10..02:40", "00:10Z..00:20Z,01:30Z..01:40Z"}),
-                     "since:02:30",
-                     word({"ref:", "e2e:", "follows:"}) + part_of(word({like.refs.reference, like.refs.end_to_end_id, like.follows}), true),
-                     "uetr:" + part_of(like.refs.uetr, true),
-                     "file:" + word({part_of(like.refs.file, true), "*"}),
-                     "party:" + part_of(like.creditor.name, true) + word({"", ",lodz", ",伟"}),
-                     "bic:" + part_of(like.debtor.bic, true),
-                     "account:" + part_of(word({like.debtor.account, like.legs.empty() ? "" : like.legs.back().name()}), true),
-                     "reason:" + word({"funds", "AM04", "gesperrt", "lock", "*"}),
-                     word({"by:", "claimed:"}) + word({"me", "none", "ben", "\"Ben Roth\"", "李", "*"}),
-                     "waiting" + compare + word({"0", "1"}),
-                     "cause:" + word({"node-down.T", "node-down.B." + since + '.' + until}),
-                     "xid:" + xid_part,
-                     word({"protocol:paxos", "manager:T2", "manager:muller", "type:refund", "type:transfer", "kind:vote"}),
-                     part_of(text, false),
-                     part_of(text, false),
-                     part_of(text, false),
-                     '"' + word({xid_part, amount, "eur", "commit", "in-doubt", "inv-2026", "12", "a"}) + '"',
-                     view::SearchQuery::as_filter(word({"müller", "张伟", "1017"}) + ' ' + amount)});
+        return word(
+            {"state:" + choice(F::state),
+             "is:" + choice(F::is),
+             "is:" + choice(F::is),
+             "is:" + choice(F::is),
+             word({"vote:", "B.vote:"}) + choice(F::vote),
+             "node:" + word({"A", "C,T2", "D"}),
+             word({"age", "took", "due", "since"}) + compare + word({"0s", "300ms", "2s", "30s", "30m", "1h"}),
+             word({"amount", "amount", "held"}) + compare + amount,
+             "amount:" + word({"100..200", "0.05..120EUR", "1.20,120JPY"}),
+             "currency:" + word({"EUR", "JPY,KWD", "USD"}),
+             word({"at", "ended"}) + compare + time,
+             word({"at:", "ended:"}) + word({"02:10..02:40", "00:10Z..00:20Z,01:30Z..01:40Z"}),
+             "since:02:30",
+             word({"ref:", "e2e:", "follows:"}) + part_of(word({like.refs.reference, like.refs.end_to_end_id, like.follows}), true),
+             "uetr:" + part_of(like.refs.uetr, true),
+             "file:" + word({part_of(like.refs.file, true), "*"}),
+             "party:" + part_of(like.creditor.name, true) + word({"", ",lodz", ",伟"}),
+             "bic:" + part_of(like.debtor.bic, true),
+             "account:" + part_of(word({like.debtor.account, like.legs.empty() ? "" : like.legs.back().name()}), true),
+             "reason:" + word({"funds", "AM04", "gesperrt", "lock", "*"}),
+             word({"by:", "claimed:"}) + word({"me", "none", "ben", "\"Ben Roth\"", "李", "*"}),
+             "waiting" + compare + word({"0", "1"}),
+             "cause:" + word({"node-down.T", "node-down.B." + since + '.' + until}),
+             "xid:" + xid_part,
+             word({"payer-node:A", "payee-node:B", "payer-node:B,C", "refusal:none", "refusal:timeout", "is:clearing"}),
+             word({"rule:large", "rule:large*", "rule:*", "score>30", "score:0", "verdict:accept", "verdict:review", "label:fraud"}),
+             word({"protocol:paxos", "manager:T2", "manager:muller", "type:refund", "type:transfer", "kind:vote"}),
+             part_of(text, false),
+             part_of(text, false),
+             part_of(text, false),
+             '"' + word({xid_part, amount, "eur", "commit", "in-doubt", "inv-2026", "12", "a"}) + '"',
+             view::SearchQuery::as_filter(word({"müller", "张伟", "1017"}) + ' ' + amount)});
     }
 
     std::mt19937_64 m_random;
