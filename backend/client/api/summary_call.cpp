@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <chrono>
+#include <memory>
+#include <utility>
 
 #include "client/api/convert.h"
 #include "client/api/past.h"
@@ -13,14 +15,17 @@ Result<summary::RangeSummary> read_summary(Target& target, const summary::Reques
     message.set_from_hlc(request.span.from_hlc);
     message.set_until_hlc(request.span.until_hlc);
     message.set_incidents(request.incidents);
+    for (const std::int64_t start : request.hours) message.add_hours(start);
     const auto reply = target.ask(&Stub::GetSummary, message, std::chrono::minutes(10), nullptr, stop);
     if (!reply && reply.error().code == base::ErrorCode::unimplemented)
         return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old for incident and shift reports; upgrade it")};
     if (!reply) return reply.error();
     summary::RangeSummary found;
+    summary::DaySummary day;
     wire::Failure failure;
-    if (!wire::from_generated(reply->summary(), found, failure))
+    if (!wire::from_generated(reply->summary(), found, failure) || !wire::from_generated(reply->day(), day, failure))
         return base::data_loss(msg("the summary cannot be read: %1 %2", failure.path, failure.what));
+    if (reply->has_day()) found.day = std::make_shared<const summary::DaySummary>(std::move(day));
     found.complete_until = from_message(reply->complete_until());
     return found;
 }

@@ -9,9 +9,14 @@ namespace indoubt::operators {
 
 grpc::Status get_summary(Host& host, const v1::GetSummaryRequest& request, v1::GetSummaryReply& reply,
                          const std::function<bool()>& cancelled) {
-    const auto found = summarise_history(host, {{request.from_hlc(), request.until_hlc()}, request.incidents()}, cancelled);
+    summary::Request wanted{{request.from_hlc(), request.until_hlc()}, request.incidents()};
+    wanted.hours.assign(request.hours().begin(), request.hours().end());
+    const auto found = summarise_history(host, wanted, cancelled);
     if (!found) return to_status(found.error());
-    wire::to_generated(*found, *reply.mutable_summary());
+    if (found->day)
+        wire::to_generated(*found->day, *reply.mutable_day());
+    else
+        wire::to_generated(*found, *reply.mutable_summary());
     to_message(found->complete_until, *reply.mutable_complete_until());
     return grpc::Status::OK;
 }

@@ -3,15 +3,18 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <utility>
 #include <vector>
 
 #include "service/history/audit.h"
 #include "service/history/journal.h"
 #include "service/host/host.h"
+#include "storage/read_model/reviews.h"
 #include "storage/read_model/totals.h"
 #include "view/summary/incidents.h"
 #include "view/summary/summarise.h"
+#include "view/summary/summarise_day.h"
 
 namespace indoubt::operators {
 namespace {
@@ -30,6 +33,9 @@ class RangeSource final : public summary::Source {
     }
     Result<> tallies(summary::Span begun, const summary::VisitTally& visit) override {
         return m_reading.file() ? m_reading.checked(read_model::scan_tallies(*m_reading.file(), begun, visit)) : base::Ok{};
+    }
+    Result<> reviews(summary::Span assessed, const summary::VisitReview& visit) override {
+        return m_reading.file() ? m_reading.checked(read_model::scan_reviews(*m_reading.file(), assessed, visit)) : base::Ok{};
     }
     Result<std::uint64_t> actions(summary::Span span, bool submissions, const std::function<void(view::GivenOrder)>& visit) override {
         if (!m_reading.file()) return std::uint64_t{0};
@@ -77,12 +83,26 @@ view::CompleteUntil journal_bound(const Journal& journal, std::int64_t from_hlc)
     return {0, view::CompleteUntil::Reason::unreadable_log, 0, std::move(missing)};
 }
 
+Result<summary::RangeSummary> summarise_hours(Host& host, summary::Span span, const std::vector<std::int64_t>& hours,
+                                              const read_model::Cancelled& cancelled) {
+    auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
+    if (!reading) return reading.error();
+    RangeSource source(host, *reading);
+    auto day = summary::summarise_day(source, span, hours, reading->now_hlc());
+    if (!day) return day.error();
+    summary::RangeSummary found;
+    found.day = std::make_shared<const summary::DaySummary>(std::move(*day));
+    found.complete_until = reading->complete_until();
+    return found;
+}
+
 }  // namespace
 
 Result<summary::RangeSummary> summarise_history(Host& host, const summary::Request& request, const read_model::Cancelled& cancelled) {
     constexpr std::int64_t latest_hlc = std::int64_t{1} << 62;  // leaves room for arithmetic on times
     const summary::Span span{std::clamp<std::int64_t>(request.span.from_hlc, 0, latest_hlc), std::min(request.span.until_hlc, latest_hlc)};
     if (span.until_hlc < span.from_hlc) return base::invalid_argument(msg("the time range ends before it starts"));
+    if (!request.hours.empty()) return summarise_hours(host, span, request.hours, cancelled);
     host.journal().sync();
     auto node_events = host.journal().node_events();
     if (!node_events) return node_events.error();

@@ -9,6 +9,7 @@
 #include "base/give_way.h"
 #include "service/history/journal.h"
 #include "storage/read_model/actions.h"
+#include "storage/read_model/reviews.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -208,7 +209,7 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
         m_uncommitted = true;
         if (!record.record()) continue;
         work += record.record()->accounts.size();
-        if (read_model::is_action(record)) m_actions.push_back(record);
+        if (read_model::is_action(record) || read_model::may_change_review(record)) m_actions.push_back(record);
         if (record.xid.empty()) {
             context_changed = m_state->context.add(record) || context_changed;
             continue;

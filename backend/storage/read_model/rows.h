@@ -38,7 +38,7 @@ struct PaymentRow {
 
 struct Batch {
     std::vector<PaymentRow> payments;    // each replaces the row of its XID; new ones are in the order in which they began
-    std::vector<events::Event> records;  // the records that is_action() accepts (actions.h)
+    std::vector<events::Event> records;  // the records that is_action() or may_change_review() accepts
     Progress progress;
 };
 

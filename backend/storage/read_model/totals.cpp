@@ -107,8 +107,9 @@ Result<> update_minutes(storage::Connection& connection, const std::set<std::int
 
 Result<> scan_notable(Snapshot& snapshot, summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit) {
     const bool brief = begun.until_hlc - begun.from_hlc <= 10 * tally_ns;
-    const std::string condition =
-        "flags != 0 AND flags & ?3 AND (flags & " + std::to_string(flag::open | flag::forced) + " OR begun + age > ?4) AND " + not_excluded;
+    const std::string condition = "flags != 0 AND flags >= " + std::to_string(notable_flags & -notable_flags) +
+                                  " AND flags & ?3 AND (flags & " + std::to_string(flag::open | flag::forced) +
+                                  " OR begun + age > ?4) AND " + not_excluded;
     return visit_begun(snapshot.connection(), brief ? "payment_begun" : "payment_flags", begun, condition, active_hlc, visit);
 }
 

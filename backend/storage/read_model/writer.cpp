@@ -16,6 +16,7 @@
 
 #include "storage/read_model/actions.h"
 #include "storage/read_model/grams.h"
+#include "storage/read_model/reviews.h"
 #include "storage/read_model/schema.h"
 #include "storage/read_model/totals.h"
 
@@ -120,7 +121,7 @@ struct Writer::Parts {
             return base::unavailable(msg("cannot use %1: %2", path, base::verbatim(std::generic_category().message(errno))));
         ::close(descriptor);
         if (auto connected = connect(); !connected) return connected;
-        const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + minute_schema +
+        const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + minute_schema + review_schema +
                                      "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) +
                                      ", 0, x''); PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT");
         return created ? load() : created;
@@ -222,6 +223,7 @@ struct Writer::Parts {
         }
         if (auto updated = update_minutes(file->connection, minutes, batch); !updated) return updated;
         if (auto written = write_actions(file->connection, batch.records); !written) return written;
+        if (auto written = write_reviews(file->connection, batch.records); !written) return written;
         for (const LogPosition& log : batch.progress.logs)
             if (auto stored =
                     run(file->put_position, static_cast<std::int64_t>(log.node.packed()), static_cast<std::int64_t>(log.lsn), log.hlc);

@@ -138,7 +138,7 @@ constexpr void visit_fields(V& v, In<V, Incident>& x) {
     v.number(4, "cause_count", x.cause_count);
 }
 
-// complete_until is a field of the reply.
+// complete_until and day are fields of the reply.
 template <class V>
 constexpr void visit_fields(V& v, In<V, RangeSummary>& x) {
     v.list(1, "totals", x.totals, entries_most);
@@ -158,6 +158,65 @@ constexpr void visit_fields(V& v, In<V, RangeSummary>& x) {
     v.flag(15, "databases", x.databases);
     v.list(16, "incidents", x.incidents, entries_most);
     v.number(17, "incident_count", x.incident_count);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Volume>& x) {
+    visit_one(v, 1, "sum", x.sum);
+    v.number(2, "count", x.count);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Group>& x) {
+    v.text(1, "type", x.type);
+    v.node(2, "payer_node", x.payer_node);
+    v.node(3, "payee_node", x.payee_node);
+    v.word(4, "outcome", x.outcome, view::any_value);
+    v.word(5, "refusal", x.refusal, view::any_value);
+    v.list(6, "volumes", x.volumes, entries_most);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Latency>& x) {
+    v.number(1, "count", x.count);
+    v.plain(2, "p50_us", x.p50_us);
+    v.plain(3, "p99_us", x.p99_us);
+    v.plain(4, "longest_us", x.longest_us);
+    v.number(5, "slow", x.slow);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Hour>& x) {
+    v.list(1, "committed", x.committed, entries_most);
+    visit_one(v, 2, "latency", x.latency);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Stuck>& x) {
+    v.name(1, "state", x.state);
+    v.list(2, "volumes", x.volumes, entries_most);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, RiskTotal>& x) {
+    v.text(1, "rule", x.rule);
+    v.word(2, "result", x.result, view::any_value);
+    v.list(3, "volumes", x.volumes, entries_most);
+    v.flag(4, "shadow", x.shadow);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, DaySummary>& x) {
+    v.list(1, "groups", x.groups, entries_most);
+    v.list(2, "hours", x.hours, entries_most);
+    visit_one(v, 3, "latency", x.latency);
+    v.list(4, "stuck", x.stuck, entries_most);
+    v.list(5, "on_hold", x.on_hold, entries_most);
+    v.fixed(6, "oldest_stuck_hlc", x.oldest_stuck_hlc);
+    v.list(7, "damaged", x.damaged, entries_most);
+    v.list(8, "risk", x.risk, entries_most);
+    v.plain(9, "review_median_ns", x.review_median_ns);
+    v.plain(10, "review_longest_ns", x.review_longest_ns);
 }
 
 // A tally is only stored in the read model, so it has no protobuf message.
@@ -195,6 +254,8 @@ constexpr void visit_fields(V& v, In<V, Tally>& x) {
     v.fixed(3, "first_begun_hlc", x.first_begun_hlc);
     v.fixed(4, "last_ended_hlc", x.last_ended_hlc);
     v.list(5, "submitters", x.submitters, entries_most);
+    v.list(6, "groups", x.groups, entries_most);
+    v.list(7, "risk", x.risk, entries_most);
 }
 
 }  // namespace indoubt::summary

@@ -51,9 +51,7 @@ void FlowCounter::add_to_charts(const Second& second) {
         bar->aborted += second.aborted;
     }
     if (second.latency.empty()) return;
-    Latencies& latencies = m_latencies[index];
-    for (const Bin& bin : second.latency) latencies.bins[bin.us] += bin.count;
-    latencies.longest_us = std::max(latencies.longest_us, second.longest_us);
+    m_latencies[index].add(second);
     const bool earlier = m_flow.longest_at_s == 0 || second.second < m_flow.longest_at_s;
     if (second.longest_us > m_flow.longest_us || (second.longest_us == m_flow.longest_us && earlier)) {
         m_flow.longest_us = second.longest_us;
@@ -61,24 +59,18 @@ void FlowCounter::add_to_charts(const Second& second) {
     }
 }
 
-void FlowCounter::Latencies::fill(Bar& bar) const {
-    std::uint64_t all = 0, below = 0;
-    for (const auto& [us, count] : bins) all += count;
-    for (const auto& [us, count] : bins) {
-        below += count;
-        if (bar.p50_us < 0 && below * 2 >= all) bar.p50_us = std::min(us, longest_us);
-        if (bar.p99_us < 0 && below * 100 >= all * 99) bar.p99_us = std::min(us, longest_us);
-    }
-}
-
 Flow FlowCounter::flow() const {
     Flow result = m_flow;
-    Latencies all{{}, result.longest_us};
+    const auto fill = [](Bar& bar, const Histogram& latencies) {
+        bar.p50_us = latencies.percentile(50);
+        bar.p99_us = latencies.percentile(99);
+    };
+    Histogram all;
     for (std::size_t i = 0; i < result.bars.size(); ++i) {
-        m_latencies[i].fill(result.bars[i]);
-        for (const auto& [us, count] : m_latencies[i].bins) all.bins[us] += count;
+        fill(result.bars[i], m_latencies[i]);
+        all.add(m_latencies[i]);
     }
-    all.fill(result.all);
+    fill(result.all, all);
     if (result.all.committed + result.all.aborted == 0) result.bars.clear();
     return result;
 }

@@ -23,17 +23,12 @@ class FlowCounter {
     Pause pause(bool lasts);
 
   private:
-    struct Latencies {
-        std::map<std::int64_t, std::uint64_t> bins;
-        std::int64_t longest_us = 0;
-        void fill(Bar& bar) const;
-    };
     void add_to_charts(const Second& second);
     void end_pause_at(std::int64_t hlc);
 
     Span m_span;
     Flow m_flow;
-    std::vector<Latencies> m_latencies;  // for each bar
+    std::vector<Histogram> m_latencies;  // for each bar
     bool m_any_payment = false;
     std::int64_t m_first_hlc, m_last_hlc;    // of the payments, within the range
     std::map<std::int64_t, Span> m_commits;  // the first and the last of each second that is not closed

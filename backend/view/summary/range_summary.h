@@ -2,6 +2,7 @@
 // What a report says about a time range, in plain values. Counts and sums are exact and lists are bounded, however many payments there are.
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -121,8 +122,11 @@ struct Incident {
 
 struct Request {
     Span span;
-    bool incidents = false;  // only list the incidents that overlap the range
+    bool incidents = false;                // only list the incidents that overlap the range
+    std::vector<std::int64_t> hours = {};  // if not empty, only `day` is wanted: the start of each of its hours
 };
+
+struct DaySummary;  // day_summary.h
 
 struct RangeSummary {
     std::vector<Total> totals;       // the payments that began in the range
@@ -143,6 +147,7 @@ struct RangeSummary {
     bool databases = false;
     std::vector<Incident> incidents;  // the newest, oldest first
     std::uint64_t incident_count = 0;
+    std::shared_ptr<const DaySummary> day;
     view::CompleteUntil complete_until;
 };
 

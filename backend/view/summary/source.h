@@ -14,6 +14,8 @@ namespace indoubt::summary {
 using VisitPayment = std::function<void(const view::TransactionPtr&)>;
 using VisitTally = std::function<void(std::int64_t from_hlc, const Tally&)>;
 using VisitEvent = std::function<void(const events::Event&)>;
+// `payment` has only its amount and its assessment. `waited_ns` is the time from the assessment to the result.
+using VisitReview = std::function<void(const view::Transaction& payment, RiskResult result, std::int64_t waited_ns)>;
 
 class Source {
   public:
@@ -24,6 +26,8 @@ class Source {
     virtual base::Result<> ordinary(Span begun, const VisitPayment& visit) = 0;
     // The ordinary payments in consecutive parts of the range, oldest first. `from_hlc` is where the part starts.
     virtual base::Result<> tallies(Span begun, const VisitTally& visit) = 0;
+    // The payments that the risk rules held or rejected, in any order.
+    virtual base::Result<> reviews(Span assessed, const VisitReview& visit) = 0;
 
     // Newest first. Without `submissions`, it skips those that a tally counts (Submitter). The result is the number of records in the
     // range, including the skipped ones.

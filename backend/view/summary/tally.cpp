@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "events/order_record.h"
+#include "view/queries/party_nodes.h"
 
 namespace indoubt::summary {
 
@@ -28,7 +29,43 @@ std::int64_t two_digits_up(std::int64_t value) {
     return (value + unit - 1) / unit * unit;
 }
 
+Group group_of(const view::Transaction& payment, events::Outcome outcome, events::Refusal refusal) {
+    Group group{{}, {}, {}, outcome, refusal, {volume_of(payment)}};
+    if (const auto& content = payment.payment) {
+        group.type = content->type.empty() ? "transfer" : content->type;
+        group.payer_node = view::payer_node(*content);
+        group.payee_node = view::payee_node(*content);
+    }
+    return group;
+}
+
 }  // namespace
+
+void Histogram::add(const Second& second) {
+    for (const Bin& bin : second.latency) bins[bin.us] += bin.count;
+    longest_us = std::max(longest_us, second.longest_us);
+}
+
+void Histogram::add(const Histogram& other) {
+    for (const auto& [us, payments] : other.bins) bins[us] += payments;
+    longest_us = std::max(longest_us, other.longest_us);
+}
+
+std::uint64_t Histogram::count() const {
+    std::uint64_t all = 0;
+    for (const auto& [us, payments] : bins) all += payments;
+    return all;
+}
+
+std::int64_t Histogram::percentile(std::uint64_t percent) const {
+    const std::uint64_t all = count();
+    std::uint64_t below = 0;
+    for (const auto& [us, payments] : bins) {
+        below += payments;
+        if (below * 100 >= all * percent) return std::min(us, longest_us);
+    }
+    return -1;
+}
 
 std::int64_t committed_hlc(const view::Transaction& payment) {
     return payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed ? decided_hlc(payment) : 0;
@@ -68,7 +105,11 @@ void Tally::add(const view::Transaction& payment) {
                                                                              : Outcome::abort;
     first_begun_hlc = totals.empty() ? payment.begun_hlc : std::min(first_begun_hlc, payment.begun_hlc);
     last_ended_hlc = std::max(last_ended_hlc, end_of(payment));
-    figure_in(totals, outcome, outcome == Outcome::abort ? payment.refusal : events::Refusal::none).add(payment);
+    const events::Refusal refusal = outcome == Outcome::abort ? payment.refusal : events::Refusal::none;
+    figure_in(totals, outcome, refusal).add(payment);
+    summary::add(groups, group_of(payment, outcome, refusal));
+    if (payment.payment && payment.payment->assessment && payment.payment->assessment->verdict == events::RiskVerdict::accept)
+        add_assessed(risk, payment, RiskResult::accepted);
     if (const auto& content = payment.payment;
         content && events::made_by_hand(*content) && content->execution_date.empty() && !content->queued) {
         Submitter one{content->by, payment.begun_hlc, events::best_reference(*content)};

@@ -2,10 +2,11 @@
 // The totals of a set of payments, and their decisions and latencies by second. Its size does not depend on the number of payments.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
-#include "view/summary/range_summary.h"
+#include "view/summary/day_summary.h"
 
 namespace indoubt::summary {
 
@@ -24,6 +25,17 @@ struct Second {
     std::vector<Bin> latency = {};
 };
 
+// The latencies of many seconds.
+struct Histogram {
+    std::map<std::int64_t, std::uint64_t> bins;
+    std::int64_t longest_us = 0;
+
+    void add(const Second& second);
+    void add(const Histogram& other);
+    std::uint64_t count() const;
+    std::int64_t percentile(std::uint64_t percent) const;  // -1: it is empty
+};
+
 // The payments that one user submitted. Rows of a file and scheduled payments do not count, because their actions are other records.
 struct Submitter {
     std::string user;
@@ -38,6 +50,8 @@ void add_submitter(std::vector<Submitter>& submitters, const Submitter& added); 
 struct Tally {
     std::vector<Total> totals;
     std::vector<Submitter> submitters;
+    std::vector<Group> groups;
+    std::vector<RiskTotal> risk;                           // only of accepted payments, because held ones are counted from their reviews
     std::vector<Second> seconds;                           // ascending
     std::int64_t first_begun_hlc = 0, last_ended_hlc = 0;  // an open payment ends at the largest time
 

@@ -74,6 +74,7 @@ class RecordedCluster : public FakeCluster, private summary::Source {
         }
         return records;
     }
+    base::Result<> reviews(summary::Span, const summary::VisitReview&) override { return base::Ok{}; }
     base::Result<> alerts(const summary::VisitEvent& visit) override {
         for (const events::Event& event : m_alerts) visit(event);
         return base::Ok{};
