@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// report: what a colleague, a ticket or a file gets of one payment, of an incident or of a shift.
+// report: what a colleague, a ticket or a file gets of one payment, an incident, a shift or a day.
 #include "base/duration_text.h"
 #include "cli/common/render.h"
+#include "client/report/day_document.h"
 #include "client/report/incident.h"
 #include "client/report/payment.h"
 
@@ -19,9 +20,9 @@ namespace indoubt::cli {
 namespace {
 
 struct ReportOptions {
-    std::string payment, output, since, until;
+    std::string payment, output, since, until, day = "today";
     double hours = 8;
-    bool html = false;
+    bool html = false, csv = false;
 };
 
 Json report_json(const report::Report& report) {
@@ -60,28 +61,54 @@ report::Reader reader_of(const Context& context, client::OperatorClient& client)
     return {now_ns_of(client), view::local_zone, context.actor};
 }
 
+base::Result<ReportFile> open_report_file(const ReportOptions& options) {
+    if (options.output.ends_with(".pdf"))
+        return base::invalid_argument("--output: PDF is not supported here; write HTML and print it, or save the PDF from the console");
+    return ReportFile::open(options.output, "--output");
+}
+
+std::string rendered_report(const report::Report& report, const ReportOptions& options) {
+    const bool html = options.html || options.output.ends_with(".html") || options.output.ends_with(".htm");
+    return html ? report::html(report) : report::plain_text(report);
+}
+
+void save_report(Context& context, ReportFile& file, const std::string& text, const view::CompleteUntil* complete_until) {
+    if (const auto written = file.write(text); !written) return context.fail(written.error());
+    Json saved{{"file", file.name()}};
+    if (complete_until) {
+        warn_if_incomplete(context, *complete_until);
+        saved["complete_until"] = to_json(*complete_until);
+    }
+    if (context.json) return context.print(saved);
+    say("report: {}\n", file.name());
+}
+
 template <class Make>
 void write_report(Context& context, const ReportOptions& options, Make&& make) {
-    if (options.output.ends_with(".pdf"))
-        return context.fail(
-            base::invalid_argument("--output: PDF is not supported here; write HTML and print it, or save the PDF from the console"));
-    auto file = ReportFile::open(options.output, "--output");
+    auto file = open_report_file(options);
     if (!context.take(file)) return;
     auto* client = context.client();
     if (!client) return;
     auto report = make(*client);
     if (!context.take(report)) return;
-    const bool html = options.html || options.output.ends_with(".html") || options.output.ends_with(".htm");
-    const std::string text = html ? report::html(*report) : report::plain_text(*report);
+    const std::string text = rendered_report(*report, options);
     if (!file->wanted()) return context.json ? context.print(report_json(*report)) : say("{}", Lines{text});
-    if (const auto written = file->write(text); !written) return context.fail(written.error());
-    Json saved{{"file", file->name()}};
-    if (report->figures) {
-        warn_if_incomplete(context, report->figures->range.complete_until);
-        saved["complete_until"] = to_json(report->figures->range.complete_until);
-    }
-    if (context.json) return context.print(saved);
-    say("report: {}\n", file->name());
+    save_report(context, *file, text, report->figures ? &report->figures->range.complete_until : nullptr);
+}
+
+void report_day(Context& context, const ReportOptions& options) {
+    auto file = open_report_file(options);
+    if (!context.take(file)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto day = report::read_day(*client, options.day, reader_of(context, *client));
+    if (!context.take(day)) return;
+    const bool csv = options.csv || (!options.html && options.output.ends_with(".csv"));
+    const std::string text = csv ? report::day_csv(*day) : rendered_report(report::day_document(*day), options);
+    if (file->wanted()) return save_report(context, *file, text, &day->complete_until);
+    if (context.json) return context.print(day_json(*day));
+    if (csv) warn_if_incomplete(context, day->complete_until);
+    say("{}", Lines{text});
 }
 
 void add_form(CLI::App* command, const std::shared_ptr<ReportOptions>& options) {
@@ -130,7 +157,7 @@ void list_past_incidents(Context& context, const ReportOptions& options) {
 }  // namespace
 
 void add_report_commands(CLI::App& app, Context& context) {
-    auto* report = add_group(app, "report", "write a payment, incident or shift report as text or HTML");
+    auto* report = add_group(app, "report", "write a payment, incident, shift or daily report as text or HTML");
     auto options = std::make_shared<ReportOptions>();
     auto* payment = report->add_subcommand(
         "payment", "report on one payment: parties, state, advice, customer message, history, evidence and operator actions");
@@ -160,6 +187,15 @@ void add_report_commands(CLI::App& app, Context& context) {
     list->add_option("--since", options->since, "only incidents that ended after this time")->type_name("TIME");
     list->add_option("--until", options->until, "only incidents that began before this time")->type_name("TIME");
     list->callback([&context, options] { list_past_incidents(context, *options); });
+
+    auto* day =
+        report->add_subcommand("day", "report on a day against last week: volume, value, failures, latency, settlement and risk rules");
+    day->add_option("--day", options->day, "today, yesterday or a date such as 2026-11-20, in your time zone")
+        ->capture_default_str()
+        ->type_name("DAY");
+    add_form(day, options);
+    day->add_flag("--csv", options->csv, "write CSV; an --output name ending in .csv also selects it")->excludes("--html");
+    day->callback([&context, options] { report_day(context, *options); });
 
     auto* shift =
         report->add_subcommand("shift", "report on the last hours: incidents, operator actions, and committed and aborted totals");

@@ -6,6 +6,7 @@
 
 #include "cli/common/completeness.h"
 #include "cli/common/json.h"
+#include "client/report/day_document.h"
 
 namespace indoubt::cli {
 
@@ -16,12 +17,7 @@ Json instant_or_null(std::int64_t hlc) { return hlc == 0 ? Json() : Json(view::u
 // Amounts are decimal text, because a sum may not fit in 64 bits.
 Json with_figure(Json object, const summary::Figure& figure) {
     Json by_currency = Json::object();
-    for (const summary::Sum& sum : figure.money) {
-        std::string digits = base::wide_sum_text(sum.minor, sum.currency);
-        digits.resize(digits.find(' '));
-        std::erase(digits, ',');
-        by_currency[sum.currency.code()] = digits;
-    }
+    for (const summary::Sum& sum : figure.money) by_currency[sum.currency.code()] = report::plain_decimal(sum);
     object["payments"] = figure.count;
     object["amounts"] = by_currency;
     return object;
@@ -49,19 +45,73 @@ Json action_line_json(const summary::ActionLine& line) {
             {"reason", line.order.reason.english()},   {"ticket", line.order.ticket}};
 }
 
+Json counted_cause(const summary::CauseTotal& cause) { return with_figure(past_cause_json(cause), cause.waited); }
+
+std::uint64_t rejected_submissions(const summary::RangeSummary& range) {
+    std::uint64_t rejected = 0;
+    for (const summary::Count& reason : range.rejected) rejected += reason.count;
+    return rejected;
+}
+
+Json day_latency_json(const summary::Latency& latency) {
+    if (latency.count == 0) return {};
+    return {{"payments", latency.count},
+            {"p50_us", latency.p50_us},
+            {"p99_us", latency.p99_us},
+            {"longest_us", latency.longest_us},
+            {"slow", latency.slow}};
+}
+
+Json day_rows_json(const report::DaySection& section) {
+    return list_of(section.rows, [&](const report::DayRow& row) {
+        Json object = with_figure({{"key", nullable(row.key)}, {"filter", nullable(row.filter)}}, summary::figure_of(row.volumes));
+        if (section.compared) object["last_week"] = with_figure(Json::object(), summary::figure_of(row.last_week));
+        return object;
+    });
+}
+
+Json day_positions_json(const client::CurrencyPositions& positions) {
+    const auto bank_json = [](const client::BankPosition& bank) -> Json {
+        return {
+            {"bank", bank.bank.name()}, {"owes_minor", bank.owes_minor}, {"due_minor", bank.due_minor}, {"lacks_minor", bank.lacks_minor}};
+    };
+    return {{"currency", positions.currency.code()}, {"state", positions.state}, {"banks", list_of(positions.banks, bank_json)}};
+}
+
 }  // namespace
+
+Json day_json(const report::DayReport& report) {
+    const summary::DaySummary& figures = report.figures;
+    Json all{{"day", report.day.date()},
+             {"from", instant_or_null(report.day.span().from_hlc)},
+             {"until", instant_or_null(report.day.span().until_hlc)},
+             {"in_progress", report.in_progress},
+             {"latency", day_latency_json(figures.latency)},
+             {"last_week", {{"day", report.day.week_before().date()}, {"latency", day_latency_json(report.last_week.latency)}}},
+             {"rejected", rejected_submissions(report.range)},
+             {"on_hold", with_figure(Json::object(), {0, figures.on_hold})["amounts"]},
+             {"stuck_since", instant_or_null(figures.oldest_stuck_hlc)},
+             {"causes", list_of(report.range.causes, counted_cause)},
+             {"cause_count", report.range.cause_count},
+             {"positions", report.positions_unknown.empty() ? list_of(report.positions.currencies, day_positions_json) : Json()},
+             {"review_time", figures.review_longest_ns == 0
+                                 ? Json()
+                                 : Json{{"median_ns", figures.review_median_ns}, {"longest_ns", figures.review_longest_ns}}},
+             {"complete_until", to_json(report.complete_until)}};
+    for (const report::DaySection& section : report.sections) all[section.id] = day_rows_json(section);
+    for (std::size_t hour = 0; hour < figures.hours.size(); ++hour)
+        all["hours"][hour]["latency"] = day_latency_json(figures.hours[hour].latency);
+    return all;
+}
 
 Json summary_json(summary::Span span, const summary::RangeSummary& range) {
     summary::Figure waited;
     for (const summary::StateTotal& state : range.waited) waited.add(state.figure);
-    std::uint64_t rejected = 0;
-    for (const summary::Count& reason : range.rejected) rejected += reason.count;
-    const auto counted_cause = [](const summary::CauseTotal& cause) { return with_figure(past_cause_json(cause), cause.waited); };
     return {{"from", instant_or_null(span.from_hlc)},
             {"until", instant_or_null(span.until_hlc)},
             {"totals", list_of(range.totals, outcome_total_json)},
             {"waited", with_figure(Json::object(), waited)},
-            {"rejected", rejected},
+            {"rejected", rejected_submissions(range)},
             {"causes", list_of(range.causes, counted_cause)},
             {"cause_count", range.cause_count},
             {"actions", list_of(range.actions.lines, action_line_json)},

@@ -86,6 +86,7 @@ const std::map<std::string, std::string>& examples() {
         {"publish", "publish books --to 'amqps://app@mq.example.com?exchange=payments' --password-file mq.password"},
         {"ready", "ready --participants 5 --ready 0.9"},
         {"report", "report payment INV-2042 --output INV-2042.html"},
+        {"report day", "report day --day yesterday --output day.html"},
         {"report incident", "report incident --since 00:00 --output incident.html"},
         {"report list", "report list --since 00:00"},
         {"report payment", "report payment INV-2042 --output INV-2042.html"},

@@ -62,32 +62,6 @@ Table alerts_table(const RangeSummary& range, Span span, const Reader& reader) {
     return table;
 }
 
-Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
-    std::vector<summary::CauseTotal> causes = range.causes;
-    const std::uint64_t cause_count = range.cause_count - std::erase_if(causes, is_alert);
-    Table table{msg("Causes"),
-                {{msg("Start"), Of::as_is}, {msg("End")}, {msg("Cause")}, {msg("Payments"), Of::count}, {msg("Amount"), Of::number}},
-                {}};
-    bool longer = false;
-    for (const summary::CauseTotal& one : summary::weightiest(causes, causes_shown)) {
-        longer = longer || one.since_hlc < span.from_hlc || (one.until_hlc > span.until_hlc);
-        auto& row = table.rows.emplace_back(period_cells(one, span, reader));
-        row.insert(row.end(), {verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
-    }
-    if (cause_count > table.rows.size())
-        table.remarks.push_back(
-            msg("%1 more causes, which affected fewer payments, are not shown.", count_text(cause_count - table.rows.size())));
-    if (range.for_several == 1) table.remarks.push_back(msg("1 payment was affected by several causes and is counted for each."));
-    if (range.for_several > 1)
-        table.remarks.push_back(
-            msg("%1 payments were affected by several causes and are counted for each.", count_text(range.for_several)));
-    if (range.for_several > 0 && std::ranges::any_of(causes, is_inferred))
-        table.remarks.push_back(msg("A slow node or an undelivered decision counts only payments that no outage had delayed first."));
-    if (longer) table.remarks.push_back(msg("Some causes extend beyond this time range; only payments within it are counted."));
-    if (table.rows.empty()) table.remarks.push_back(msg("The logs show no problem that lasted more than two seconds."));
-    return table;
-}
-
 Table outcomes_table(const RangeSummary& range) {
     Table table = figures_table(msg("Payments delayed over 2 s or forced"));
     for (const summary::StateTotal& state : range.waited) add_row(table, state.state, state.figure);
@@ -224,6 +198,32 @@ base::Result<Report> of_span(client::OperatorClient& client, const Text& title, 
 }
 
 }  // namespace
+
+Table causes_table(const RangeSummary& range, Span span, const Reader& reader) {
+    std::vector<summary::CauseTotal> causes = range.causes;
+    const std::uint64_t cause_count = range.cause_count - std::erase_if(causes, is_alert);
+    Table table{msg("Causes"),
+                {{msg("Start"), Of::as_is}, {msg("End")}, {msg("Cause")}, {msg("Payments"), Of::count}, {msg("Amount"), Of::number}},
+                {}};
+    bool longer = false;
+    for (const summary::CauseTotal& one : summary::weightiest(causes, causes_shown)) {
+        longer = longer || one.since_hlc < span.from_hlc || (one.until_hlc > span.until_hlc);
+        auto& row = table.rows.emplace_back(period_cells(one, span, reader));
+        row.insert(row.end(), {verbatim(std::to_string(one.waited.count)), money_cell(one.waited)});
+    }
+    if (cause_count > table.rows.size())
+        table.remarks.push_back(
+            msg("%1 more causes, which affected fewer payments, are not shown.", count_text(cause_count - table.rows.size())));
+    if (range.for_several == 1) table.remarks.push_back(msg("1 payment was affected by several causes and is counted for each."));
+    if (range.for_several > 1)
+        table.remarks.push_back(
+            msg("%1 payments were affected by several causes and are counted for each.", count_text(range.for_several)));
+    if (range.for_several > 0 && std::ranges::any_of(causes, is_inferred))
+        table.remarks.push_back(msg("A slow node or an undelivered decision counts only payments that no outage had delayed first."));
+    if (longer) table.remarks.push_back(msg("Some causes extend beyond this time range; only payments within it are counted."));
+    if (table.rows.empty()) table.remarks.push_back(msg("The logs show no problem that lasted more than two seconds."));
+    return table;
+}
 
 base::Result<Report> of_incident(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop) {
     return of_span(client, msg("Incident"), false, span, reader, stop);

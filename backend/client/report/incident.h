@@ -16,6 +16,7 @@ struct Figures {
 base::Result<Report> of_incident(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop = {});
 base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop = {});
 
+Table causes_table(const summary::RangeSummary& range, Span span, const Reader& reader);
 Text causes_text(const summary::Incident& incident);  // in one line
 
 }  // namespace indoubt::report

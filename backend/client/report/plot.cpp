@@ -59,6 +59,16 @@ std::string power_text(int power) {
     return "1" + std::string(static_cast<std::size_t>(power < 3 ? power : power - 3), '0') + (power < 3 ? " ms" : " s");
 }
 
+// At most seven characters: "2.5", "500000", "25M".
+std::string axis_text(double value) {
+    const auto [unit, suffix] = value < 1e6 || value >= 1e15 ? std::pair(1.0, "")
+                                : value < 1e12               ? std::pair(1e6, "M")
+                                                             : std::pair(1e12, "T");
+    char text[32];
+    std::snprintf(text, sizeof text, "%g%s", value / unit, suffix);
+    return text;
+}
+
 class Drawing {
   public:
     explicit Drawing(const Plot& plot) : m_plot(plot) {
@@ -69,8 +79,10 @@ class Drawing {
         }
         for (std::size_t i = 0; i < m_buckets; ++i) {
             double sum = 0;
-            for (const Series& one : plot.series) sum += std::max(one.values[i], 0.0);
-            m_most = std::max(m_most, sum);
+            for (const Series& one : plot.series) {
+                if (is_bar(one.look)) sum += std::max(one.values[i], 0.0);
+                m_most = std::max({m_most, sum, one.values[i]});
+            }
         }
         m_most = round_up(m_most);
     }
@@ -121,7 +133,7 @@ class Drawing {
             for (auto power = static_cast<int>(m_least); power <= m_most; power += step) line(std::pow(10, power), power_text(power));
         } else {
             for (const double part : {0.0, 0.5, 1.0})
-                if (part != 0.5 || m_most >= 2) line(part * m_most, std::to_string(std::llround(part * m_most)));
+                if (part != 0.5 || m_most >= 2) line(part * m_most, axis_text(part * m_most));
         }
         for (const Plot::Mark& tick : m_plot.ticks) {
             m_out += box(x_of(tick.at), plot_height - edge_foot, 1, 4, attribute("fill", grey_ink));

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The daily report as a document for people and as a CSV file. Pure functions; any thread.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "client/report/day.h"
+
+namespace indoubt::report {
+
+Report day_document(const DayReport& report);
+// One line for each row and currency, and one for the latency of each hour. It is the same in every language.
+std::string day_csv(const DayReport& report);
+
+std::vector<Text> day_headlines(const DayReport& report);
+std::vector<Text> day_latency_sentences(const DayReport& report);
+std::string change_text(base::WideSum now, base::WideSum before);  // "+12%"; empty if there was nothing before
+std::string plain_decimal(const summary::Sum& sum);                // "1200.50"
+
+}  // namespace indoubt::report

@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/report/day_sections.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "base/duration_text.h"
+#include "events/clearing_leg.h"
+#include "view/fold/rejections.h"
+#include "view/fold/text_match.h"
+#include "view/fold/why.h"
+
+namespace indoubt::report {
+
+namespace {
+
+using summary::Group;
+using summary::RiskResult;
+
+std::string day_term(const std::string& field, const std::string& value) {
+    if (value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos) return " " + field + ":" + value;
+    std::string term = " " + field + ":\"";
+    for (const char c : value) {
+        if (c == '"' || c == '\\') term += '\\';
+        term += c;
+    }
+    return term + '"';
+}
+
+DayRow& row_like(DaySection& section, const DayRow& row) {
+    const auto found = std::ranges::find(section.rows, row.key, &DayRow::key);
+    return found != section.rows.end() ? *found : section.rows.emplace_back(row);
+}
+
+DaySection largest_first(DaySection section, const Text& if_empty = msg("No payment was committed.")) {
+    std::ranges::sort(section.rows, {}, &DayRow::key);
+    std::ranges::stable_sort(section.rows, std::greater(), [](const DayRow& row) { return summary::figure_of(row.volumes).count; });
+    if (section.rows.empty()) section.remarks.push_back(if_empty);
+    return section;
+}
+
+DayRow outcome_row(events::Outcome outcome, const std::string& filter) {
+    if (outcome == events::Outcome::commit) return {"committed", msg("committed"), filter + " state:committed"};
+    if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), filter + " state:aborted"};
+    return {"open", msg("in progress"), filter + " is:open"};
+}
+
+// Only payments that have started have a filter.
+DayRow risk_row(RiskResult result, const std::string& filter) {
+    switch (result) {
+        case RiskResult::accepted:
+            return {"accepted", msg("accepted by the rules"), filter + " verdict:accept"};
+        case RiskResult::rejected:
+            return {"rejected", msg("rejected by the rules"), {}};
+        case RiskResult::in_review:
+            return {"in-review", msg("held, awaiting review"), {}, {}, {}, true};
+        case RiskResult::released:
+            return {"released", msg("held, then released"), filter + " verdict:review"};
+        case RiskResult::rejected_in_review:
+            return {"rejected-in-review", msg("held, then rejected"), {}};
+        case RiskResult::expired:
+            return {"expired", msg("held, then expired"), {}};
+        case RiskResult::cancelled:
+            return {"cancelled", msg("held, then cancelled"), {}};
+        case RiskResult::marked_fraud:
+            return {"marked-fraud", msg("accepted, then marked as fraud"), filter + " verdict:accept label:fraud"};
+        case RiskResult::shadow_review:
+            return {"shadow-review", msg("shadow rules would hold"), {}};
+        case RiskResult::shadow_reject:
+            return {"shadow-reject", msg("shadow rules would reject"), {}};
+        case RiskResult::not_evaluated:
+            return {"not-evaluated", msg("history was unavailable"), {}};
+    }
+    return {"unknown", msg("unknown"), {}};
+}
+
+class DaySections {
+  public:
+    explicit DaySections(const DayReport& report)
+        : m_report(report),
+          m_no_clearing(std::ranges::any_of(report.figures.groups, &Group::clearing) ? " -is:clearing" : ""),
+          m_all(report.day.filter() + m_no_clearing),
+          m_committed(m_all + " state:committed") {
+        for (const Group& group : report.figures.groups) m_types.insert(group.type);
+    }
+
+    std::vector<DaySection> all() const {
+        return {outcomes(),
+                currencies(),
+                types(),
+                banks({"payer_banks", msg("Committed, by payer's bank"), msg("Bank")}, &Group::payer_node, "payer-node"),
+                banks({"payee_banks", msg("Committed, by payee's bank"), msg("Bank")}, &Group::payee_node, "payee-node"),
+                failures(),
+                stuck(),
+                settlement(),
+                risk(),
+                rules(),
+                hours()};
+    }
+
+  private:
+    using RowOf = std::function<std::optional<DayRow>(const Group&)>;
+
+    // The figures of each day, and where a row keeps them.
+    std::array<std::pair<const summary::DaySummary*, summary::Volumes DayRow::*>, 2> days() const {
+        return {{{&m_report.figures, &DayRow::volumes}, {&m_report.last_week, &DayRow::last_week}}};
+    }
+
+    DaySection grouped(DaySection section, const RowOf& row_of) const {
+        for (const auto& [figures, volumes] : days())
+            for (const Group& group : figures->groups)
+                if (const auto row = row_of(group)) summary::add(row_like(section, *row).*volumes, group.volumes);
+        return section;
+    }
+
+    DaySection grouped(DaySection section, events::Outcome outcome, const RowOf& row_of) const {
+        return grouped(std::move(section),
+                       [&](const Group& group) { return group.outcome == outcome && !group.clearing() ? row_of(group) : std::nullopt; });
+    }
+
+    DaySection outcomes() const {
+        DaySection section{"outcomes", msg("Payments by outcome"), msg("Outcome")};
+        for (const auto outcome : {events::Outcome::commit, events::Outcome::abort, events::Outcome::none})
+            section.rows.push_back(outcome_row(outcome, m_all));
+        return grouped(std::move(section), [&](const Group& group) {
+            return group.clearing() ? std::nullopt : std::optional(outcome_row(group.outcome, m_all));
+        });
+    }
+
+    DaySection currencies() const {
+        DaySection section{"currencies", msg("Committed, by currency"), msg("Currency")};
+        const DayRow committed = outcomes().rows.front();
+        for (const auto& [figures, volumes] : days())
+            for (const summary::Volume& one : committed.*volumes) {
+                const std::string code = one.sum.currency.empty() ? "" : one.sum.currency.code();
+                const DayRow row{code, code.empty() ? msg("unknown") : verbatim(code), committed.filter_in(one.sum.currency)};
+                summary::add(row_like(section, row).*volumes, one);
+            }
+        return largest_first(std::move(section));
+    }
+
+    // The filter field matches any part of a name, so the day's other types that contain this one are excluded.
+    std::string type_terms(const std::string& type) const {
+        const view::Needle needle(type);
+        std::string terms = day_term("type", type);
+        for (const std::string& other : m_types)
+            if (needle.within(other) && !needle.equals(other)) terms += day_term("-type", other);
+        return terms;
+    }
+
+    DaySection types() const {
+        const auto row_of = [&](const Group& group) -> DayRow {
+            if (group.type.empty()) return {{}, msg("unknown"), {}};
+            return {group.type, verbatim(group.type), m_committed + type_terms(group.type)};
+        };
+        return largest_first(grouped({"types", msg("Committed, by type"), msg("Type")}, events::Outcome::commit, row_of));
+    }
+
+    DaySection banks(DaySection section, base::NodeId Group::*side, const std::string& field) const {
+        const auto row_of = [&](const Group& group) -> DayRow {
+            const base::NodeId node = group.*side;
+            if (node.empty()) return {{}, msg("unknown"), {}};
+            return {node.name(), name_in(m_report.nodes, node), m_committed + " " + field + ":" + node.name()};
+        };
+        return largest_first(grouped(std::move(section), events::Outcome::commit, row_of));
+    }
+
+    DaySection failures() const {
+        const auto row_of = [&](const Group& group) -> DayRow {
+            const std::string word(events::word(group.refusal));
+            return {word, group.refusal == events::Refusal::none ? msg("reason unknown") : view::refusal_text(group.refusal),
+                    m_all + " state:aborted" + day_term("refusal", word)};
+        };
+        DaySection section =
+            largest_first(grouped({"failures", msg("Aborted, by reason"), msg("Abort reason")}, events::Outcome::abort, row_of),
+                          msg("No payment was aborted."));
+        for (const summary::Count& rejected : m_report.range.rejected)
+            section.remarks.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
+        return section;
+    }
+
+    DaySection stuck() const {
+        const summary::DaySummary& figures = m_report.figures;
+        DaySection section{"stuck", msg("Stuck now"), msg("State"), false};
+        for (const summary::Stuck& one : figures.stuck)
+            section.rows.push_back({one.state, one.state == "in-doubt" ? msg("in doubt") : base::term(one.state),
+                                    "state:" + one.state + " age>2s", one.volumes});
+        if (!figures.damaged.empty())
+            section.rows.push_back({"damaged", msg("uncorrected heuristic damage"), "is:uncorrected", figures.damaged});
+        section.remarks.push_back(figures.stuck.empty()
+                                      ? msg("No payment has been open for more than two seconds.")
+                                      : msg("The oldest began at %1.", time_text(figures.oldest_stuck_hlc, m_report.reader.zone)));
+        if (!figures.on_hold.empty()) section.remarks.push_back(msg("%1 is on hold.", summary::sums_text(figures.on_hold)));
+        return section;
+    }
+
+    DaySection settlement() const {
+        const auto row_of = [&](const Group& group) -> std::optional<DayRow> {
+            if (!group.clearing()) return std::nullopt;
+            const DayRow row = outcome_row(group.outcome, m_report.day.filter() + " is:clearing" + day_term("type", group.type));
+            const Text label =
+                group.type == events::window_type ? msg("closing of a window: %1", row.label) : msg("settlement: %1", row.label);
+            return DayRow{group.type + "/" + row.key, label, row.filter};
+        };
+        DaySection section =
+            largest_first(grouped({"settlement", msg("Settlement"), msg("Payment")}, row_of), msg("No window was closed or settled."));
+        if (!m_report.positions_unknown.empty())
+            section.remarks.push_back(msg("The current positions are unknown: %1.", m_report.positions_unknown));
+        else if (m_report.positions.agent.empty() && section.rows.empty())
+            section.remarks = {msg("Settlement is not set up.")};
+        for (const client::CurrencyPositions& positions : m_report.positions.currencies) add_positions(section.remarks, positions);
+        return section;
+    }
+
+    void add_positions(std::vector<Text>& remarks, const client::CurrencyPositions& positions) const {
+        const auto amount = [&](base::WideSum minor) { return base::wide_sum_text(minor, positions.currency); };
+        base::WideSum due = 0, open = 0;
+        for (const client::BankPosition& bank : positions.banks) {
+            due += std::max<std::int64_t>(bank.due_minor, 0);
+            open += std::max<base::WideSum>(base::WideSum{bank.owes_minor} - bank.due_minor, 0);
+        }
+        remarks.push_back(due == 0 && open == 0 ? msg("%1 is fully settled now.", positions.currency.code())
+                                                : msg("%1 is due now, and %2 is owed in the open window.", amount(due), amount(open)));
+        for (const client::BankPosition& bank : positions.banks)
+            if (bank.lacks_minor > 0)
+                remarks.push_back(msg("%1 is short of %2.", name_in(m_report.nodes, bank.bank), amount(bank.lacks_minor)));
+    }
+
+    DaySection risk() const {
+        DaySection section{"risk", msg("Risk control"), msg("Result")};
+        for (const auto& [figures, volumes] : days())
+            for (const summary::RiskTotal& total : figures->risk)
+                if (total.rule.empty())
+                    summary::add(row_like(section, risk_row(total.result, m_report.day.filter())).*volumes, total.volumes);
+        if (section.rows.empty()) section.remarks.push_back(msg("No payment was assessed by risk rules."));
+        if (m_report.figures.review_longest_ns > 0)
+            section.remarks.push_back(msg("Time until a reviewer decided: median %1, longest %2.",
+                                          base::duration_text(m_report.figures.review_median_ns),
+                                          base::duration_text(m_report.figures.review_longest_ns)));
+        return section;
+    }
+
+    DaySection rules() const {
+        DaySection section{"rules", msg("Matches by risk rule"), msg("Rule and result")};
+        for (const auto& [figures, volumes] : days())
+            for (const summary::RiskTotal& total : figures->risk) {
+                if (total.rule.empty()) continue;
+                const DayRow row = risk_row(total.result, m_report.day.filter() + day_term("rule", total.rule));
+                const Text label = total.shadow ? msg("%1 (shadow): %2", total.rule, row.label) : msg("%1: %2", total.rule, row.label);
+                summary::add(row_like(section, {total.rule + "/" + row.key, label, row.filter, {}, {}, row.in_review}).*volumes,
+                             total.volumes);
+            }
+        std::ranges::sort(section.rows, {}, &DayRow::key);
+        if (!section.rows.empty()) section.remarks.push_back(msg("A payment is counted for each rule that it matched."));
+        return section;
+    }
+
+    DaySection hours() const {
+        DaySection section{"hours", msg("Committed, by hour"), msg("Hour")};
+        for (std::size_t hour = 0; hour < CalendarDay::hours; ++hour)
+            section.rows.push_back({hour_text(hour), verbatim(hour_text(hour)),
+                                    m_report.day.filter(hour) + m_no_clearing + " state:committed", m_report.figures.hours[hour].committed,
+                                    m_report.last_week.hours[hour].committed});
+        return section;
+    }
+
+    const DayReport& m_report;
+    const std::string m_no_clearing, m_all, m_committed;  // filters
+    std::set<std::string> m_types;
+};
+
+}  // namespace
+
+std::vector<DaySection> day_sections(const DayReport& report) { return DaySections(report).all(); }
+
+}  // namespace indoubt::report
