@@ -96,7 +96,7 @@ std::vector<Plot> day_plots(const DayReport& report) {
             plots.push_back(volume_plot(report, row.volumes.front().sum.currency));
     Plot& latency = plots.emplace_back(hourly_plot(msg("Commit latency")));
     latency.durations = true;
-    latency.caption = day_latency_sentences(report);
+    latency.caption = latency_sentences(report.figures.latency, report.last_week.latency);
     latency.series = {{msg("median"), Series::Look::line, {}}, {msg("p99"), Series::Look::dashed, {}}};
     for (const summary::Hour& hour : report.figures.hours) {
         latency.series[0].values.push_back(hour.latency.count == 0 ? -1 : static_cast<double>(hour.latency.p50_us) / 1000);
@@ -139,8 +139,7 @@ std::vector<Text> day_headlines(const DayReport& report) {
     return sentences;
 }
 
-std::vector<Text> day_latency_sentences(const DayReport& report) {
-    const summary::Latency &now = report.figures.latency, &before = report.last_week.latency;
+std::vector<Text> latency_sentences(const summary::Latency& now, const summary::Latency& before) {
     if (now.count == 0) return {msg("No payment was committed.")};
     std::vector<Text> sentences{msg("Median %1, p99 %2, longest %3; %4 over 2 s.", latency_cell(now.p50_us), latency_cell(now.p99_us),
                                     latency_cell(now.longest_us), count_text(now.slow))};

@@ -40,7 +40,7 @@ std::pair<QString, QString> lengthParts(double ms) {
 FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("flowPane"));
     m_head = new widgets::PaneHead(tr("Flow"), this);
-    m_range = new widgets::SegmentedControl({tr("1 min"), tr("15 min"), tr("1 h"), tr("Day")}, this);
+    m_range = new widgets::SegmentedControl({tr("1 min"), tr("15 min"), tr("1 h"), tr("24 h")}, this);
     m_range->setAccessibleName(tr("Time shown by the charts"));
     m_range->setCurrentIndex(QSettings().value(QStringLiteral("watch/flow"), 0).toInt());
     m_head->addRight(m_range);

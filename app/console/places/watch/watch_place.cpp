@@ -20,6 +20,7 @@
 #include "places/watch/causes_pane.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/cluster_pane.h"
+#include "places/watch/day_page.h"
 #include "places/watch/flow_pane.h"
 #include "places/watch/payments_pane.h"
 #include "places/watch/rule_words.h"
@@ -62,7 +63,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     row->addWidget(new widgets::Rule(Qt::Vertical, false, top));
     row->addWidget(m_cluster, 1);
     auto* outer = theme::tight<QVBoxLayout>(this);
-    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString()}, m_alert);
+    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString(), tr("Day")}, m_alert);
     m_pages->setObjectName(QStringLiteral("watchPages"));
     m_pages->setAccessibleName(tr("Watch page"));
     m_alert->addRight(m_pages);
@@ -85,8 +86,9 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
         showPages();
     }
     addRules();
+    addDayCommand();
     connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
-        m_stack->setCurrentIndex(page);
+        m_stack->setCurrentWidget(widgetOf(static_cast<Page>(page)));
         setProperty("leastWidth", page == Payments ? half_least : 0);
         activate();
     });
@@ -118,6 +120,23 @@ void WatchPlace::goOnWith(const LastIncident& last) { m_causes->goOnWith(last); 
 
 void WatchPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
 WatchPlace::Page WatchPlace::page() const { return static_cast<Page>(m_pages->currentIndex()); }
+
+QWidget* WatchPlace::widgetOf(Page page) {
+    if (page != Day) return m_stack->widget(page);
+    if (!m_day) {
+        m_day = new DayPage(context(), this);
+        m_stack->addWidget(m_day);
+    }
+    return m_day;
+}
+
+void WatchPlace::addDayCommand() {
+    const auto openDay = [this] {
+        this->context().navigator->open(id());
+        openPage(Day);
+    };
+    context().commands->add(this, {QStringLiteral("report.day"), tr("Daily report"), tr("Watch, Day"), {}, theme::Glyph::Log, openDay, {}});
+}
 
 void WatchPlace::addRules() {
     const auto openRules = [this] {
@@ -255,6 +274,7 @@ void WatchPlace::fitCauses() {
 void WatchPlace::activate() {
     showAlert();
     if (page() == File) return;
+    if (page() == Day) return m_day->refresh();
     if (page() == Rules) return m_rules->refresh();
     m_causes->refresh();
     m_flow->refresh();
@@ -275,6 +295,7 @@ void WatchPlace::setFilter(const QString& filter) {
 
 QList<QWidget*> WatchPlace::regions() const {
     if (page() == File) return QList<QWidget*>{m_pages} + m_filePage->regions();
+    if (page() == Day) return QList<QWidget*>{m_pages} + m_day->regions();
     if (page() == Rules) return QList<QWidget*>{m_pages} + m_rules->regions();
     return {m_causes, m_flow, m_cluster->map(), m_payments->table()};
 }

@@ -17,6 +17,7 @@ namespace indoubt::console::watch {
 
 class CausesPane;
 class ClusterPane;
+class DayPage;
 class FlowPane;
 class LastIncident;
 class PaymentsPane;
@@ -42,7 +43,7 @@ class WatchPlace : public feed::Place {
     const LastIncident& lastIncident() const;
     void goOnWith(const LastIncident& last);
 
-    enum Page { Payments, Rules, File };
+    enum Page { Payments, Rules, File, Day };
     void openPage(Page page);
     Page page() const;
 
@@ -56,6 +57,8 @@ class WatchPlace : public feed::Place {
     void showPages();
     void fitCauses();
     void addRules();
+    void addDayCommand();
+    QWidget* widgetOf(Page page);
     widgets::AlertBar* m_alert;
     widgets::SegmentedControl* m_pages;
     QStackedWidget* m_stack;
@@ -66,6 +69,7 @@ class WatchPlace : public feed::Place {
     ClusterPane* m_cluster;
     PaymentsPane* m_payments;
     RulesPage* m_rules;
+    DayPage* m_day = nullptr;  // created when it is first opened
     Acknowledged m_acknowledged;
     QString m_alerted;
 };

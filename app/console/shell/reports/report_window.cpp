@@ -18,11 +18,11 @@
 #include <utility>
 
 #include "client/report/payment.h"
+#include "feed/actions/report_page.h"
 #include "feed/actions/reports.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/dialogs/time_jump.h"
-#include "shell/reports/report_page.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/alert_bar.h"
 #include "ui/widgets/export_dialog.h"
@@ -300,7 +300,7 @@ void ReportWindow::showReading(const QString& words, const QString& button) {
 
 void ReportWindow::showPage(const report::Report& report) {
     setWindowTitle(widgets::titleText(feed::qs(report::heading(report))));
-    m_page->setPage(feed::exact(report::html(report, report::Pictures::named)), picturesOf(report));
+    m_page->setPage(feed::exact(report::html(report, report::Pictures::named)), feed::picturesOf(report));
 }
 
 void ReportWindow::take(const base::Result<report::Report>& made) {

@@ -8,10 +8,10 @@
 #include "client/report/incident.h"
 #include "client/report/payment.h"
 #include "cluster/xa/xid.h"
+#include "feed/actions/report_page.h"
 #include "feed/actions/reports.h"
 #include "feed/text/wording.h"
 #include "places/xa/pages.h"
-#include "shell/reports/report_page.h"
 #include "shell/startup/cluster_host.h"
 #include "ui/widgets/alert_bar.h"
 #include "ui/widgets/export_dialog.h"
@@ -84,7 +84,7 @@ void DatabaseReports::save(const report::Report& report) {
         widgets::ExportResult result;
         if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) {
             widgets::Paper paper;
-            paper.setPage(feed::exact(report::html(report, report::Pictures::named)), picturesOf(report));
+            paper.setPage(feed::exact(report::html(report, report::Pictures::named)), feed::picturesOf(report));
             result = paper.saveAsPdf(path, heading);
         } else {
             result = widgets::exportText(path, feed::exact(report::html(report)));

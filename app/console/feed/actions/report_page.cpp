@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "shell/reports/report_page.h"
+#include "feed/actions/report_page.h"
 
 #include <QGuiApplication>
 #include <QPainter>
 #include <QSvgRenderer>
 
-namespace indoubt::console::shell {
+namespace indoubt::console::feed {
 
 QList<QImage> picturesOf(const report::Report& report) {
     constexpr int sharp = 3;  // a printer has three dots where a screen has one
@@ -24,4 +24,4 @@ QList<QImage> picturesOf(const report::Report& report) {
     return pictures;
 }
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::feed

@@ -6,8 +6,8 @@
 
 #include "client/report/report.h"
 
-namespace indoubt::console::shell {
+namespace indoubt::console::feed {
 
 QList<QImage> picturesOf(const report::Report& report);
 
-}  // namespace indoubt::console::shell
+}  // namespace indoubt::console::feed
