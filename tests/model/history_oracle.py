@@ -30,6 +30,10 @@ class Payment:
     state: str = "open"  # or committed, or aborted
     claimed_by: str = ""
     actions: list = field(default_factory=list)
+    type: str = "transfer"
+    refusal: str = ""
+    rules: list = field(default_factory=list)  # the risk rules that match it
+    risk_results: list = field(default_factory=list)
 
 
 def decimal(minor):
@@ -90,6 +94,8 @@ def random_term(random, payments):
         (f'"{word}"', lambda p: has_party(p, word)),
         (f"account:*{tail}", lambda p: p.payer.number.endswith(tail) or p.payee.number.endswith(tail)),
         (f"node:{node}", lambda p: node in (p.payer.node, p.payee.node)),
+        (f"payer-node:{node}", lambda p: node == p.payer.node),
+        (f"payee-node:{node}", lambda p: node == p.payee.node),
         (f"xid:{one.xid}", lambda p: p is one),
         (f"claimed:{operator}", lambda p: p.claimed_by == operator),
         ("claimed:none", lambda p: not p.claimed_by),

@@ -21,6 +21,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).parents[1] / "compatibility"))
 from cluster import TIMEOUT_S, Cluster, Failure, decode, wait_for
+from day_oracle import day_rows, figures, reported
 from history_oracle import NAMES, OPERATORS, Account, Payment, alerts_of, decimal, random_filter, utc
 
 OPENING_MINOR = 10**9
@@ -335,6 +336,17 @@ class Run:
         expect("the report's rejected submissions", report["rejected"], self.rejected)
         self.compare_outages([cause for cause in report["causes"] if cause["kind"] == "daemon-failed"])
 
+    def compare_daily_report(self):
+        """The reader's zone is one in which the run began in the morning, so that all payments are of one day."""
+        ahead = 8 - self.payments[0].submitted_ns // (3600 * 10**9) % 24
+        zone, sections = datetime.timezone(datetime.timedelta(hours=ahead)), ["outcomes", "currencies", "types", "payer_banks", "payee_banks"]
+        self.cluster.environment["TZ"] = f"TEST{-ahead}"
+        report = self.do("report day")
+        self.cluster.environment["TZ"] = "UTC"
+        expected = figures(day_rows(self.payments, datetime.datetime.now(zone).date(), zone))
+        expect("the daily report", reported(report, sections), {row: one for row, one in expected.items() if row[0] in sections})
+        expect("the daily report's rejected submissions", report["rejected"], self.rejected)
+
     def compare_outages(self, reported):
         """Each outage begins between the start before it and the kill, ends during the next start, and is part of one incident."""
         expect("the number of outages in the report", len(reported), len(self.outages))
@@ -393,6 +405,7 @@ class Run:
             self.compare_lists()
             self.compare_audit()
             self.compare_report()
+            self.compare_daily_report()
         self.restart()  # All times are now those of the records.
         self.wait_until_idle()
         wait_for("the rule trial to reach the last payment", lambda: time.time_ns() > self.payments[-1].submitted_ns + 3 * 10**9)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// history_generator DIRECTORY PAYMENTS: writes a data directory with payments shaped like those of `indoubtctl traffic`, dated at 100 a
-// second up to now. It prints, as JSON, what the benchmark needs to ask for them.
+// history_generator DIRECTORY PAYMENTS [PER_SECOND]: writes a data directory with payments shaped like those of `indoubtctl traffic`, dated
+// by default at 100 a second up to now. It prints, as JSON, what the benchmark needs to ask for them.
 #include <array>
 #include <chrono>
 #include <cstdlib>
@@ -23,7 +23,7 @@ using namespace indoubt;
 namespace {
 
 constexpr std::uint64_t parties = 100'000, banks = 3;
-constexpr std::int64_t second_ns = 1'000'000'000, interval_ns = second_ns / 100;
+constexpr std::int64_t second_ns = 1'000'000'000;
 
 struct Holder {
     events::Party party;
@@ -112,10 +112,11 @@ Generated make_payment(const std::vector<Holder>& holders, std::uint64_t number,
 
 int main(int argc, char** argv) {
     const std::vector<std::string> arguments(argv, argv + argc);
-    const std::uint64_t payments = arguments.size() == 3 ? std::strtoull(arguments[2].c_str(), nullptr, 10) : 0;
+    const std::uint64_t payments = arguments.size() == 3 || arguments.size() == 4 ? std::strtoull(arguments[2].c_str(), nullptr, 10) : 0;
+    const std::int64_t per_second = arguments.size() == 4 ? std::strtoll(arguments[3].c_str(), nullptr, 10) : 100;
     std::error_code failure;
-    if (payments == 0 || !std::filesystem::create_directory(arguments[1], failure)) {
-        std::cerr << "usage: history_generator NEW_DIRECTORY PAYMENTS\n";
+    if (payments == 0 || per_second <= 0 || !std::filesystem::create_directory(arguments[1], failure)) {
+        std::cerr << "usage: history_generator NEW_DIRECTORY PAYMENTS [PER_SECOND]\n";
         return 2;
     }
     const std::filesystem::path directory = arguments[1];
@@ -124,8 +125,9 @@ int main(int argc, char** argv) {
     shape.identity = 0x1d0b7;
     const std::vector<Holder> holders = make_holders(shape);
     const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now()).time_since_epoch().count();
+    const std::int64_t interval_ns = second_ns / per_second;
     const std::int64_t first_ns = now * second_ns - static_cast<std::int64_t>(payments) * interval_ns;
-    const auto begun_ns = [first_ns](std::uint64_t number) { return first_ns + static_cast<std::int64_t>(number - 1) * interval_ns; };
+    const auto begun_ns = [=](std::uint64_t number) { return first_ns + static_cast<std::int64_t>(number - 1) * interval_ns; };
 
     const std::size_t snapshot_records = cluster::share_out(cluster::ClusterOptions().memory_mb, shape.members.size()).snapshot_records;
     std::vector<std::thread> nodes;

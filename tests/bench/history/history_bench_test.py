@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures a real daemon on a large history: the rebuild, queries, a report, a rule trial, an export, memory and disk space.
+"""Measures a real daemon on a large history: the rebuild, queries, reports, a rule trial, an export, memory and disk space.
 
 Times are printed beside their targets and are not asserted. The answers are.
 INDOUBT_PAYMENTS sets the size (default 300000). INDOUBT_HISTORY names a directory in which the generated logs are kept for later runs.
+INDOUBT_PER_SECOND sets their rate (default 100); at 12, a million payments fill a day.
 """
 import argparse
 import datetime
@@ -22,7 +23,7 @@ from cluster import Cluster, Failure
 FILTER, LIMIT, WANTED = 1, 2, 8  # fields of ListTransactionsRequest
 ROWS, MATCHED, INCOMPLETE = 1, 2, 6  # fields of ListTransactionsReply
 ONLY_ROWS, ONLY_TOTAL = 1, 2
-PER_SECOND, PAGE_ROWS, RUNS = 100, 100, 5
+PER_SECOND, PAGE_ROWS, RUNS = int(os.environ.get("INDOUBT_PER_SECOND", "100")), 100, 5
 
 
 def show(what, value):
@@ -50,7 +51,7 @@ def generate(generator, directory, payments):
     if not description.exists():
         directory.mkdir(parents=True, exist_ok=True)
         shutil.rmtree(directory / "data", ignore_errors=True)
-        seconds, output = timed(lambda: subprocess.check_output([generator, directory / "data", str(payments)]))
+        seconds, output = timed(lambda: subprocess.check_output([generator, directory / "data", str(payments), str(PER_SECOND)]))
         description.write_bytes(output)
         show("logs generated", f"{seconds:.0f} s")
     return json.loads(description.read_text())
@@ -116,11 +117,32 @@ class Benchmark:
         expect("the first hour", self.query("exact count: one hour", hour, ONLY_TOTAL, "200 ms")[0], min(payments, 3600 * PER_SECOND))
         expect("the total", self.query("exact count: all", "*", ONLY_TOTAL, "none")[0], payments)
 
-    def run(self):
+    def daily_report(self):
+        """The reader's zone is one in which the first payment began in the first minute of a day."""
+        first_s = self.history["first_ns"] // 10**9
+        behind = first_s // 60 % 1440
+        self.cluster.environment["TZ"] = f"TEST+{behind // 60}:{behind % 60:02}"
+        runs = [timed(lambda: self.cluster.do(f"report day --day {utc(first_s * 10**9)[:10]}")) for _ in range(RUNS)]
+        report = runs[0][1]
+        counted = sum(row["payments"] for row in report["outcomes"])
+        left_ns = (first_s // 60 + 1440) * 60 * 10**9 - self.history["first_ns"]
+        expect("the payments of the day", counted, min(self.history["payments"], -(-left_ns // (10**9 // PER_SECOND))))
+        show("daily report", f"{statistics.median(seconds for seconds, _ in runs):.2f} s, first run {runs[0][0]:.2f} s "
+                             f"(target 1 s for a million); {counted:,} payments")
+        bank = report["payer_banks"][0]
+        seconds, listed = timed(lambda: self.cluster.do(f"tx list --filter '{bank['filter']}'"))
+        expect("the payments behind a bar", listed["matched"], bank["payments"])
+        show("  the payments behind a bar", f"{seconds:.2f} s; {listed['matched']:,} found by {bank['filter']}")
+        self.cluster.environment["TZ"] = "UTC"
+
+    def run(self, only_day):
         data, payments = self.cluster.data, self.history["payments"]
         for derived in [*data.glob("payments.sqlite*"), *data.glob("history.sqlite*")]:
             derived.unlink()
         show("rebuild", self.start())
+        self.daily_report()
+        if only_day:
+            return
         self.queries()
         report = self.command("eight-hour report", ["--json", "report", "shift", "--hours", "8"], json.load, "3 s")
         show("  payments in it", f"{sum(sum(series['values']) for series in report['plots'][0]['series']):,.0f}")
@@ -141,10 +163,11 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", type=Path, required=True)
     parser.add_argument("--generate-only", action="store_true", help="write the logs into INDOUBT_HISTORY and stop")
+    parser.add_argument("--only-day", action="store_true", help="stop after the daily report")
     arguments = parser.parse_args()
     programs, payments = arguments.bin.resolve(), int(os.environ.get("INDOUBT_PAYMENTS", "300000"))
     with Cluster(programs / "indoubtd", programs / "indoubtctl") as cluster:
-        directory = Path(os.environ.get("INDOUBT_HISTORY", cluster.directory)).resolve() / f"history-{payments}"
+        directory = Path(os.environ.get("INDOUBT_HISTORY", cluster.directory)).resolve() / f"history-{payments}-{PER_SECOND}"
         history = generate(programs / "history_generator", directory, payments)
         if arguments.generate_only:
             return
@@ -154,7 +177,7 @@ def main():
         show("history", f"{payments:,} payments of {history['parties']:,} parties, {PER_SECOND} a second, the last {age_s / 60:.0f} min ago")
         show("machine", f"{len(os.sched_getaffinity(0))} cores of {processor[1] if processor else 'unknown type'}, load {os.getloadavg()[0]:.1f}")
         show("method", f"idle daemon, default options, warm files; queries over gRPC, median of {RUNS}, pages of {PAGE_ROWS} rows")
-        Benchmark(cluster, history).run()
+        Benchmark(cluster, history).run(arguments.only_day)
         show("load at the end", f"{os.getloadavg()[0]:.1f}")
 
 
